@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { StdioRuntime } from "./stdio-runtime.ts";
 
 const runtime = new StdioRuntime({ message: () => {}, log: () => {} });
@@ -48,11 +48,14 @@ test("what came before a timer was due is read before it fires, however late the
 });
 
 test("a timer that is due can be cancelled until it calls back", async () => {
-  let fired = false;
-  const timer = runtime.setTimer(0, () => {
-    fired = true;
-  });
-  setTimeout(timer.cancel, 0);
-  for (let turn = 0; turn < 3; turn += 1) await new Promise((resolve) => setTimeout(resolve, 1));
-  expect(fired).toBe(false);
+  // Two real timeouts of the same length may fall into different turns of the event loop, with the callback between them.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  const fired: string[] = [];
+  const cancelled = runtime.setTimer(0, () => fired.push("cancelled"));
+  runtime.setTimer(0, () => fired.push("kept"));
+  vi.runAllTimers();
+  vi.useRealTimers();
+  cancelled.cancel();
+  await new Promise(setImmediate);
+  expect(fired).toEqual(["kept"]);
 });
