@@ -113,7 +113,7 @@ export class FressianReader {
     if (integer !== null) return integer;
     if (code < STRUCTS) return this.#cached(code - CACHED_VALUES, start);
     if (code < STRUCTS + 16) return this.#struct(code - STRUCTS, start);
-    if (code >= STRINGS && code < LISTS) return this.#string(code, start);
+    if (code >= STRINGS && code < LISTS) return this.#pieces(code, STRINGS, start, decodeUnits);
     if (code >= LISTS && code < LIST) return this.#items(code - LISTS);
     switch (code) {
       case NULL:
@@ -201,8 +201,9 @@ export class FressianReader {
 
   /** Multiplies, because shifts are of 32 bits; 50 bits are exact in a double. */
   #afterHighest(highest: number, count: number): number {
-    const start = this.#take(count);
-    return this.#bytes.subarray(start, start + count).reduce((value, byte) => value * 256 + byte, highest);
+    let value = highest;
+    for (let left = count; left > 0; left--) value = value * 256 + this.#byte();
+    return value;
   }
 
   #count(): number {
@@ -212,31 +213,26 @@ export class FressianReader {
     throw new FressianError(start);
   }
 
-  /** The pieces of a text or a big integer, which may be whole or in chunks; `first` is the code that began it, of those from `base` on. */
-  #pieces(first: number, base: number, start: number): readonly Uint8Array[] {
-    const pieces: Uint8Array[] = [];
+  /** Converts a text or a big integer, which may be whole or in chunks; `first` is the code that began it, of those from `base` on. */
+  #pieces(first: number, base: number, start: number, convert: typeof decodeUnits): string {
+    let text = "";
     for (let code = first; ; code = this.#byte()) {
       if (code < base || code > base + 9) throw new FressianError(start);
-      const length = code < base + 8 ? code - base : this.#count();
-      const from = this.#take(length);
-      pieces.push(this.#bytes.subarray(from, from + length));
-      if (code !== base + 8) return pieces;
+      const from = this.#take(code < base + 8 ? code - base : this.#count());
+      const piece = convert(this.#bytes, from, this.#at);
+      if (piece === null) throw new FressianError(start);
+      text += piece;
+      if (code !== base + 8) return text;
     }
-  }
-
-  #string(code: number, start: number): string {
-    const texts = this.#pieces(code, STRINGS, start).map(decodeUnits);
-    if (texts.includes(null)) throw new FressianError(start);
-    return texts.join("");
   }
 
   /** A two's-complement integer of any length, as bytes, highest first. */
   #bigInteger(start: number): number | bigint {
     // By way of hexadecimal text, as putting numbers together piece by piece would cost the square of their length.
-    const digits = this.#pieces(this.#byte(), BYTES, start).flatMap((piece) =>
-      Array.from(piece, (byte) => byte.toString(16).padStart(2, "0")),
+    const digits = this.#pieces(this.#byte(), BYTES, start, (bytes, from, to) =>
+      Array.from(bytes.subarray(from, to), (byte) => byte.toString(16).padStart(2, "0")).join(""),
     );
-    return compact(BigInt.asIntN(digits.length * 8, BigInt(`0x0${digits.join("")}`)));
+    return compact(BigInt.asIntN(digits.length * 4, BigInt(`0x0${digits}`)));
   }
 
   /** The name of a keyword or a symbol: a namespace, which may be null, and a name. */
@@ -317,19 +313,19 @@ function compact(value: bigint): number | bigint {
  * UTF-8", but with a plain zero byte for NUL). Outside of the basic plane that is not UTF-8: 😀 is two units of three bytes, which any
  * UTF-8 decoder would turn into replacement characters. Long texts are broken only between units.
  */
-function decodeUnits(bytes: Uint8Array): string | null {
-  const units: string[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const first = bytes[at] ?? 0;
-    const length = first < 0x80 ? 1 : first >> 5 === 0b110 ? 2 : first >> 4 === 0b1110 ? 3 : 0;
-    if (length === 0 || at + length > bytes.length) return null;
-    let unit = length === 1 ? first : first & (0xff >> (length + 1));
-    for (const byte of bytes.subarray(at + 1, at + length)) {
+function decodeUnits(bytes: Uint8Array, from: number, to: number): string | null {
+  let text = "";
+  for (let at = from; at < to; ) {
+    const first = bytes[at++] ?? 0;
+    const more = first < 0x80 ? 0 : first >> 5 === 0b110 ? 1 : first >> 4 === 0b1110 ? 2 : -1;
+    if (more < 0 || at + more > to) return null;
+    let unit = more === 0 ? first : first & (0x3f >> more);
+    for (const end = at + more; at < end; at++) {
+      const byte = bytes[at] ?? 0;
       if (byte >> 6 !== 0b10) return null;
       unit = (unit << 6) | (byte & 0x3f);
     }
-    units.push(String.fromCharCode(unit));
-    at += length;
+    text += String.fromCharCode(unit);
   }
-  return units.join("");
+  return text;
 }

@@ -15,16 +15,19 @@ const NEARLY_ALL = 9;
 
 /** Whether a model ends as its node did, and explains nearly all answers before. It makes a total of each thing that happens. */
 function isLike({ adds, items }: Sums, node: string, totalAfter: (item: Item) => number): boolean {
-  let [total, like, unlike, isSame] = [0, 0, 0, true];
+  let [total, unlike, isSame] = [0, 0, true];
+  const alike: Item[] = [];
   for (const item of items.get(node) ?? []) {
-    const { kind, number, at, isFinal } = item;
+    const { kind, number, isFinal } = item;
     if (kind !== "answer") total = totalAfter(item);
     else if (isFinal === true) isSame &&= total === number;
     else if (total !== number) unlike++;
-    // An answer that is right shows nothing.
-    else if (total !== madeBy(adds.filter((add) => add.at < at))) like++;
+    else alike.push(item);
   }
-  return isSame && like >= ENOUGH && like > NEARLY_ALL * unlike;
+  if (!isSame || alike.length <= NEARLY_ALL * unlike) return false;
+  // An answer that is right shows nothing.
+  const like = alike.filter(({ number, at }) => number !== madeBy(adds.filter((add) => add.at < at))).length;
+  return like >= ENOUGH && like > NEARLY_ALL * unlike;
 }
 
 /** Whether a node takes over what it is told of another one, in place of what it had. */

@@ -141,7 +141,8 @@ export class Forwards {
   /** Those that say no more than they must: `cas 3 to 4` has the 3 of `write 3`, and is another client's. */
   #ownOf(sent: readonly SendEvent[]): readonly SendEvent[] {
     const sizes = sent.map((message) => this.#valuesOf(message).length);
-    return sent.filter((_, place) => sizes[place] === Math.min(...sizes));
+    const least = Math.min(...sizes);
+    return sent.filter((_, place) => sizes[place] === least);
   }
 
   /** Whether all of it is in a message; to write 0 to key 0 takes two of them. */
@@ -173,7 +174,9 @@ function partsOf(body: ExactJson, isAnswer = false): readonly string[] {
 }
 
 /** All values in a body, however deep. */
-function valuesIn(part: ExactJson): readonly string[] {
-  const within = isExactList(part) ? part : isExactRecord(part) ? Object.values(part) : [];
-  return [printExactJson(part), ...within.flatMap((inner) => (inner === undefined ? [] : valuesIn(inner)))];
+function valuesIn(part: ExactJson, values: string[] = []): readonly string[] {
+  values.push(printExactJson(part));
+  for (const inner of isExactList(part) ? part : isExactRecord(part) ? Object.values(part) : [])
+    if (inner !== undefined) valuesIn(inner, values);
+  return values;
 }

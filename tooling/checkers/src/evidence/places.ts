@@ -111,7 +111,7 @@ export class Places {
       const beside = this.#keysIn(part, names, place, keys);
       for (const name of names) {
         if (isNumeral(name)) this.#see(Number(name), this.#within(place, NAMES), see, keys);
-        const above = this.#isKeyed ? [...beside, ...this.#keysOf(name, this.#within(place, NAMES))] : keys;
+        const above = this.#isKeyed ? this.#addKeys(beside.slice(), name, this.#within(place, NAMES)) : keys;
         this.#part(part[name] ?? null, this.#field(name, place), see, false, above);
       }
     }
@@ -131,13 +131,12 @@ export class Places {
     const isTuple = isRow || isOfUnlike(list);
     const hasRows = !isTuple && areRows(list);
     const item = this.#within(place, LIST);
-    const beside =
-      isTuple && this.#isKeyed
-        ? [...keys, ...list.flatMap((part, at) => this.#keysOf(part, this.#within(place, at)))]
-        : keys;
+    const beside = isTuple && this.#isKeyed ? keys.slice() : null;
+    if (beside !== null)
+      for (const [at, part] of list.entries()) this.#addKeys(beside, part, this.#within(place, at));
     // By number, since a copy of the list or of its entries would be most of the work.
     for (let at = 0; at < list.length; at++)
-      this.#part(list[at] ?? null, isTuple ? this.#within(place, at) : item, see, hasRows, beside);
+      this.#part(list[at] ?? null, isTuple ? this.#within(place, at) : item, see, hasRows, beside ?? keys);
   }
 
   /** The keys that may stand in a record, beside all else in it. */
@@ -148,18 +147,18 @@ export class Places {
     above: readonly Key[],
   ): readonly Key[] {
     if (!this.#isKeyed) return above;
-    return [
-      ...above,
-      ...names.flatMap((name) => this.#keysOf(record[name] ?? null, this.#field(name, place))),
-    ];
+    const keys = above.slice();
+    for (const name of names) this.#addKeys(keys, record[name] ?? null, this.#field(name, place));
+    return keys;
   }
 
   /** `9`, `log-9`; of a text with several numbers, as `msg/9/3`, each may be the key. */
-  #keysOf(part: ExactJson, place: Place): readonly Key[] {
-    if (typeof part === "number") return [{ text: String(part), place }];
-    if (typeof part !== "string") return NONE;
-    const numbers = part.match(/\d+/g) ?? [part];
-    return numbers.map((text, at) => ({ text, place: text === part ? place : this.#within(place, at) }));
+  #addKeys(keys: Key[], part: ExactJson, place: Place): readonly Key[] {
+    if (typeof part === "number") keys.push({ text: String(part), place });
+    if (typeof part !== "string") return keys;
+    for (const [at, text] of (part.match(/\d+/g) ?? [part]).entries())
+      keys.push({ text, place: text === part ? place : this.#within(place, at) });
+    return keys;
   }
 }
 

@@ -13,6 +13,8 @@
  */
 import { type DropReason, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isSameDatum } from "../datum/identity.ts";
+import { pairCalls } from "../run/calls.ts";
+import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { inBrief } from "./phrase.ts";
@@ -82,12 +84,13 @@ function answered(run: Run, completion: Operation): string {
 }
 
 /** The invocation of a completion; the operation itself if it is one, or if the history lacks it. */
-export function invocationOf({ history }: Run, operation: Operation): Operation {
-  if (operation.type === "invoke") return operation;
-  const isBefore = ({ process, index }: Operation) =>
-    process === operation.process && index < operation.index;
-  return history.findLast(isBefore) ?? operation;
+export function invocationOf(run: Run, operation: Operation): Operation {
+  return invocationsIn(run).get(operation.index) ?? operation;
 }
+
+const invocationsIn = perRun(
+  ({ history }) => new Map(pairCalls(history).map((call) => [call.completion?.index, call.invocation])),
+);
 
 /**
  * A message as a step: `n0 sends n1 "gossip"`, or that it was lost. A message from or to a client becomes the step of its operation.

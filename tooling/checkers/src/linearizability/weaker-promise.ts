@@ -22,8 +22,10 @@ export function isSequential(uses: readonly Use[]): boolean {
     const places = at.places.map((place, client) => {
       const own = clients[client] ?? [];
       // What only looks is placed as soon as it can be: nothing is gained by waiting.
-      const next = own.findIndex((use, turn) => turn >= place && !(use.makes === undefined && fits(use)));
-      return next < 0 ? own.length : next;
+      let next = place;
+      for (let use = own[next]; use !== undefined && use.makes === undefined && fits(use); )
+        use = own[++next];
+      return next;
     });
     const left = places.flatMap((place, client) => clients[client]?.[place] ?? []);
     // What has no completion may never have happened, and is the last of its client.

@@ -89,6 +89,9 @@ function positionAmong(knowledge: Knowledge, sent: readonly SendEvent[]): Positi
   const [first] = sent;
   if (first === undefined) return undefined;
   const type = typeOf(first);
+  const isSaid = (message: SendEvent, field: string) => numberIn(message, field, message.src) !== undefined;
+  if (!Object.keys(first.body ?? {}).some((field) => sent.some((one) => isSaid(one, field))))
+    return undefined;
   const cases = sent.flatMap((message) => {
     const known = knownBy(knowledge, message.src, message.dest, knowledge.journal.sent(message));
     return known.all.length === 0 ? [] : [{ message, known }];
@@ -130,11 +133,12 @@ function knownBy(
   other: string,
   until: Moment = Number.POSITIVE_INFINITY,
 ): Known {
-  const first = [...knowledge.firstHeardBy(node)].filter(([, { at }]) => at < until);
-  const told = knowledge.heardBy(node).filter(({ at, message }) => at < until && message.src === other);
-  return {
-    all: first.map(([{ value }]) => value),
-    given: first.flatMap(([{ value }, { message }]) => (isClient(message.src) ? value : [])),
-    told: told.flatMap(({ facts }) => facts.map(({ value }) => value)),
-  };
+  const known: { [list in keyof Known]: number[] } = { all: [], given: [], told: [] };
+  for (const [{ value }, { at, message }] of knowledge.firstHeardBy(node)) {
+    if (at < until) known.all.push(value);
+    if (at < until && isClient(message.src)) known.given.push(value);
+  }
+  for (const { at, message, facts } of knowledge.heardBy(node))
+    if (at < until && message.src === other) for (const { value } of facts) known.told.push(value);
+  return known;
 }

@@ -4,6 +4,7 @@
  * Elle's cycles run through as many transactions as its search happened to meet, and nobody wants to read them. But where
  * there is a cycle, there is nearly always one of two: a read that missed a write which was over before it began.
  */
+import { getOrAdd } from "../get-or-add.ts";
 import { type ExplainStep, linkOf } from "./cycle-records.ts";
 import { kindOf } from "./graph/cycle-kinds.ts";
 import { type Graph, relationsBetween, relationsOf, subgraph, targetOf } from "./graph/graph.ts";
@@ -33,8 +34,9 @@ export function pairsIn(
   kinds: ReadonlySet<string>,
 ): Alike {
   const graph = subgraph(all, [...all.keys()]);
+  const known = new Map<number, string>();
   const kindOfPair = (there: number, back: number): string | undefined => {
-    const kind = back === 0 ? "" : kindOf([there, back]);
+    const kind = back === 0 ? "" : getOrAdd(known, there * 32 + back, () => kindOf([there, back]));
     return kinds.has(kind) ? kind : undefined;
   };
   const names = new Set<string>();

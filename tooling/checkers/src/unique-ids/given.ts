@@ -8,7 +8,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import type { Cause } from "../causes/cause.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 
 export interface Given {
@@ -18,6 +18,7 @@ export interface Given {
   readonly text: string;
   /** The number that the id is, or the last in it but for the node's name: `id-17`, `17-n0`, `[n0, 17]`. */
   readonly number: number;
+  readonly numbers: () => readonly number[];
   /** When the client asked for it. */
   readonly asked: Nanoseconds;
   /** When the answer went out: the client may have heard it much later. */
@@ -33,6 +34,8 @@ export interface Duplicate {
   readonly all: readonly Given[];
   readonly ones: readonly Given[];
   readonly others: readonly Given[];
+  /** For each id that was given out again, who gave it each time. */
+  readonly givers: readonly (readonly string[])[];
   /** Whether one node gave it out twice. */
   readonly isOne: boolean;
 }
@@ -45,18 +48,16 @@ export function givenBy({ carriers, messages }: Run, { index, value: id, time }:
   const reply = messages.get(answer);
   const text = typeof id === "string" ? id : printEdn(id);
   const asked = messages.get(request)?.at ?? 0;
-  return { node, id, text, number: numberIn(id, node), asked, time: reply?.at ?? time, reply };
+  // `Date.now().toString(36)` has letters, too.
+  const numbers = lazily(() => [
+    ...text.split(/[^0-9a-z]+/i).map((part) => Number.parseInt(part, 36)),
+    ...(text.match(/\d+/g) ?? []).map(Number),
+  ]);
+  return { node, id, text, number: numberIn(id, node), numbers, asked, time: reply?.at ?? time, reply };
 }
 
 function numberIn(id: Datum, node: string): number {
   if (isVector(id)) return numberIn(id.at(-1) ?? null, node);
   const digits = typeof id === "string" ? /\d+(?=\D*$)/.exec(id.replace(node, ""))?.[0] : undefined;
   return typeof id === "number" ? id : Number(digits ?? Number.NaN);
-}
-
-/** For each id that was given out again, who gave it each time. */
-export function giversIn(all: readonly Given[]): readonly (readonly string[])[] {
-  const givers = new Map<string, string[]>();
-  for (const { text, node } of all) getOrAdd(givers, text, (): string[] => []).push(node);
-  return [...givers.values()].filter((nodes) => nodes.length > 1);
 }

@@ -2,7 +2,7 @@
 import { cause } from "../causes/cause.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { bodyField } from "../run/run.ts";
-import { type Given, giversIn, type Why } from "./given.ts";
+import type { Duplicate, Given, Why } from "./given.ts";
 
 /** Above 2^53, about every second id of a node that does not round is no 64-bit float, nor what JavaScript prints for one. */
 export const areFloats: Why = ({ first: { id }, all }) => {
@@ -30,29 +30,32 @@ const UNITS = new Map([
 const LONG = 4;
 const EXACT = 1.6;
 
-/** The numbers in an id. `Date.now().toString(36)` has letters, too. */
-const numbersIn = (text: string): readonly number[] => [
-  ...text.split(/[^0-9a-z]+/i).map((part) => Number.parseInt(part, 36)),
-  ...(text.match(/\d+/g) ?? []).map(Number),
-];
+/** The least and the greatest number of the ids; two of them, as soon as they are known to be further apart than `limit`. */
+function rangeOf(all: readonly Given[], numberOf: (given: Given) => number, limit = Number.MAX_VALUE) {
+  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  for (const given of all) {
+    [least, most] = [Math.min(least, numberOf(given)), Math.max(most, numberOf(given))];
+    if (!(most - least < limit)) break;
+  }
+  return [least, most] as const;
+}
 
 /** The time, exactly or with some chance in it. */
-export const holdTime: Why = ({ all, ones, first }) => {
+export const holdTime: Why = ({ all, givers, ones, first }) => {
   const length = ((all.at(-1)?.time ?? 0) - (all[0]?.time ?? 0)) / 1e9;
-  for (const place of numbersIn(first.text).keys()) {
-    const numberOf = ({ text }: Given) => numbersIn(text)[place] ?? Number.NaN;
+  for (const place of first.numbers().keys()) {
+    const numberOf = ({ numbers }: Given) => numbers()[place] ?? Number.NaN;
     // The time at which a node began does not change.
-    if (new Set(ones.map(numberOf)).size < 2) continue;
+    if (ones.every((one) => Object.is(numberOf(one), numberOf(first)))) continue;
     for (const [unit, text] of UNITS) {
       // In seconds. The run itself begins at 0.
-      const begins = all.map((given) => numberOf(given) / unit - given.time / 1e9);
-      const [least, most] = [Math.min(...begins), Math.max(...begins)];
+      const [least, most] = rangeOf(all, (given) => numberOf(given) / unit - given.time / 1e9, 60);
       const isSince1970 = least > 1.4e9 && most < 3e9 && most - least < 60;
       const isClock = unit > 1 && length > LONG && most - least < EXACT;
       if (isSince1970 || isClock)
         return cause(
           { kind: "hold the time", count: all.length, text, time: 1e9 * (most - least) },
-          `Put ${whatIsMissing(all)} beside it.`,
+          `Put ${whatIsMissing(givers)} beside it.`,
         );
     }
   }
@@ -60,8 +63,7 @@ export const holdTime: Why = ({ all, ones, first }) => {
 };
 
 /** What would tell the ids apart: the node, if two nodes gave the same, and a counter, if one node did. */
-function whatIsMissing(all: readonly Given[]): string {
-  const givers = giversIn(all);
+function whatIsMissing(givers: Duplicate["givers"]): string {
   const isShared = givers.some((names) => new Set(names).size > 1);
   const isRepeated = givers.some((names) => new Set(names).size < names.length);
   return [isShared ? "the node's name" : [], isRepeated ? "a counter" : []].flat().join(" and ");
@@ -85,15 +87,14 @@ export const areDrawn: Why = ({ all }) => {
     last.set(node, number);
     return number < before;
   });
+  if (all.length < 20 || falls.length <= 0.3 * all.length) return false;
   const draws = all.map(({ number }) => number);
   // Of several numbers in an id, another one may tell it apart.
   const isSingle = all.every(({ text, node }) => text.replace(node, "").match(/\d+/g)?.length === 1);
-  const [earlier, number] = [Math.min(...draws), Math.max(...draws)];
+  const [earlier, number] = rangeOf(all, (given) => given.number);
   const [pairs, expected] = [draws.length - new Set(draws).size, draws.length ** 2 / 2 / (number - earlier)];
   return (
-    draws.length >= 20 &&
     isSingle &&
-    falls.length > 0.3 * draws.length &&
     Math.abs(pairs - expected) < 2 * Math.sqrt(expected) &&
     cause(
       { kind: "are drawn", earlier, number, count: draws.length },

@@ -16,7 +16,7 @@ import type { CheckOptions } from "../run/checker.ts";
 import type { Run } from "../run/run.ts";
 import { type Finding, toldLater, type Verdict } from "../verdict.ts";
 import { givenBy } from "./given.ts";
-import { whyDuplicate } from "./why-duplicate.ts";
+import { whyDuplicates } from "./why-duplicate.ts";
 
 /** Maelstrom names so many of the ids that were given out most often. */
 const MOST_NAMED = 48;
@@ -92,12 +92,13 @@ function duplicated(
   // The promise is broken when an id is given for the second time.
   const inOrder = duplicates.toSorted(([, one], [, other]) => (one?.index ?? 0) - (other?.index ?? 0));
   const ids = lazily(() => new Map(acknowledged.map((operation) => [operation, givenBy(run, operation)])));
+  const why = lazily(() => whyDuplicates(run, [...ids().values()]));
   const anomalies = inOrder.map((operations) => () => {
     const told = operations.slice(0, MOST_TOLD);
     const nodes = [...new Set(operations.flatMap(({ index }) => run.carriers.get(index)?.node ?? []))].sort();
     const text = beginning(printEdn(operations[0]?.value ?? null), 3);
     const [first, second] = told.flatMap((operation) => ids().get(operation) ?? []);
-    const { claims, advice } = whyDuplicate(run, [...ids().values()], first, second);
+    const { claims, advice } = why()(first, second);
     const shown = stepsOf(run, claims);
     const answers = told.flatMap((operation, turn) => [
       requestStep(run, operation),

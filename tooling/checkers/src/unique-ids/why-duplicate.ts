@@ -4,8 +4,9 @@ import { overwriting } from "../causes/overwriting.ts";
 import { storeCalls } from "../evidence/store-calls.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import { beginning } from "../finding/phrase.ts";
+import { getOrAdd } from "../get-or-add.ts";
 import type { Run } from "../run/run.ts";
-import { type Duplicate, type Given, giversIn, type Why } from "./given.ts";
+import type { Duplicate, Given, Why } from "./given.ts";
 import { areDrawn, areFloats, goByNumber, haveASign, haveBitsSet, holdTime } from "./made-of.ts";
 
 /** The first that has something to say is told. */
@@ -20,24 +21,27 @@ const CAUSES: readonly Why[] = [
   killedBetween,
 ];
 
-export function whyDuplicate(
-  run: Run,
-  all: readonly Given[],
-  first: Given | undefined,
-  second: Given | undefined,
-): Cause {
-  if (first === undefined || second === undefined || first.node === "") return { claims: [] };
-  if (all.length > 2 && all.every(({ text }) => text === first.text))
-    return cause({ kind: "all are one", count: all.length }, first.id === null ? "Was it not set yet?" : "");
-  const [ones = [], others = []] = [first, second].map(({ node }) =>
-    all.filter((one) => one.node === node).sort((one, other) => one.time - other.time),
-  );
-  const duplicate = { run, first, second, all, ones, others, isOne: first.node === second.node };
-  for (const why of CAUSES) {
-    const reason = why(duplicate);
-    if (reason) return reason;
-  }
-  return duplicate.isOne ? gaveBefore(duplicate) : shareIds(duplicate);
+/** What holds for all ids is found out once, as there may be a hundred duplicates to explain. */
+export function whyDuplicates(run: Run, all: readonly Given[]): (first?: Given, second?: Given) => Cause {
+  const [byText, byNode] = [new Map<string, string[]>(), new Map<string, Given[]>()];
+  for (const { text, node } of all) getOrAdd(byText, text, (): string[] => []).push(node);
+  for (const one of all.toSorted((a, b) => a.time - b.time)) getOrAdd(byNode, one.node, () => []).push(one);
+  const givers = [...byText.values()].filter((nodes) => nodes.length > 1);
+  return (first, second) => {
+    if (first === undefined || second === undefined || first.node === "") return { claims: [] };
+    if (all.length > 2 && byText.size === 1)
+      return cause(
+        { kind: "all are one", count: all.length },
+        first.id === null ? "Was it not set yet?" : "",
+      );
+    const [ones = [], others = []] = [byNode.get(first.node), byNode.get(second.node)];
+    const duplicate = { run, first, second, all, givers, ones, others, isOne: first.node === second.node };
+    for (const why of CAUSES) {
+      const reason = why(duplicate);
+      if (reason) return reason;
+    }
+    return duplicate.isOne ? gaveBefore(duplicate) : shareIds(duplicate);
+  };
 }
 
 /** Nodes that take ids from a service, and take some twice: they write without cas, or ignore a refusal. */
@@ -103,7 +107,7 @@ const isSteady = ([one, two, three]: readonly Given[]): boolean =>
   one !== undefined && two !== undefined && three?.number === 2 * two.number - one.number;
 
 /** Where two nodes give the same id, those before and after it show how each makes them. */
-function shareIds({ all, ones, others, first, second }: Duplicate): Cause {
+function shareIds({ all, givers, ones, others, first, second }: Duplicate): Cause {
   const around = (ids: readonly Given[], id: Given) => {
     const start = Math.max(0, ids.indexOf(id) - 1);
     return ids.slice(start, start + ENOUGH);
@@ -118,7 +122,6 @@ function shareIds({ all, ones, others, first, second }: Duplicate): Cause {
     apart < new Set(all.map(({ node }) => node)).size
       ? "Does each count on by the number of nodes?"
       : "Does one node count on into the numbers of the other?";
-  const givers = giversIn(all);
   const isOnce = givers.every((nodes) => new Set(nodes).size === nodes.length);
   // Random numbers fall as often as they rise.
   const falls = ones.filter(({ text }, turn) => text < (ones[turn - 1]?.text ?? ""));

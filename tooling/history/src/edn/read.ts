@@ -84,11 +84,10 @@ const CHARACTERS: { readonly [name: string]: string } = {
   formfeed: "\f",
 };
 
-/** What ends a word: 2 for the code of a blank, 1 for that of a bracket and the like. A list, as every character is looked up. */
-const ENDS = Uint8Array.from({ length: 128 }, (_, code) => {
-  const character = String.fromCharCode(code);
-  return " ,\t\n\v\f\r".includes(character) ? 2 : Number('"()[]{};\\'.includes(character));
-});
+/** What ends a word: 2 for the code of a blank, 1 for that of a bracket and the like. It has all codes: a miss would slow every lookup. */
+const ENDS = new Uint8Array(2 ** 16);
+for (const blank of " ,\t\n\v\f\r") ENDS[blank.charCodeAt(0)] = 2;
+for (const delimiter of '"()[]{};\\') ENDS[delimiter.charCodeAt(0)] = 1;
 
 const FLOATS: { readonly [name: string]: number } = {
   "#NaN": Number.NaN,
@@ -104,6 +103,8 @@ const RATIO = /^([-+]?\d+)\/(\d+)$/;
 class Reader {
   readonly #text: string;
   readonly #isJson: boolean;
+  /** A history repeats a dozen keywords, and a name that was a key before is quicker to use as one. */
+  readonly #keywords = new Map<string, Keyword>();
   #at = 0;
   #depth = 0;
 
@@ -162,7 +163,7 @@ class Reader {
 
   /** Skips blanks, commas (blanks in EDN), JSON's colons, comments, and forms discarded by `#_`. */
   #skipBlanks(): void {
-    for (;;) {
+    while (this.#at < this.#text.length) {
       const code = this.#text.charCodeAt(this.#at);
       if (ENDS[code] === 2 || (this.#isJson && code === 0x3a) /* : */) {
         this.#at++;
@@ -270,9 +271,13 @@ class Reader {
   #atom(): Datum {
     const start = this.#at;
     const token = this.#token();
+    const known = this.#keywords.get(token);
+    if (known !== undefined) return known;
     if (token.startsWith(":")) {
       if (token.length === 1) throw this.#error("a : is followed by no name", start);
-      return new Keyword(token.slice(1));
+      const keyword = new Keyword(token.slice(1));
+      this.#keywords.set(token, keyword);
+      return keyword;
     }
     if (/^[-+]?\d/.test(token)) return this.#number(token, start);
     if (token === "nil" || (this.#isJson && token === "null")) return null;

@@ -101,7 +101,8 @@ export function operationFields(datum: Datum): DatumRecord {
  * @throws {OperationFieldError} naming the key that is missing or is not what it should be
  */
 export function operationFrom(datum: Datum, index: number): Operation {
-  const { type, process, f, value = null, ...map } = operationFields(datum);
+  const map = operationFields(datum);
+  const { type, process, f, value = null } = map;
   const exception = exceptionFrom(map.exception);
   // Nanoseconds since 1970 are more than a double can count; that they are rounded to some hundreds does no harm.
   const time = typeof map.time === "bigint" ? Number(map.time) : integerOf(map.time);

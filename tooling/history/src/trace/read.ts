@@ -134,8 +134,8 @@ const FAULTS: { readonly [fault: string]: Shape } = {
 /** @throws {Error} naming the first field that is not as it should be */
 function expectShape<Wanted>(value: unknown, shape: Shape): asserts value is Wanted {
   if (!isFields(value)) throw new Error("there should be an object");
-  for (const [name, [should, is]] of Object.entries(shape))
-    if (!is(value[name])) throw new Error(`${name} should be ${should}`);
+  for (const name in shape)
+    if (shape[name]?.[1](value[name]) === false) throw new Error(`${name} should be ${shape[name][0]}`);
 }
 
 function isFields(value: unknown): value is Fields {

@@ -107,7 +107,7 @@ function searchComponent(graph: Graph, selfReader: number, budget: number): Omit
   const search = new CycleSearch(graph, budget);
   const implied = new Set<string>();
   for (const { suffix, order } of VARIANTS) {
-    if (order !== 0 && !graph.flat().some((edge) => relationsOf(edge) === order)) continue;
+    if (order !== 0 && !graph.some((edges) => edges.some((edge) => relationsOf(edge) === order))) continue;
     for (const [kind, find] of Object.entries(SEARCHES)) {
       const name = kind + suffix;
       if (implied.has(name)) continue;

@@ -22,6 +22,10 @@ export class CycleSearch {
   isExhausted = false;
   readonly #graph: Graph;
   readonly #budget: number;
+  /** For each vertex, the number of the last search that reached it, and from where. */
+  readonly #reached: Int32Array;
+  readonly #before: Int32Array;
+  #searches = 0;
   #left = 0;
 
   /**
@@ -31,6 +35,8 @@ export class CycleSearch {
   constructor(graph: Graph, budget: number) {
     this.#graph = graph;
     this.#budget = budget;
+    this.#reached = new Int32Array(graph.length);
+    this.#before = new Int32Array(graph.length);
   }
 
   /** A shortest cycle of edges with one of `relations`. One is found whenever there is one. */
@@ -42,9 +48,9 @@ export class CycleSearch {
 
   /** A shortest cycle of an anti-dependency and edges with one of `relations`. */
   withAntiDependency(relations: number, accepts?: (cycle: Cycle) => boolean): Cycle | null {
-    const ways = this.#graph.flatMap((edges, to) =>
-      edges.flatMap((edge) => (relationsOf(edge) === RW ? { from: targetOf(edge), to } : [])),
-    );
+    const ways: Way[] = [];
+    for (const [to, edges] of this.#graph.entries())
+      for (const edge of edges) if (relationsOf(edge) === RW) ways.push({ from: targetOf(edge), to });
     return this.#closing(ways, relations, accepts);
   }
 
@@ -57,11 +63,9 @@ export class CycleSearch {
    */
   withAntiDependenciesApart(relations: number): Cycle | null {
     const pairs = this.#graph.flatMap((edges): Graph => {
-      const all = edges.flatMap((edge) => {
-        const to = 2 * targetOf(edge);
-        if (relationsOf(edge) === RW) return edgeTo(to + 1, RW);
-        return (edge & relations) === 0 ? [] : edgeTo(to, WW);
-      });
+      const all = edges
+        .filter((edge) => (edge & (relations | RW)) !== 0)
+        .map((edge) => (edge & RW ? edgeTo(2 * targetOf(edge) + 1, RW) : edgeTo(2 * targetOf(edge), WW)));
       return [all, all.filter((edge) => relationsOf(edge) !== RW)];
     });
     const verticesOf = (cycle: Cycle) => cycle.map((pair) => pair >> 1);
@@ -95,7 +99,8 @@ export class CycleSearch {
 
   /** The vertices of a shortest way, if there are fewer than `limit`. */
   #shortestWay({ from, to }: Way, relations: number, limit: number, isFrugal: boolean): Cycle | null {
-    const before = new Map<number, number | undefined>([[from, undefined]]);
+    const [reached, before, search] = [this.#reached, this.#before, ++this.#searches];
+    reached[from] = search;
     let shell = [from];
     for (let length = from === to ? 1 : 2; shell.length > 0 && length < limit; length++) {
       const next: number[] = [];
@@ -107,12 +112,12 @@ export class CycleSearch {
           const other = targetOf(edge);
           if (other === to) {
             const way = from === to ? [] : [to];
-            for (let one: number | undefined = vertex; one !== undefined; one = before.get(one))
-              way.push(one);
-            return way.reverse();
+            for (let one = vertex; one !== from; one = before[one] ?? from) way.push(one);
+            return [from, ...way.reverse()];
           }
-          if (before.has(other)) continue;
-          before.set(other, vertex);
+          if (reached[other] === search) continue;
+          reached[other] = search;
+          before[other] = vertex;
           next.push(other);
         }
       shell = next;

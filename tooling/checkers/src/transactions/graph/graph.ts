@@ -49,21 +49,25 @@ export class GraphBuilder {
 /** The part of a graph between some of its vertices, which are numbered in the order given; edges between the same two are one. */
 export function subgraph(graph: Graph, vertices: readonly number[]): Graph {
   const numbers = new Map(vertices.map((vertex, number) => [vertex, number]));
+  // For each target, its place in the list that had it last.
+  const places = new Int32Array(vertices.length);
   return vertices.map((vertex) => {
-    const after = new Map<number, number>();
+    const edges: Edge[] = [];
     for (const edge of graph[vertex] ?? []) {
       const to = numbers.get(targetOf(edge));
-      if (to !== undefined && targetOf(edge) !== vertex)
-        after.set(to, (after.get(to) ?? 0) | relationsOf(edge));
+      if (to === undefined || targetOf(edge) === vertex) continue;
+      const place = places[to] ?? 0;
+      const known = place < edges.length ? (edges[place] ?? -1) : -1;
+      if (targetOf(known) === to) edges[place] = known | relationsOf(edge);
+      else places[to] = edges.push(edgeTo(to, relationsOf(edge))) - 1;
     }
-    return [...after].map(([to, relations]) => edgeTo(to, relations));
+    return edges;
   });
 }
 
 /** The relations by which one vertex comes before another; 0 if there are none. */
 export function relationsBetween(graph: Graph, from: number, to: number): number {
-  return (graph[from] ?? []).reduce(
-    (all, edge) => (targetOf(edge) === to ? all | relationsOf(edge) : all),
-    0,
-  );
+  let relations = 0;
+  for (const edge of graph[from] ?? []) if (targetOf(edge) === to) relations |= relationsOf(edge);
+  return relations;
 }
