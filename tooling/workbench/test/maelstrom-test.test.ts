@@ -98,7 +98,7 @@ describe.concurrent("a run that comes to its end", () => {
     );
     const { code, out } = await run(replaying(valid, { STAND_IN_LOG: log }), ...echo, "--", "never");
     expect(code).toBe(0);
-    expect(out).toMatch(/WARNING {2}n1 printed text to stdout, where only messages may stand\./);
+    expect(out).toMatch(/WARNING {2}n1 printed text to stdout, which is only for messages\./);
     expect(out).toContain("stdout: got an echo");
     expect(out).toMatch(/Maelstrom never reads a\s+node\s+again\s+after\s+that/);
   });
@@ -186,7 +186,7 @@ describe.concurrent("a run that Maelstrom does not judge", () => {
     writeFileSync(broken, "#!/bin/sh\nexec no-such-interpreter\n", { mode: 0o755 });
     const { code, out } = await run(replaying(valid), "-w", "echo", "--node-count", "1", "--bin", broken);
     expect(code).toBe(255);
-    expect(out).toMatch(/\n\nStderr {6}n0, the last of 1 lines: .*no-such-interpreter/);
+    expect(out).toMatch(/\n\nStderr {6}n0: .*no-such-interpreter/);
   });
 
   it("although its launcher says so: without a run there is nothing but its word", async () => {

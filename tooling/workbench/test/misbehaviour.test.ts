@@ -25,9 +25,9 @@ const misdeeds: readonly Misdeed[] = [
   {
     mode: "exit",
     code: 255,
-    verdict: ['INVALID  n0 ended by itself, with status 3: "cannot go on: the disk is full".', time],
+    verdict: ['INVALID  n0 exited with status 3: "cannot go on: the disk is full".', time],
   },
-  { mode: "exit-quietly", code: 255, verdict: ["n0 ended by itself, with status 0", time] },
+  { mode: "exit-quietly", code: 255, verdict: ["n0 exited with status 0", time] },
   { mode: "hang", code: 0, verdict: ["WARNING  n0 stopped answering", time] },
   { mode: "flood", code: 1, verdict: ["n0", time, "noise noise"] },
   { mode: "not-json", code: 1, verdict: ["n0 printed text to stdout", '"got an echo, answering"', time] },

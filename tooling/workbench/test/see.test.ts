@@ -48,7 +48,7 @@ it("plays a broken run, the same one mended, and a counter that forgets", async 
   const { code, out } = await type("demo");
   expect(code).toBe(0);
   expect(out).toMatch(
-    /never heard of .*Every value reached all 5 nodes.*the adds make.*run glomers serve\.$/ms,
+    /never heard of .*Every value reached all 5 nodes.*the adds sum to.*run glomers serve\.$/ms,
   );
   const pages = [...out.matchAll(/file:\S+/g)].map(([address]) => fileURLToPath(address));
   expect(pages.map((page) => existsSync(page) && page.startsWith(join(path, "store")))).toEqual([

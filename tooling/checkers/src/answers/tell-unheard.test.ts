@@ -15,7 +15,7 @@ function said(...answer: Said): readonly string[] {
 test("an answer whose in_reply_to is a string", () => {
   expect(said("n0", "c1", echoOk("1"))).toEqual([
     `n0 answered an echo request with in_reply_to as a string, "1".
-It must be 1, the msg_id of the request. Clients drop such an answer, and whoever asked waits in vain.
+It must be 1, the msg_id of the request. The client drops such an answer and keeps waiting.
 0.000 request: c1 sends n0 "echo"
 0.001 answer: n0 answers, in_reply_to "1" ✗ ←`,
   ]);

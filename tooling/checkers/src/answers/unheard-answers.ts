@@ -17,7 +17,7 @@ import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
 
-const DROPPED = "Clients drop such an answer, and whoever asked waits in vain.";
+const DROPPED = "The client drops such an answer and keeps waiting.";
 const SWAP = "The src of an answer is the dest of its request, and the other way round.";
 
 /** A warning for each node that answered past its clients: Maelstrom does not mind, and waits until the time is up. */
@@ -66,7 +66,7 @@ function whatIsWrong({ request, msgId, answer }: Unheard, given: unknown): Omit<
   return {
     headline,
     claims: [wanted, { kind: "has it itself", number: given, messages: [answer.id] }],
-    advice: "Does it copy its own msg_id, or overwrite the request's before it copies that?",
+    advice: "Does it set msg_id before it copies the request's msg_id to in_reply_to?",
   };
 }
 

@@ -68,8 +68,9 @@ export const COMMON_CLAIMS = {
       return `${c.from} sent ${c.to} a message with ${named(c)} in it${c.reason === null ? ", but it was lost" : HINDRANCES[c.reason]}.`;
     const told = `${c.from} told ${c.to} of ${named(c)}`;
     if (c.times === 1 && c.reason !== null && c.isOver) return `${told} ${ONLY_ONCE[c.reason]}.`;
-    const how = c.reason === null ? ", and no such message arrived" : HINDRANCES[c.reason];
-    return `${told} ${often(c.times)}${how}${c.isOver ? ", and never again" : ""}.`;
+    const how =
+      c.reason === null || c.reason === "loss" ? ", but no such message arrived" : HINDRANCES[c.reason];
+    return `${c.from} tried ${often(c.times)} to tell ${c.to} of ${named(c)}${how}${c.isOver ? ", and never again" : ""}.`;
   },
   "then answered": (c: Gift & Of<"from" | "to" | "by" | "text">): string =>
     `After ${c.by}'s "${c.text}" for it, ${c.from} never told ${c.to} of ${named(c)} again.`,
@@ -79,10 +80,13 @@ export const COMMON_CLAIMS = {
   "empty field": (c: Of<"type" | "name" | "text" | "count">): string =>
     `All ${c.count} "${c.type}" messages have "${c.name}": ${c.text}.`,
   "told nobody": "{node} had {value}, but told no other node.",
+  "fell silent": "{node} sent other nodes nothing after {at}, and got {value} only later.",
+  logged: "{node} logged: {text}.",
+  "all from": "Each of the {count} values from {number} up is missing on some node.",
+  "overtaken on its way": "A later message from {from} had overtaken it.",
   "never told": "{from} knew of {value} and told {to} of other values, but never of this one.",
   "not in the answer": ({ from, to, text, ...gift }: Gift & Of<"from" | "to" | "text">): string =>
     `${from} asked ${to} with ${text}, and the answer lacks ${named(gift)}, though ${to} knew of it.`,
-  "told it nothing": `{from} told {other} of {value}, but sent {to} "{text}" without any value.`,
   "none told": "{value} reached {holders}, but none of them told {lacking}.",
 } as const;
 

@@ -1,15 +1,11 @@
-/** The rule by which a box drops a fact, as claims. */
-import type { SendEvent } from "@gossip-glomers/history";
 import type { Fact } from "../evidence/facts.ts";
-import { Journal, typeOf } from "../evidence/journal.ts";
+import { Journal } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import { messageStep } from "../finding/steps.ts";
 import { isClient, type Run } from "../run/run.ts";
 import { type Box, lossOf } from "./box.ts";
 import { type Explanation, namesOf } from "./missing.ts";
 import type { Terms } from "./rule.ts";
 import { RULES, type RuleName } from "./rules.ts";
-import { contentIn } from "./story.ts";
 
 /** A rule that does as the node did. */
 interface Fit {
@@ -40,8 +36,6 @@ export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "l
   const journal = Journal.of(run);
   const death = loss?.kind === "killed" ? journal.timeOf(loss.at) : undefined;
   const { advice, what } = RULES[rule];
-  // Steps stand in the order of sending, but it matters what the node got first.
-  const isLate = (one: SendEvent) => one.at < entered.at && journal.arrived(one) > journal.arrived(entered);
   if (what === undefined && to !== null)
     return { claims: [{ kind: "never told", from: node, to, ...namesOf(fact) }], advice };
   return {
@@ -49,19 +43,9 @@ export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "l
     advice,
     // What was not kept at all went wrong inside, where nobody sees it.
     ...(loss?.message === undefined || loss.message === entered ? {} : { guilty: loss.message.id }),
-    steps: [
-      ...[loss?.message ?? []]
-        .flat()
-        .filter(isLate)
-        .map((one) => {
-          const content = contentIn(one) || `"${typeOf(one)}"`;
-          const sentence = `${one.src} sends ${one.dest} ${content}, which arrives after ${fact.value}`;
-          return messageStep(run, one, { sentence });
-        }),
-      ...faultsIn(run)
-        .filter((step) => step.node === node && step.at === death)
-        .map((step) => ({ ...step, isGuilty: true })),
-    ],
+    steps: faultsIn(run)
+      .filter((step) => step.node === node && step.at === death)
+      .map((step) => ({ ...step, isGuilty: true })),
   };
 }
 

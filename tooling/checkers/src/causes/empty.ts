@@ -24,7 +24,7 @@ export function alwaysEmpty(run: Run, node: string, after: SendEvent | undefined
     const text = textIn(first, name);
     return cause(
       { kind: "empty field", type, name, text, count: alike.length, messages: [first.id] },
-      text === "{}" ? "JSON makes {} of a Set or a Map: send a list, such as [...set]." : "",
+      text === "{}" ? "JSON turns a Set or a Map into {}: send a list, such as [...set]." : "",
     );
   }
   return undefined;

@@ -1,4 +1,5 @@
 /** Why a node that had a fact does not show it: the rule by which it keeps what it does, if one fits. */
+import type { SendEvent } from "@gossip-glomers/history";
 import type { Moment } from "../evidence/journal.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
@@ -50,9 +51,17 @@ export function whyInside(missing: Missing): Explanation | undefined {
     shown === undefined
       ? { kind: "not shown", node, from, ...namesOf(fact), messages }
       : { kind: "shown before", node, ...namesOf(fact), at: shown };
+  const { journal } = knowledge;
+  const isAhead = (one: SendEvent) =>
+    one.id > (first?.id ?? 0) && journal.arrived(one) < timeAt(node) && knowledge.isTelling(one);
+  const ahead = from === null || shown !== undefined ? undefined : journal.between(from, node).find(isAhead);
+  if (from !== null && ahead !== undefined) {
+    const order: Claim = { kind: "overtaken on its way", from, messages: [...messages, ahead.id] };
+    return { link, claims: [claim, order], advice: "Does it drop what arrives out of order?" };
+  }
   const advice =
     shown === undefined
-      ? "Is it not kept, is it left out, or is the answer an old copy?"
-      : "Did something take its place, or is it only left out of the answer?";
+      ? "Does it drop the value, leave it out of reads, or answer from an old copy?"
+      : "Was it overwritten, or only left out of the answer?";
   return { link, claims: [claim], advice };
 }

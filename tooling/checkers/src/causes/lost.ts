@@ -54,12 +54,12 @@ export function whyLost(missing: Missing): Explanation | undefined {
     after === undefined ? [vain] : [vain, { kind: "then answered", ...after, from, to, ...namesOf(fact) }];
   const advice =
     answer !== undefined
-      ? "Each node must acknowledge it."
+      ? "Retry until each node has acknowledged it."
       : habit === "gives up"
-        ? `Does it give up after ${times} tries? Go on until it is acknowledged.`
+        ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
         : times === 1
           ? "Send it again until it is acknowledged."
-          : `Go on until ${to} acknowledges exactly that.`;
+          : `Retry until ${to} acknowledges this very value.`;
   return {
     link: { kind: "lost", from, to },
     claims,

@@ -2,10 +2,10 @@
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { typeOf } from "../evidence/journal.ts";
 import type { Knowledge } from "../evidence/knowledge.ts";
+import { contentIn } from "../finding/content-steps.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
-import { contentIn } from "./story.ts";
 
 /** So many answers are compared, and nearly all of them must have come soon: what others send of their own accord comes at any time. */
 const MOST_COMPARED = 200;

@@ -30,8 +30,7 @@ export const REGISTER_CLAIMS = {
     `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}: no order of all requests fits both what these found and when.`,
   "nobody wrote it again": "No change to {content} was confirmed in between.",
 
-  "never refused":
-    "{count} changes {text} were confirmed, and none was refused because another value was there.",
+  "never refused": "{count} changes {text} were confirmed, and not one got error 22.",
   "confirmed meanwhile":
     "While {node} still had a cas from {before} to answer, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
 
@@ -44,8 +43,6 @@ export const REGISTER_CLAIMS = {
 
   "did not ask the service":
     "{from} had put {content} into {service}. {node} did not look there, and answered with what it remembered.",
-  "old answer of a service":
-    "{service} told {node} that key {key} is {content}, although {newer} had been there for {time}.",
   apart:
     "What {node}'s clients found fits together, all {count} times, and so does what all others found, but not both.",
   "confirmed too soon":
@@ -54,14 +51,14 @@ export const REGISTER_CLAIMS = {
 
   "confirmed too":
     "{node} answered {client}'s change to {content} with an error, and then confirmed it, too.",
-  "refused yet done": "{node} refused to {text}, but it was done.",
+  "refused yet done": "{node} refused to {text}, but the change was applied.",
   "another did it": ({
     node,
     other,
     code,
     isLate,
   }: Of<"node" | "other"> & { code: number; isLate: boolean }) =>
-    `${node} ${isLate ? `gave up waiting for ${other} and ` : ""}answered error ${code}, which means: surely not done. But ${other} did it.`,
+    `${node} ${isLate ? `gave up waiting for ${other} and ` : ""}answered error ${code}, which means that it definitely did not happen. But ${other} applied the change.`,
   "was refused": "But {node} refused one with error {number}.",
   "did it once": "{node} asked {other} more than once, and {other} both did it and refused it.",
 } as const;

@@ -29,7 +29,7 @@ export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "
   const messages = [id, list.id, ...(word.message === undefined ? [] : [word.message.id])];
   return {
     claims: [{ kind: "replaced", ...brought, by: list.src, hasMore, isRead, messages }],
-    advice: "Does that list take the place of its own? Join both.",
+    advice: "Does that list replace its own? Merge the two instead.",
     guilty: list.id,
   };
 }

@@ -2,10 +2,9 @@
 import type { Fact } from "../evidence/facts.ts";
 import type { Box, BoxEvent, Model } from "./box.ts";
 
-/** What a rule may be about: one type of message, one of its fields, a number, a time. */
+/** What a rule may be about: one type of message, or a time. */
 export interface Terms {
   readonly type?: string;
-  readonly field?: string;
   readonly number?: number;
   readonly isGreatest?: boolean;
 }

@@ -4,16 +4,14 @@
  */
 import type { Fact } from "../evidence/facts.ts";
 import { typeOf } from "../evidence/journal.ts";
-import { bodyField } from "../run/run.ts";
-import { keeping, type Rule } from "./rule.ts";
-import { answersIn, markersIn } from "./terms.ts";
+import type { Box } from "./box.ts";
+import { keeping, type Rule, type Terms } from "./rule.ts";
 
 export type RuleName =
   | "all but 0"
   | "only from clients"
   | "all but 31"
   | "after a place in order"
-  | "spent on its way"
   | "since it was killed"
   | "cleared by an answer";
 
@@ -30,7 +28,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
   "only from clients": {
     model: keeping(({ facts, isOwn }) => (isOwn ? facts : [])),
     what: () => "only what its own clients gave it",
-    advice: "What it hears from others matters as much.",
+    advice: "Values from other nodes must be kept and passed on, too.",
     cases: 1,
   },
 
@@ -38,7 +36,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     model: keeping(({ facts }) => facts.filter(({ value }) => value % 32 !== 31)),
     what: () => "none of 31, 63, 95 and so on",
     advice:
-      "Are values bits of 32-bit numbers? The last bit makes them negative: test for `!== 0`, not `> 0`.",
+      "Are values bits of 32-bit numbers? The highest bit makes them negative: test for `!== 0`, not `> 0`.",
     isOfValues: true,
     cases: 1,
   },
@@ -70,17 +68,6 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     advice: "Does it tell only values above some mark? A smaller one may come later.",
   },
 
-  "spent on its way": {
-    terms: markersIn,
-    model:
-      ({ field = "", number }) =>
-      ({ message, facts }) =>
-        message !== undefined && bodyField(message, field) === number ? [] : facts,
-    what: ({ field, number }) => `nothing that came to it with "${field}" ${number}`,
-    advice: "Is that limit too low for this network?",
-    cases: 1,
-  },
-
   "since it was killed": {
     terms: ({ events }) => events.flatMap(({ kind, at }) => (kind === "killed" ? [{ number: at }] : [])),
     model: () => (event, have) => {
@@ -101,7 +88,15 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
         return facts;
       },
     what: ({ type }) => `nothing that waited when its "${type}" arrived`,
-    deed: ({ type }, to) => `forgets all that waits for ${to} whenever it handles ${to}'s "${type}"`,
-    advice: "Clear only what was acknowledged, not what has come in meanwhile.",
+    deed: ({ type }, to) => `forgets everything queued for ${to} whenever it handles ${to}'s "${type}"`,
+    advice: "Remove only what was acknowledged, not what was queued since.",
   },
 };
+
+/** The types of the messages by which the other node may confirm what it was told. */
+function answersIn({ events, to }: Box): readonly Terms[] {
+  const answers = events.flatMap(({ kind, message, doesTell }) =>
+    kind === "in" && message?.src === to && !doesTell ? typeOf(message) : [],
+  );
+  return [...new Set(answers)].map((type) => ({ type }));
+}

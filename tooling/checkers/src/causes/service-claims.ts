@@ -1,5 +1,9 @@
 /** What may be claimed of nodes that keep values at a service, and the words for it. See claims.ts. */
-import { type ExactJson, isExactList, printExactJson } from "@gossip-glomers/history";
+
+import type { ExactJson } from "@gossip-glomers/history";
+import { seconds } from "../finding/phrase.ts";
+import { before, said } from "../finding/words.ts";
+import type { Of } from "./say.ts";
 
 /** A node that changed what a service has. */
 interface Change {
@@ -17,18 +21,25 @@ interface Overwriting extends Change {
 
 /** `4 over n2's 6` */
 export const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
-  `${said(value)} over ${by === node ? "its own" : `${by}'s`} ${said(lost)}`;
+  `${said(value, lost)} over ${by === node ? "its own" : `${by}'s`} ${said(lost, value)}`;
 
 export const SERVICE_CLAIMS = {
   "wrote over": (c: Overwriting & { readonly isBlind: boolean }): string =>
     `${c.node} wrote ${overText(c)} at ${c.service}${c.isBlind ? ", without reading first what was there" : ""}.`,
 
   "wrote over newer": (c: Overwriting & { readonly read: ExactJson }): string => {
-    const read = c.read === null ? `found nothing in ${c.service}` : `read ${said(c.read)} from ${c.service}`;
-    return `${c.node} ${read}, and later stored ${said(c.value)}. By then, ${c.by === c.node ? "it" : c.by} had stored ${said(c.lost)} there.`;
+    const read =
+      c.read === null ? `found nothing in ${c.service}` : `read ${said(c.read, c.lost)} from ${c.service}`;
+    return `${c.node} ${read}, and later stored ${said(c.value, c.read)}. By then, ${c.by === c.node ? "it" : c.by} had stored ${said(c.lost, c.read)} there.`;
   },
   overtaken: (c: Overwriting): string =>
     `${c.node} asked ${c.service} to store ${said(c.value)}, and then ${c.by === c.node ? "" : `${c.by} asked for `}${said(c.lost)}. The older request was carried out last.`,
+
+  "wrote after a restart": (c: Overwriting & Of<"at">): string =>
+    `${c.node} was killed at ${seconds(c.at)}. After its restart it wrote ${overText(c)} at ${c.service}.`,
+  /** @param c `value` is what the service answered, and `lost` what it had been given last */
+  "old answer": (c: Overwriting & Of<"time"> & { readonly key: string | undefined }): string =>
+    `${c.service} answered ${c.node}'s read with ${said(c.value, c.lost, c.key)}, although ${c.by} had stored ${said(c.lost, c.value, c.key)} there ${before(c.time)}.`,
 
   /** @param c `from` is what a cas expected, `found` what was there, and `gift` what a client had given */
   "ignored a refusal": (
@@ -40,20 +51,8 @@ export const SERVICE_CLAIMS = {
       readonly isAdd: boolean;
     },
   ): string => {
-    const change = c.type === "cas" ? `cas from ${said(c.from)} to` : c.type;
-    const why = c.type === "cas" ? `, since it held ${said(c.found)}` : "";
-    return `${c.node} acknowledged ${c.isAdd ? "an add of " : ""}${c.gift}, but ${c.service} refused its ${change} ${said(c.value)}${why}.`;
+    const change = c.type === "cas" ? `cas from ${said(c.from, c.value)} to` : c.type;
+    const why = c.type === "cas" ? `, as the value was ${said(c.found, c.from)}` : "";
+    return `${c.node} acknowledged ${c.isAdd ? "an add of " : ""}${c.gift}, but ${c.service} refused its ${change} ${said(c.value, c.from)}${why}.`;
   },
 };
-
-/** So much of a value fits into a sentence. */
-const LONGEST_VALUE = 20;
-const LAST_ITEMS = 3;
-
-/** A value as a sentence has it; where there was none, there was nothing. Of a long list the end matters, as it grows there. */
-export function said(value: ExactJson | undefined): string {
-  const text = value === undefined || value === null ? "nothing" : printExactJson(value);
-  if (text.length <= LONGEST_VALUE) return text;
-  const end = isExactList(value) ? `[…,${value.slice(-LAST_ITEMS).map(printExactJson).join()}]` : "";
-  return end !== "" && end.length <= LONGEST_VALUE ? end : `${text.slice(0, LONGEST_VALUE - 1)}…`;
-}

@@ -4,9 +4,12 @@
  * A node that loses an update has read a value, and by the time it writes there is another one. What it had read, and what became of
  * that, tells why.
  */
+import { isSameDatum } from "../datum/identity.ts";
 import { mentions } from "../evidence/content.ts";
 import type { Fact } from "../evidence/facts.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { faultsIn } from "../finding/fault-steps.ts";
+import type { Run } from "../run/run.ts";
 import { type Cause, cause } from "./cause.ts";
 import type { Explanation, Missing } from "./missing.ts";
 import { overwriting } from "./overwriting.ts";
@@ -18,7 +21,16 @@ export function whyLostAtService(
   missing: Lost,
   calls: readonly StoreCall[] = storeCalls(missing.knowledge.run),
 ): Explanation | undefined {
-  return takenAway(calls, missing) ?? refused(calls, missing);
+  const { fact, origin, lacking } = missing;
+  const last = calls.findLast(({ type, node }) => type === "read" && lacking.includes(node));
+  const old = last && has(last.previous, fact) && !has(last, fact) ? oldAnswer(last) : undefined;
+  const stale = old &&
+    last && {
+      link: { kind: "untold", from: origin, to: last.service } as const,
+      guilty: last.answer.id,
+      ...old,
+    };
+  return takenAway(calls, missing) ?? refused(calls, missing) ?? stale;
 }
 
 /** Whether a call read a fact, or was to store it. */
@@ -41,10 +53,12 @@ export function writtenOver(call: StoreCall): Cause | undefined {
   if (claim === undefined) return undefined;
   const isOwn = call.previous?.node === call.node;
   if (claim.kind === "overtaken" && isOwn) return cause(claim, "Wait for the answer before you store again.");
+  if (isOwn && call.previous?.value !== call.seen?.value)
+    return cause(claim, "Finish one change before the next begins.");
   if (call.seen === undefined && call.value === 0) return cause(claim, "Store 0 only if nothing is there.");
   if (call.seen === undefined) return cause(claim, "Read first, and use a cas.");
   if (claim.kind === "wrote over") return cause(claim, "Does it add to what it read last?");
-  return cause(claim, isOwn ? "Finish one change before the next begins." : "A cas would have noticed.");
+  return cause(claim, "A cas would have noticed.");
 }
 
 /** Every attempt to store it was refused, and a client was told that all was well. */
@@ -62,6 +76,34 @@ export function ignoredRefusal(call: StoreCall, gift: number, isAdd: boolean): C
   const change = { node, service, type, value, from, found: previous?.value ?? null, gift, isAdd };
   return cause(
     { kind: "ignored a refusal", ...change, messages: [request.id, answer.id] },
-    "Read and try again until it is done, and confirm only then.",
+    "Read again and retry until the cas succeeds, and only then confirm.",
+  );
+}
+
+/** A read that a service answered from an old state. */
+export function oldAnswer(call: StoreCall, key?: string): Cause | undefined {
+  const { type, node, service, value = null, previous, answer } = call;
+  if (type !== "read" || previous === undefined || isSameDatum(value, previous.value)) return undefined;
+  const newer = { by: previous.node, lost: previous.value ?? null, time: answer.at - previous.answer.at };
+  const remedy = service === "seq-kv" ? "Write to it before reading, check with a cas," : "Ask again,";
+  return cause(
+    { kind: "old answer", node, service, key, value, ...newer, messages: [previous.request.id, answer.id] },
+    `${service} may return old values. ${remedy} or use lin-kv.`,
+  );
+}
+
+/** A change by which a node replaced what it had stored before it was killed. */
+export function afterRestart(run: Run, call: StoreCall): Cause | undefined {
+  const { node, service, value = null, previous, request, isDone, type } = call;
+  if (type === "read" || !isDone || previous?.node !== node) return undefined;
+  const kill = faultsIn(run).find(
+    (step) =>
+      step.role === "killed" && step.node === node && step.at > previous.request.at && step.at < request.at,
+  );
+  if (kill === undefined || isSameDatum(value, previous.value)) return undefined;
+  const over = { node, service, value, by: node, lost: previous.value ?? null, at: kill.at };
+  return cause(
+    { kind: "wrote after a restart", ...over, messages: [previous.request.id, request.id] },
+    "Does it load all that it had stored before it writes again?",
   );
 }

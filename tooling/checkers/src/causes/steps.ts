@@ -1,11 +1,11 @@
 /** The messages that claims name as steps of a story. The last of them went wrong. */
 import { isBetweenNodes } from "../evidence/journal.ts";
+import { contentIn, contentStep } from "../finding/content-steps.ts";
 import { messageStep } from "../finding/steps.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import type { Claim } from "./claims.ts";
 import { overText } from "./service-claims.ts";
-import { contentIn, contentStep } from "./story.ts";
 
 export function stepsOf(run: Run, claims: readonly Claim[]): readonly StoryStep[] {
   const steps = claims.flatMap((claim) => {

@@ -1,15 +1,15 @@
 /** The steps of a story, for all workloads: how a fact came as far as it did, and where it was dropped. */
-import { type ExactJson, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+
+import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import { mentions } from "../evidence/content.ts";
-import { isBetweenNodes, isService, typeOf } from "../evidence/journal.ts";
-import { MISSING } from "../evidence/store-calls.ts";
+import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
+import { contentStep, fateOf } from "../finding/content-steps.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import { count } from "../finding/phrase.ts";
 import { answerStep, messageStep } from "../finding/steps.ts";
-import { isClient, type Run } from "../run/run.ts";
+import { said } from "../finding/words.ts";
 import type { StoryStep } from "../story.ts";
 import type { Explanation, Missing } from "./missing.ts";
-import { said } from "./service-claims.ts";
 
 /** Of more nodes a story tells only how those heard of the fact that matter. */
 const MOST_NODES = 7;
@@ -26,7 +26,7 @@ export function stepsOf(missing: Missing, explanation: Explanation): readonly St
   const all = [
     ...steps,
     ...shown.map((message) => stepFor(missing, message)),
-    ...(guilty === undefined && steps.length === 0 && claims.length > 0
+    ...(guilty === undefined && steps.length === 0 && link.kind !== "lost"
       ? whatWasNotDone(missing, explanation)
       : []),
     ...pathTo(missing, link.kind === "inside" ? link.node : link.from),
@@ -51,50 +51,20 @@ export function stepFor(
   const { id, src, dest } = message;
   if (!messages.includes(message)) return contentStep(run, message);
   const inside = mentions(message, String(fact.value)) ? `"${fact.value}"` : fact.value;
-  const told = isSure ? `tells ${dest}` : `sends ${dest} a message with ${inside} in it`;
+  const part = isSure ? message.body : partWith(message.body, fact.value);
+  const quoted = part === message.body ? "" : `: ${said(part)}`;
+  const told = isSure ? `tells ${dest}` : `sends ${dest} a message with ${inside} in it${quoted}`;
   return messageStep(run, message, {
     sentence: `${src} ${told}${fateOf(run, id)}`,
     ...(isSure && run.deliveries.has(id) ? { gives: [dest] } : {}),
   });
 }
 
-/** A message with what it says: `n1 sends n0 "ack" {"value":5}`. */
-export function contentStep(run: Run, message: SendEvent): StoryStep {
-  const { id, src, dest } = message;
-  if (isClient(src) || isClient(dest)) return messageStep(run, message);
-  const content = contentIn(message);
-  const told = atService(message) ?? (content === "" ? null : `${src} sends ${dest} ${content}`);
-  return messageStep(run, message, told === null ? {} : { sentence: `${told}${fateOf(run, id)}` });
-}
-
-/** So much of a message fits into a step. */
-const LONGEST_CONTENT = 30;
-
-/** `n1 asks lin-kv to store [1,8]`; null of messages between nodes. */
-export function atService({ src, dest, body }: SendEvent): string | null {
-  if (!isExactRecord(body)) return null;
-  if (isService(src)) {
-    if (body.type === "error") return body.code === MISSING ? `${src} has nothing there` : `${src} refuses`;
-    return body.type === "read_ok" ? `${src} answers ${dest}: ${said(body.value)}` : `${src} confirms it`;
-  }
-  if (!isService(dest)) return null;
-  return body.type === "read"
-    ? `${src} asks ${dest} what it has`
-    : `${src} asks ${dest} to store ${said(body.type === "cas" ? body.to : body.value)}`;
-}
-
-/** `"ack" {"value":5}`; nothing of a long message. */
-export function contentIn({ body }: SendEvent): string {
-  if (!isExactRecord(body) || typeof body.type !== "string") return "";
-  const fields = Object.entries(body).filter(([name]) => !/^(type|msg_id|in_reply_to)$/.test(name));
-  const content: ExactJson = Object.fromEntries(fields);
-  const text = printExactJson(content);
-  return fields.length === 0 || text.length > LONGEST_CONTENT ? "" : `"${body.type}" ${text}`;
-}
-
-function fateOf({ drops, deliveries }: Run, id: number): string {
-  if (deliveries.has(id)) return "";
-  return drops.has(id) ? ", but the message is lost" : ", but the message is late";
+/** The smallest object or list of a message that has a value in it. */
+function partWith(part: ExactJson, value: number): ExactJson {
+  const within = isExactList(part) || isExactRecord(part) ? Object.values(part) : [];
+  const inner = within.find((body) => typeof body === "object" && mentions({ body }, value));
+  return inner === undefined ? part : partWith(inner, value);
 }
 
 /** The messages that brought the fact to a node, the last one first. */
@@ -134,7 +104,7 @@ function whatWasNotDone(missing: Missing, { link, claims }: Explanation): readon
     const sentence = `${from} sends ${to} "${typeOf(next.message)}" without ${fact.value}`;
     return [messageStep(run, next.message, { sentence, gives: [], isGuilty: true })];
   }
-  const isMute = claims.some(({ kind }) => kind === "told nobody" || kind === "never talk");
+  const isMute = claims.some(({ kind }) => /^(told nobody|fell silent|never talk)$/.test(kind));
   const sentence = isMute ? `${from} tells no other node` : `${from} does not tell ${to}`;
   return [{ role: "silence", sentence, at: journal.timeOf(since), node: from, isGuilty: true }];
 }

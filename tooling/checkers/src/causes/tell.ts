@@ -1,10 +1,10 @@
 /** An explanation as it is told: its claims as sentences, and as many steps as a story has room for. */
+
 import type { Anomaly } from "../finding/condense.ts";
+import { distinctSteps } from "../finding/steps.ts";
 import { atMost40Words } from "../finding/words.ts";
 import type { StoryStep } from "../story.ts";
 import { type Claim, sentenceOf } from "./claims.ts";
-
-const MOST_STEPS = 12;
 
 /** What is known of an anomaly beside its claims is told as it is. */
 export interface Told extends Omit<Anomaly, "sentence" | "because" | "claims" | "steps"> {
@@ -25,7 +25,7 @@ export function tell({
   steps,
   ...known
 }: Told): Anomaly & { readonly steps: readonly StoryStep[] } {
-  const told = withoutRepetitions(steps).slice(0, MOST_STEPS);
+  const told = distinctSteps(steps);
   const ascending = (ids: readonly number[]) => ids.toSorted((one, other) => one - other);
   return {
     sentence: sentenceOf(headline),
@@ -36,16 +36,4 @@ export function tell({
     messages: ascending(told.flatMap(({ message }) => message ?? [])),
     ...known,
   };
-}
-
-/** What says more about a message or an operation comes first, and the step that went wrong counts most. */
-function withoutRepetitions(steps: readonly StoryStep[]): readonly StoryStep[] {
-  const once = new Map<number | string, StoryStep>();
-  for (const step of steps) {
-    const { message, operation, sentence } = step;
-    // Messages and operations are both counted from 0.
-    const identity = message ?? (operation === undefined ? sentence : `operation ${operation}`);
-    once.set(identity, { ...step, ...once.get(identity) });
-  }
-  return [...once.values()];
 }

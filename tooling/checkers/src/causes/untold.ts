@@ -1,13 +1,17 @@
 /** Why nobody told a node of a fact that others had, though no message was lost. */
-import { isBetweenNodes, isService, typeOf } from "../evidence/journal.ts";
+
+import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
 import type { Knowledge } from "../evidence/knowledge.ts";
+import { beginning } from "../finding/phrase.ts";
 import { getOrAdd } from "../get-or-add.ts";
+import { errorIn } from "../node-faults/exit.ts";
 import { perRun } from "../run/per-run.ts";
 import { type ToldBox, toldBox } from "./box.ts";
 import { cause } from "./cause.ts";
 import { whyDropped } from "./dropped.ts";
 import { alwaysEmpty } from "./empty.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
+import { neverTalk } from "./never-talk.ts";
 import { whyNotInAnswer } from "./questions.ts";
 
 /** Undefined if it is not certain that nobody told it. */
@@ -17,16 +21,20 @@ export function whyUntold(missing: Missing): Explanation | undefined {
   const isOnItsWay = messages.some(({ dest }) => lacking.includes(dest));
   if (isOnItsWay || !isAllTold([...holdersOf(missing), ...lacking])) return undefined;
   const all = [...knowledge.run.messages.values()];
-  if (all.some(isBetweenNodes)) return notPassedOn(missing) ?? silent(missing);
-  // They may know each other's values from there.
-  if (all.some(({ dest }) => isService(dest))) return undefined;
+  if (all.some(isBetweenNodes)) return notPassedOn(missing) ?? withError(missing, silent(missing));
   const hint = all.some((message) => typeOf(message) === "topology")
     ? ""
     : ' "init" names them: this workload sends no "topology".';
-  return {
-    link: { kind: "untold", from: origin, to: lacking[0] ?? "" },
-    ...cause({ kind: "never talk", node: origin }, `Whoever gets a value must tell the others.${hint}`),
-  };
+  const why = neverTalk(knowledge.run, origin, `A node that gets a value must tell the others.${hint}`);
+  return why && withError(missing, { link: { kind: "untold", from: origin, to: lacking[0] ?? "" }, ...why });
+}
+
+/** A node that is silent may have logged why. */
+function withError({ knowledge, origin: node }: Missing, why: Explanation): Explanation {
+  const error = errorIn((knowledge.run.logs.get(node) ?? []).map(({ line }) => line));
+  if (error === null) return why;
+  const logged = { kind: "logged", node, text: beginning(error.line, 9) } as const;
+  return { ...why, claims: [...why.claims, logged], advice: "Does that stop it from sending?" };
 }
 
 const boxesOf = perRun((): Map<string, ToldBox> => new Map());
@@ -66,20 +74,18 @@ function silent(missing: Missing): Explanation {
   const link = { kind: "untold", from: origin, to: lacking[0] ?? "" } as const;
   const told = spreadOf(fact).messages.find(({ src }) => src === origin);
   if (told !== undefined) {
-    const later = knowledge.toldBy(origin).filter(({ at }) => at > knowledge.journal.sent(told));
-    const empty = later.find(({ message, facts }) => lacking.includes(message.dest) && facts.length === 0);
-    if (empty !== undefined) {
-      const { id, dest: to } = empty.message;
-      const sent = { from: origin, other: told.dest, to, text: typeOf(empty.message), messages: [id] };
-      const nothing = { kind: "told it nothing", ...sent, ...namesOf(fact) } as const;
-      return { link, guilty: id, ...cause(nothing, "Is the list emptied before all have got it?") };
-    }
     const reached = { kind: "none told", holders: holdersOf(missing), lacking, ...namesOf(fact) } as const;
     return { link, ...cause(reached, "Whom does each node tell, and what?") };
   }
   const empty = alwaysEmpty(knowledge.run, origin, request);
   const guilty = empty?.claims[0]?.messages?.[0];
   if (empty !== undefined && guilty !== undefined) return { link, ...empty, guilty };
+  const last = knowledge.journal.from(origin).findLast(isBetweenNodes);
+  if (last !== undefined && request !== undefined && last.id < request.id) {
+    const quiet = { kind: "fell silent", node: origin, at: last.at, ...namesOf(fact) } as const;
+    const advice = "Does its timer fire only once, or did its loop end?";
+    return { link, ...cause({ ...quiet, messages: [last.id] }, advice) };
+  }
   const alone = { kind: "told nobody", node: origin, ...namesOf(fact) } as const;
   return { link, ...cause(alone, "Whom does it tell, and when?") };
 }

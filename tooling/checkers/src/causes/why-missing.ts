@@ -7,6 +7,7 @@
  *
  * What is inside a node, and what it leaves out of its messages, is explained by the same rules (rules.ts).
  */
+import { type Cause, cause } from "./cause.ts";
 import { whyInside } from "./inside.ts";
 import { whyLost } from "./lost.ts";
 import type { Explanation, Missing } from "./missing.ts";
@@ -20,7 +21,18 @@ export function whyMissing(missing: Missing): Explanation {
     whyUntold(missing) ?? {
       // Where messages cannot be understood, the steps show at least which of them have the value in them.
       link: { kind: "lost", from: origin, to: lacking[0] ?? origin },
-      claims: [],
+      ...allFrom(missing),
     }
   );
+}
+
+/** Fewer values may be the last ones by chance. */
+const ENOUGH = 3;
+
+/** What the missing values have in common, if they are the greatest. */
+function allFrom({ knowledge, all }: Missing): Cause {
+  const number = Math.min(...all.map(({ value }) => value));
+  const { length: count } = knowledge.facts.all.filter(({ value }) => value >= number);
+  if (count < ENOUGH || count !== all.length || number === 0) return { claims: [] };
+  return cause({ kind: "all from", number, count }, "Is there a limit on their size or number?");
 }

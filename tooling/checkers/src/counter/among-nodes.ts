@@ -1,16 +1,19 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
-import type { Operation } from "@gossip-glomers/history";
+
+import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
+import type { Claim } from "../causes/claims.ts";
+import { neverTalk } from "../causes/never-talk.ts";
+import { contentOf } from "../evidence/content.ts";
 import { handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes } from "../evidence/journal.ts";
+import { isBetweenNodes, type Journal } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
 import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 import { tookTotal } from "./merged.ts";
 import { whyMiscounted } from "./miscounted.ts";
-import { oneForAll } from "./one-for-all.ts";
-import { answeredOld, keptAnother, lostOwn, tookOlder } from "./own-sums.ts";
+import { keptAnother, lostOwn, tookOlder } from "./own-sums.ts";
 
 export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answer: number) => Cause {
   const nodes = [...sums.items.keys()];
@@ -26,12 +29,10 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
     const counter = handlingOf(sums.run, read)?.node ?? node;
     const alike = [counter, ...nodes.filter((one) => one !== counter && finals.get(one) === answer)];
     return (
-      neverTell(sums, node) ??
+      (nodes.length > 1 ? neverTalk(sums.run, node, "Every node must hear of every add.") : undefined) ??
       whyKilled(sums, alike) ??
-      oneForAll(sums, counter) ??
       lostOwn(sums, answer) ??
       keptAnother(sums, counter) ??
-      answeredOld(sums, counter, answer) ??
       alike.flatMap((one) => tookTotal(sums, one) ?? [])[0] ??
       tookOlder(sums) ??
       alike.flatMap((one) =>
@@ -50,7 +51,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
 const ENOUGH = 3;
 
 /** Answers that are the sum of some adds, as are most of those before. */
-export function sumOfSome({ run, adds, items, sent }: Sums, node: string, answer: number): Cause | undefined {
+export function sumOfSome({ adds, items }: Sums, node: string, answer: number): Cause | undefined {
   const names = [...items.keys()];
   const deltaAt = (nodes: readonly string[], add: Add) => (nodes.includes(add.node) ? add.delta : 0);
   const some = (...nodes: string[]) => ["some", nodes, (add: Add) => deltaAt(nodes, add)] as const;
@@ -80,21 +81,10 @@ export function sumOfSome({ run, adds, items, sent }: Sums, node: string, answer
   });
   if (found === undefined || answer === madeBy(adds)) return undefined;
   const [part, nodes] = found;
-  const sum = { kind: "is the sum of", part, nodes, number: answer } as const;
-  const told = [...run.messages.values()].filter((one) => isBetweenNodes(one) && one.dest === node);
-  const [from, ...more] = new Set(told.map(({ src }) => src));
-  const isCounted = from !== undefined && nodes.length > 0 && nodes.includes(from) === (part === "some");
-  if (!isCounted || more.length > 0) return cause(sum);
-  const passed = sent.findLast(
-    ({ message, about, number }) =>
-      message?.src === from && message.dest === node && ![from, node].includes(about) && number !== 0,
-  );
-  const advice = passed
-    ? `Does ${node} leave out what ${from} tells it of others?`
-    : `Does ${from} pass on what others tell it?`;
-  const messages = passed ? [idOf(passed)] : [];
-  return { claims: [sum, { kind: "hears only from", node, from, messages }], advice };
+  return cause({ kind: "is the sum of", part, nodes, number: answer }, part === "some" ? PASS_ON : "");
 }
+
+const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
 /** An add after which nothing came from its node to this one, directly or by others. */
 function neverReached({ run, journal, adds, items }: Sums, to: string): Cause | undefined {
@@ -117,11 +107,6 @@ function neverReached({ run, journal, adds, items }: Sums, to: string): Cause | 
       );
   }
   return undefined;
-}
-
-function neverTell({ run, items }: Sums, node: string): Cause | undefined {
-  if (items.size === 1 || [...run.messages.values()].some(isBetweenNodes)) return undefined;
-  return cause({ kind: "never talk", node }, "Every node must hear of every add.");
 }
 
 export function whyKilled({ run, journal, adds }: Sums, nodes: readonly string[]): Cause | undefined {
@@ -147,12 +132,25 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const sum = sumOf(before.map((delta) => (number > 0 ? Math.max(delta, 0) : Math.min(delta, 0))));
     if (message === undefined || Math.abs(number) <= Math.abs(sum)) continue;
     const told = items.get(about)?.findLast(({ kind, at }) => kind === "told" && at < asked);
-    const messages = [told === undefined ? [] : idOf(told), message.id].flat();
+    // What it sends next shows its state.
+    const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
+    const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
+    const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
+    const again = told?.message && sentAgain(journal, told.message);
+    if (again) return { claims: [beyond, again], advice: "Does it count both? Give each add an id." };
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
-    return cause(
-      { kind: "beyond all adds", node: about, number, sum, adds: before, messages },
-      `Does it count something twice, ${guess}or read a number wrongly?`,
-    );
+    return cause(beyond, `Does it count something twice, ${guess}or read a number wrongly?`);
   }
   return undefined;
+}
+
+/** A message that repeats one which had arrived, but whose answer its sender did not have yet. */
+function sentAgain(journal: Journal, message: SendEvent): Claim | undefined {
+  const { src: from, dest: to, id } = message;
+  const first = journal
+    .between(from, to)
+    .findLast((one) => one.id < id && contentOf(one) === contentOf(message));
+  const reply = first && journal.replyTo(first);
+  if (!first || !reply || journal.arrived(reply) < journal.sent(message)) return undefined;
+  return { kind: "sent again", from, to, messages: [first.id, reply.id, id] };
 }

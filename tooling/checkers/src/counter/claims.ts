@@ -32,18 +32,18 @@ export const COUNTER_CLAIMS = {
     const who = nodes.length === 0 ? count(reads, "last read") : listed(nodes);
     const bound =
       Number(total) > most ? `at most ${most}` : Number(total) < least ? `at least ${least}` : "other sums";
-    return `${who} answered ${total}, but the adds make ${least === most ? least : bound}.`;
+    return `${who} answered ${total}, but the adds sum to ${least === most ? least : bound}.`;
   },
   "is the sum of": (c: Of<"nodes" | "number"> & { readonly part: Part }): string =>
     `${c.number} is just the sum of ${say(PARTS[c.part], c)}.`,
-  "hears only from": "Of all nodes, only {from} sends {node} messages.",
   /** @param c `sum` is the most that the adds made, or the least */
   "beyond all adds": (c: Of<"node" | "number" | "sum"> & { readonly adds: readonly number[] }): string => {
-    const bound = `the adds made at ${c.number > 0 ? "most" : "least"} ${c.sum}`;
+    const bound = `the adds summed to at ${c.number > 0 ? "most" : "least"} ${c.sum}`;
     const all =
       c.adds.length === 1 ? `the only add was ${c.adds[0]}` : `the only adds were ${c.adds.join(", ")}`;
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
+  "sent again": "{from} had sent {to} the same message twice, and {to} had answered the first.",
   "nothing came since":
     "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
   "counted again": (c: Of<"from" | "to" | "number" | "name" | "text">): string =>
@@ -57,38 +57,30 @@ export const COUNTER_CLAIMS = {
   "sums added": (c: Of<"from" | "to" | "earlier" | "number">): string =>
     c.earlier === c.number
       ? `${c.from} told ${c.to} of ${c.number} more than once, and ${c.to} added it each time.`
-      : `${c.from} told ${c.to} that its adds make ${c.earlier}, and later ${c.number}. ${c.to} added both.`,
+      : `${c.from} told ${c.to} that its adds sum to ${c.earlier}, and later ${c.number}. ${c.to} added both.`,
   "number lost": (c: Of<"from" | "to" | "number"> & { readonly reason: DropReason | null }): string =>
     `${c.from} told ${c.to} of ${c.number}${c.reason === null ? ", but the message came too late" : HINDRANCES[c.reason]}.`,
   /** What a node was told, and what it has in place of that, with the marks that stand beside them. */
   "kept the wrong sum": (
     c: Of<"from" | "to" | "other" | "earlier" | "number" | "name" | "text" | "before">,
   ): string => {
-    const whose = c.from === c.other ? "its adds" : `the adds at ${c.other}`;
     const marks = c.text === c.before ? `Both have ${markOf(c)}.` : `They have ${markOf(c)} and ${c.before}.`;
-    return `${c.from} told ${c.to} that ${whose} make ${c.number}, but ${c.to} counted ${c.earlier}.${c.name === "" ? "" : ` ${marks}`}`;
+    return `${c.from} told ${c.to} that the adds at ${c.other} sum to ${c.number}, but ${c.to} counted ${c.earlier}.${c.name === "" ? "" : ` ${marks}`}`;
   },
-  "answered an old sum":
-    "{from} told {to} of {earlier}, and then of {number}, but {to} still answered {earlier}.",
-  "has one for all": (c: Of<"node" | "text"> & { readonly parts: readonly string[] }): string =>
-    `${c.node} always tells the same of ${listed(c.parts)}, first ${c.text}.`,
-  "took the total": "{to} had {earlier} when {from} told it {number}, and took that over.",
+  "took the total": "{to} had {earlier} when {from} told it {number}, and adopted that value.",
   /** @param c `earlier` is what it was told, and `number` what it told others then */
   "took back": (c: Of<"from" | "to" | "sum" | "earlier" | "number">): string =>
-    `${c.to}'s own adds made ${c.sum} when ${c.from} told it ${c.earlier}, and ${c.to} took that over.`,
+    `${c.to}'s own adds summed to ${c.sum} when ${c.from} told it ${c.earlier}, and ${c.to} adopted that value.`,
   "took an older entry":
-    "{to} had {before} under its own name. {from} sent it the older {text}, and {to} took that over.",
-  "told a wrong sum": "{from} told {to} of {number}, but its own adds made {sum} by then.",
+    "{to} had {before} under its own name. {from} sent it the older {text}, and {to} adopted it.",
+  "told a wrong sum": "{from} told {to} of {number}, but its own adds summed to {sum} by then.",
   "killed with adds":
-    "{node} was killed at {at}, and lost what was in its memory. Its adds until then made {sum}.",
+    "{node} was killed at {at}, and lost what was in its memory. Its adds until then summed to {sum}.",
 
-  "old number": "{service} answered {node} with {earlier}, an old value: it had held {number} since {at}.",
   "did not ask": "{node} did not ask {service} for this read. It had last heard from it at {at}.",
-  "asks only to store": "{node} asks {service} only while it has adds to store.",
   "stored more":
     "By {at}, {node}'s clients had asked it to add {sum}, but {node} had added {number} to what {service} has.",
   "stored otherwise": "For an add of {number}, {node} changed {service} from {earlier} to {sum}.",
   "forgot meanwhile":
     "While {node} waited for {service} to confirm {earlier}, its clients added {number}. Its next successful change adds {sum}, just what came after that.",
-  "wrote over its own": "{node} stored {number} at {service} over its own {earlier}.",
 } as const;

@@ -75,11 +75,11 @@ function wrongTotals(run: Run, { wrong, acceptable, indeterminate }: CounterTota
   return condense(run, "wrong-total", "error", anomalies);
 }
 
-/** What each node was given, `acknowledged: 24 adds by n0, 51 in sum; …`; nothing without a trace. */
+/** What each node was given, `acknowledged: 24 adds by n0, 51 in total; …`; nothing without a trace. */
 function sumsInWords({ adds, items }: Sums): readonly string[] {
   const texts = [...items.keys()].flatMap((node) => {
     const own = adds.flatMap((add) => (add.node === node && Number.isFinite(add.done) ? add.delta : []));
-    return own.length === 0 ? [] : `${count(own.length, "add")} by ${node}, ${sumOf(own)} in sum`;
+    return own.length === 0 ? [] : `${count(own.length, "add")} by ${node}, ${sumOf(own)} in total`;
   });
   return texts.length === 0 ? [] : [`acknowledged: ${texts.join("; ")}`];
 }
@@ -134,7 +134,7 @@ function impossibleReads(run: Run): readonly Finding[] {
     if (value >= lowest && value <= highest) continue;
     const bound = value > highest ? `at most ${highest}` : `at least ${lowest}`;
     anomalies.push({
-      sentence: `${run.carriers.get(index)?.node ?? "A read"} answered ${value} when all adds together could make ${bound}.`,
+      sentence: `${run.carriers.get(index)?.node ?? "A read"} answered ${value} when the adds could sum to ${bound}.`,
       at: time,
       operations: [index],
       steps: [answerStep(run, operation, { isWrong: true })],

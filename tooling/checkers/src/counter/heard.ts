@@ -109,7 +109,7 @@ function sentIn(run: Run, journal: Journal, nodes: readonly string[]): readonly 
   return sent;
 }
 
-/** Lists that have a number for each node, `[3,-18,0]`: in some of them, each node has what its own adds make in its own place. */
+/** Lists that have a number for each node, `[3,-18,0]`: in some of them, nodes have what their own adds make in their own place. */
 function byNode(sent: readonly Item[], nodes: readonly string[], adds: readonly Add[]): readonly Item[] {
   const isOwn = ({ about, place, number, at }: Item) =>
     number !== 0 &&
@@ -120,7 +120,7 @@ function byNode(sent: readonly Item[], nodes: readonly string[], adds: readonly 
     if (item.field.endsWith("*")) getOrAdd(lists, item.field, (): Item[] => []).push(item);
   const isByNode = (all: readonly Item[]) =>
     all.every(({ part }) => isExactList(part) && part.length === nodes.length) &&
-    nodes.every((node) => all.some((item) => item.about === node && isOwn(item)));
+    new Set(all.filter(isOwn).map(({ about }) => about)).size >= Math.min(nodes.length, 2);
   const found = new Set([...lists].flatMap(([field, all]) => (isByNode(all) ? field : [])));
   return sent.map((item) =>
     found.has(item.field)

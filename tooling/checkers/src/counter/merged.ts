@@ -88,7 +88,7 @@ export function tookTotal(sums: Sums, to: string): Cause | undefined {
         if (added > 0 && !isKnown && isFirst && number !== total)
           lost ??= cause(
             { kind: "took the total", from: message.src, to, earlier: total, number, messages: [message.id] },
-            "Only a node itself knows what its adds make: merge node by node.",
+            "That drops the adds that the sender did not know of. Keep them apart, for example per node.",
           );
         [total, added] = [number, 0];
         return total;

@@ -31,7 +31,7 @@ function countedAgain(sums: Sums, { field }: Counting, to: string): Cause | unde
     const told = { from: item.message?.src ?? "", to, number: item.number, name, messages };
     return cause(
       { kind: "counted again", ...told, text: String(markOf(item, name)) },
-      "Does it recognise what it has counted already?",
+      "Skip an add that was already counted.",
     );
   }
   return undefined;

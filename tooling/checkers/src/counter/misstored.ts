@@ -1,9 +1,7 @@
 /** Why a service holds a wrong sum: a change was written over, refused and given up, never asked for, or done twice. */
 import { type Cause, cause } from "../causes/cause.ts";
-import { ignoredRefusal, writtenOver } from "../causes/service.ts";
+import { afterRestart, ignoredRefusal, writtenOver } from "../causes/service.ts";
 import type { StoreCall } from "../evidence/store-calls.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
-import { whyKilled } from "./among-nodes.ts";
 import { type Add, madeBy, type Sums, sumOf } from "./heard.ts";
 
 export const keyOf = ({ service, key }: StoreCall): string => `${service} ${key}`;
@@ -27,24 +25,10 @@ export function whyMisstored(sums: Sums, all: readonly StoreCall[]): Cause | und
     if (call.type === "write" && later !== undefined) return writtenOver({ ...call, previous: later });
   }
   const last = lossy.find((call) => newest.get(keyOf(call)) === call) ?? lossy.at(-1);
-  if (last?.previous !== undefined) return overItsOwn(sums, last, last.previous);
+  if (last !== undefined) return afterRestart(sums.run, last) ?? writtenOver(last);
   const causes = [...sums.items.keys()].flatMap((node) => ofNode(sums, all, node) ?? []);
   const firstOf = ({ claims }: Cause): number => claims[0]?.messages?.[0] ?? 0;
   return causes.toSorted((one, other) => firstOf(one) - firstOf(other))[0];
-}
-
-function overItsOwn(sums: Sums, { node, service, value, request }: StoreCall, previous: StoreCall): Cause {
-  const isForgotten = faultsIn(sums.run).some(
-    ({ role, node: killed, at }) =>
-      role === "killed" && killed === node && at > previous.request.at && at < request.at,
-  );
-  const killed = isForgotten ? whyKilled(sums, [node]) : undefined;
-  if (killed !== undefined) return { ...killed, advice: `Begin with what ${service} has, not with 0.` };
-  const numbers = { number: Number(value), earlier: numberIn(previous) };
-  return cause(
-    { kind: "wrote over its own", node, service, ...numbers, messages: [previous.request.id, request.id] },
-    "Do one add after the other.",
-  );
 }
 
 /** A write over something that its node did not know of, or had forgotten. */
@@ -58,7 +42,7 @@ function isLossy(sums: Sums, { node, previous, seen, value, request }: StoreCall
 }
 
 /** What a node asked to add. It alone may write to a key, and then it knows what it wrote there. */
-export function updatesBy(all: readonly StoreCall[], node: string): readonly Update[] {
+function updatesBy(all: readonly StoreCall[], node: string): readonly Update[] {
   const written = new Map<string, StoreCall>();
   return all
     .filter((call) => call.node === node && call.type !== "read")

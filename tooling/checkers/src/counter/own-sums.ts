@@ -8,7 +8,7 @@ import type { Of } from "../causes/say.ts";
 import type { Moment } from "../evidence/journal.ts";
 import { marksAt } from "./counting.ts";
 import { type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
-import { ENOUGH, mergedBy } from "./merged.ts";
+import { mergedBy } from "./merged.ts";
 
 /** A node that was told what the adds at another one make, and counts something else. */
 export function keptAnother(sums: Sums, to: string): Cause | undefined {
@@ -39,33 +39,16 @@ export function keptAnother(sums: Sums, to: string): Cause | undefined {
   return undefined;
 }
 
-/** A node that answers with what another one tells it, as the followers of a leader do, but not with the last of it. */
-export function answeredOld({ adds, items }: Sums, to: string, answer: number): Cause | undefined {
-  const own = items.get(to) ?? [];
-  const answers = own.filter(({ kind, number }) => kind === "answer" && number !== 0);
-  const last = own.findLast(({ kind, number }) => kind === "told" && number === madeBy(adds));
-  const told = own.filter(({ kind, field }) => kind === "told" && field === last?.field);
-  const old = told.findLast(({ number }) => number === answer);
-  const isTold = ({ number, at }: Item) => told.some((one) => one.number === number && one.at < at);
-  if (last?.message === undefined || last !== told.at(-1) || old?.message?.src !== last.message.src)
-    return undefined;
-  if (answers.length < ENOUGH || !answers.every(isTold)) return undefined;
-  const shown = answers.findLast(({ number }) => number === answer);
-  const messages = [old, last, shown ?? []].flat().map(idOf);
-  const named = { from: last.message.src, to, number: last.number, earlier: answer, messages };
-  return cause({ kind: "answered an old sum", ...named }, "Does it show the newest that it has?");
-}
-
 function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">): string {
   if (name === "") return "";
-  if (text === before) return "Each change needs a greater one.";
+  if (text === before) return "Each change needs a higher version.";
   return Number.isNaN(Number(text)) ? AS_TEXT : "";
 }
 
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
-const AS_TEXT = "Is it compared as a text? There, 10 comes before 9.";
+const AS_TEXT = "Are they compared as strings? Then 10 comes before 9.";
 
-const FALLING = "Such a sum can fall, so keep two: one of the adds above 0, one of those below.";
+const FALLING = "Does it keep the maximum? This sum can fall, so count increments and decrements separately.";
 
 export function lostOwn(sums: Sums, answer: number): Cause | undefined {
   const { adds, items, sent } = sums;
@@ -77,7 +60,8 @@ export function lostOwn(sums: Sums, answer: number): Cause | undefined {
     // Only then is it known that this number is what a node's adds make. A leader is told of adds, and tells none.
     if (last.size < Math.max(items.size, 2) || sumOf([...last.values()]) !== answer) continue;
     // Where clients subtract, what is never below 0 may be the sum of the adds above 0, and right.
-    if (adds.some(({ delta }) => delta < 0) && said.every(({ number }) => number >= 0)) continue;
+    const isPositive = adds.some(({ delta }) => delta < 0) && said.every(({ number }) => number >= 0);
+    if (isPositive && answer >= sumOf(adds.map(({ delta }) => Math.max(delta, 0)))) continue;
     const wrong = [...items.keys()].flatMap((node) => firstWrong(sums, node, field) ?? []);
     const first = wrong.find(({ claims: [claim] }) => claim?.kind === "took back") ?? wrong[0];
     if (first !== undefined) return first;
@@ -105,7 +89,7 @@ function firstWrong({ adds, items }: Sums, node: string, field: string): Cause |
     const numbers = { earlier: old.number, sum: madeUntil(old.at), number };
     return cause(
       { kind: "took back", from: old.message.src, to: node, ...numbers, messages: [idOf(old), message.id] },
-      error > 0 ? FALLING : "Of two sums for one node, it must keep the newer.",
+      error > 0 ? FALLING : `${old.number}` > `${numbers.sum}` ? AS_TEXT : "Keep the newer of two sums.",
     );
   }
   const named = { from: node, to: message.dest, number, sum: madeUntil(at), messages: [message.id] };
@@ -137,7 +121,7 @@ export function tookOlder({ items }: Sums): Cause | undefined {
           { kind: "took an older entry", from: old.src, to, text, before: last.text, messages },
           numbersIn(text).some((one, place) => one > Number(numbersIn(last.text)[place]))
             ? "The greater number is only the newer one if none ever falls."
-            : "Compare entries number by number, not as texts.",
+            : "Compare entries number by number, not as strings.",
         );
       }
       said.push({ text, message });

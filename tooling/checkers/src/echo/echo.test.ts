@@ -55,6 +55,7 @@ describe("checkEcho", () => {
     });
     expect(verdict.findings.map(tell)).toEqual([
       `n0 echoed "Please echo 2" as "Please echo 2!".
+0.100 request: c4 asks n0 to echo "Please echo 1"
 0.200 request: c4 asks n0 to echo "Please echo 2"
 0.206 answer: n0 echoes "Please echo 2!" ✗ ←`,
     ]);
@@ -77,7 +78,7 @@ describe("checkEcho", () => {
     script.operation(20, 1, "n0", "echo", "a", { at: 22, type: "ok", value: good("b"), reply: good("b") });
     const [finding] = checkEcho(runOfEvents(script.events)).findings;
     expect(finding?.story.because).toBe(
-      "That is what c0 had sent. n0 was at work on both requests at once. Do both share one variable?",
+      "That is what c0 had sent. n0 was handling both requests at once. Do both share one variable?",
     );
   });
 

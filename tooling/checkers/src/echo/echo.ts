@@ -74,11 +74,16 @@ function anomalyOf(run: Run, one: Answered, areMany: boolean): Anomaly {
     written === undefined ? brief(echoOf(completion.value)) : beginning(printExactJson(written), 4);
   const { claims, advice } = whyWrong(run, one, areMany);
   const others = stepsOf(run, claims).map(({ isGuilty: _, ...step }) => step);
+  const earlier = run.history.findLast(
+    ({ type, index }) => type === "ok" && index < invocation.index && run.carriers.get(index)?.node === asked,
+  );
   return tell({
     headline: { kind: "echoed wrongly", ...echo, before },
     ...{ claims, advice, ...known },
     steps: [
       ...others,
+      // What stays from the request before is the likeliest source of an unknown text.
+      ...(earlier === undefined || claims.length > 0 ? [] : [requestStep(run, earlier)]),
       requestStep(run, completion),
       { ...answer, sentence: `${answer.node} echoes ${before}` },
     ],

@@ -47,7 +47,7 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
   if (isSameDatum(bodyField(reply, "echo"), request.body))
     return cause({ kind: "is the whole request", node }, 'Send back only what its field "echo" holds.');
   if (bodyField(reply, "echo") === printExactJson(bodyField(request, "echo") ?? null))
-    return cause({ kind: "is JSON of it", node }, "Make JSON of the whole message only.");
+    return cause({ kind: "is JSON of it", node }, "Encode only the whole message as JSON.");
   const sameText = requestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
   const known = sameText.filter((one) => journal.arrived(one) < journal.sent(reply));
   // A node that takes one request after the other may know only of those before it, and has answered them.
@@ -63,7 +63,7 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
   if (areMany && isAlike && typeof number === "number" && isKnownByNumber(run, node))
     return cause(
       { kind: "has the same number", client, node, number, messages },
-      "Each client counts its own: to know a request again, a node needs its src as well.",
+      "Each client numbers its own requests, so identify a request by both src and msg_id.",
     );
   return isOpen(other)
     ? cause({ kind: "was there at once", client, node, messages }, "Do both share one variable?")

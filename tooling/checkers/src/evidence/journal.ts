@@ -8,7 +8,6 @@ import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { countBefore } from "../count-before.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { lazily } from "../lazily.ts";
-import { Numbered } from "../run/numbered.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import { answersIn } from "./own-numbers.ts";
@@ -21,6 +20,9 @@ export interface Arrival {
   readonly at: Moment;
 }
 
+/** Messages by their sender and receiver, and their msg_id. */
+type Numbered = Map<string, Map<number, SendEvent>>;
+
 export class Journal {
   /** Looks through a trace once, however often it is asked for. */
   static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
@@ -31,7 +33,8 @@ export class Journal {
   readonly #arrived: Moment[] = [];
   readonly #from = new Map<string, SendEvent[]>();
   readonly #to = new Map<string, Arrival[]>();
-  readonly #requests = new Numbered();
+  /** By the ids of replies. A node that was restarted uses its msg_ids again, so a reply means the last request before it. */
+  readonly #requests: (SendEvent | undefined)[] = [];
   /** What answered a request first: it may arrive twice, and be answered as often. */
   readonly #replies = new Map<SendEvent, SendEvent>();
   /** What nodes answered each other by numbers of their own, both ways round. */
@@ -45,8 +48,9 @@ export class Journal {
 
   private constructor(run: Run) {
     this.#run = run;
+    const numbered: Numbered = new Map();
     run.events.forEach((event, at) => {
-      if (event.kind === "send") this.#send(event, at);
+      if (event.kind === "send") this.#send(event, at, numbered);
       const message = event.kind === "recv" ? run.messages.get(event.id) : undefined;
       if (message === undefined) return;
       this.#arrived[message.id] ??= at;
@@ -54,14 +58,17 @@ export class Journal {
     });
   }
 
-  #send(message: SendEvent, at: Moment): void {
+  #send(message: SendEvent, at: Moment, numbered: Numbered): void {
     const { id, src, dest } = message;
     this.#sent[id] = at;
     getOrAdd(this.#from, src, (): SendEvent[] => []).push(message);
     const [own, answered] = [bodyField(message, "msg_id"), bodyField(message, "in_reply_to")];
-    if (typeof own === "number") this.#requests.set(src, dest, own, message);
-    const request = typeof answered === "number" ? this.#requests.get(dest, src, answered) : undefined;
-    if (request !== undefined && !this.#replies.has(request)) this.#replies.set(request, message);
+    if (typeof own === "number") getOrAdd(numbered, `${src} ${dest}`, () => new Map()).set(own, message);
+    // Some nodes write `in_reply_to` as text, which says what they mean but is no reply.
+    const number = typeof answered === "string" && answered !== "" ? Number(answered) : answered;
+    const request = typeof number === "number" ? numbered.get(`${dest} ${src}`)?.get(number) : undefined;
+    this.#requests[id] = request;
+    if (request && number === answered && !this.#replies.has(request)) this.#replies.set(request, message);
   }
 
   sent({ id }: SendEvent): Moment {
@@ -115,10 +122,7 @@ export class Journal {
 
   /** What a message answers, if it says so. */
   requestOf(reply: SendEvent): SendEvent | undefined {
-    return (
-      this.#requests.get(reply.dest, reply.src, bodyField(reply, "in_reply_to")) ??
-      this.#ownNumbers().answers.get(reply)
-    );
+    return this.#requests[reply.id] ?? this.#ownNumbers().answers.get(reply);
   }
 }
 

@@ -5,6 +5,7 @@
  * update before it, which is what a read should have shown and what a write writes over.
  */
 import {
+  type Datum,
   type ExactJson,
   type Nanoseconds,
   printExactJson,
@@ -13,10 +14,9 @@ import {
 } from "@gossip-glomers/history";
 import { countBefore } from "../count-before.ts";
 import { getOrAdd } from "../get-or-add.ts";
-import { Numbered } from "../run/numbered.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, type Run } from "../run/run.ts";
-import { isService } from "./journal.ts";
+import { isService, Journal } from "./journal.ts";
 
 export interface StoreCall {
   readonly node: string;
@@ -27,8 +27,6 @@ export interface StoreCall {
   readonly answer: SendEvent;
   /** When the node heard the answer; infinite if never. */
   readonly heardAt: Nanoseconds;
-  /** The id that the next message after that got, as much may happen at one time; infinite if never. */
-  readonly next: number;
   /** Whether the service did what it was asked. */
   readonly isDone: boolean;
   /** What was read, or was to be stored; undefined if there was nothing to read. */
@@ -48,21 +46,14 @@ export const MISSING = 20;
 
 /** Calls that a service answered; of others nobody knows whether they were carried out. */
 export const storeCalls: (run: Run) => readonly StoreCall[] = perRun((run) => {
-  const requests = new Numbered();
+  const journal = Journal.of(run);
   const latest = new Map<string, StoreCall>();
   const reads = new Map<string, StoreCall[]>();
   const calls: StoreCall[] = [];
-  const nextOf = new Map<number, number>();
-  let next = 0;
-  for (const event of run.events)
-    if (event.kind === "send") next = event.id + 1;
-    else if (event.kind === "recv" && !nextOf.has(event.id)) nextOf.set(event.id, next);
   for (const message of run.messages.values()) {
     const { id, src, dest } = message;
-    const number = isService(dest) ? bodyField(message, "msg_id") : undefined;
-    if (typeof number === "number") requests.set(src, dest, number, message);
     if (!isService(src)) continue;
-    const request = requests.get(dest, src, bodyField(message, "in_reply_to"));
+    const request = journal.requestOf(message);
     const wanted = request && bodyField(request, "type");
     const type = TYPES.find((name) => name === wanted);
     if (request === undefined || type === undefined) continue;
@@ -78,14 +69,13 @@ export const storeCalls: (run: Run) => readonly StoreCall[] = perRun((run) => {
       request,
       answer: message,
       heardAt: run.deliveries.get(id) ?? Number.POSITIVE_INFINITY,
-      next: nextOf.get(id) ?? Number.POSITIVE_INFINITY,
       isDone,
       value: unpacked(
         type === "read" ? bodyField(message, "value") : bodyField(request, type === "cas" ? "to" : "value"),
       ),
       from: unpacked(bodyField(request, "from")),
       previous: latest.get(place),
-      seen: readsOfNode.findLast((read) => isHeardBefore(read, request)),
+      seen: readsOfNode.findLast((read) => journal.arrived(read.answer) < journal.sent(request)),
     };
     calls.push(call);
     // Answers may overtake each other, and what the node knows is what it heard last.
@@ -110,7 +100,11 @@ function unpacked(value: ExactJson | undefined): ExactJson | undefined {
   }
 }
 
-/** Whether a node had the answer to a call when it sent a request. */
-function isHeardBefore({ next }: StoreCall, request: SendEvent): boolean {
-  return next <= request.id;
+/** Whether a service may have a key under a name: any with its number. */
+export function isNameOf(key: Datum, name: string): boolean {
+  return name.match(/\d+/g)?.includes(String(key)) === true;
 }
+
+/** Only a name with a single number is taken for that of a key. Others may hold all keys, or a version of any. */
+export const mayHold = (name: string, key: Datum): boolean =>
+  isNameOf(key, name) || !/^\D*\d+\D*$/.test(name);

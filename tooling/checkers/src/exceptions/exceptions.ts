@@ -102,8 +102,8 @@ function unexpected(run: Run, operation: Operation, node: string, message: strin
   const { f: type, exception } = operation;
   const known =
     type === "read"
-      ? "So this read shows nothing that could be checked."
-      : `To Maelstrom the ${type} may have happened or not.`;
+      ? "So this read cannot be checked."
+      : `To Maelstrom the ${type} may or may not have happened.`;
   if (isTimeout(operation)) {
     const time = operation.time - invocationOf(run, operation).time;
     const { claims, advice = "", steps } = whyFailed(run, operation);
@@ -143,7 +143,7 @@ function meantForAnother(run: Run, reply: SendEvent, type: string): Cause | unde
   if (request === undefined || typeof number !== "number" || typeOf(request) === type) return undefined;
   return cause(
     { kind: "has the same number", client: request.src, node: reply.src, number, messages: [request.id] },
-    "Each client counts its own: to know a request again, a node needs its src as well.",
+    "Each client numbers its own requests, so identify a request by both src and msg_id.",
   );
 }
 
@@ -171,7 +171,7 @@ function malformedReply(run: Run, operation: Operation, node: string, message: s
   const before = /^\/type in the body must be ("[^"]+")/.exec(reason)?.[1];
   if (before !== undefined) {
     const text = beginning(printExactJson((reply && bodyField(reply, "type")) ?? null), 3);
-    const advice = 'A reply that is no error has the type of its request, and "_ok" after it.';
+    const advice = 'Unless it is an error, a reply has the type of the request followed by "_ok".';
     const own = told({ kind: "has another type", ...named, text, before }, advice);
     return { ...own, ...(reply && meantForAnother(run, reply, operation.f)) };
   }
@@ -188,7 +188,7 @@ function malformedReply(run: Run, operation: Operation, node: string, message: s
   const given = reply && bodyField(reply, name);
   const isSet = isExactRecord(given) && Object.keys(given).length === 0 && must.includes("array");
   const advice = isSet
-    ? "A Set or a Map of JavaScript becomes {} in JSON: make an array of it first."
+    ? "A Set or a Map of JavaScript becomes {} in JSON: convert it to an array first."
     : undefined;
   return told({ kind: "has a wrong field", ...field }, advice, `It ${beginning(text, 12)}`);
 }

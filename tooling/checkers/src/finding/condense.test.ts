@@ -69,7 +69,7 @@ describe("a finding", () => {
       return { sentence: `Anomaly ${n}.` };
     });
     const [, , , broken, last] = condense(run, "kind", "error", many)[0]?.story.others ?? [];
-    expect(broken).toMatchObject({ headline: "This case could not be told.", because: "Error: a bug" });
+    expect(broken).toMatchObject({ headline: "This case could not be explained.", because: "Error: a bug" });
     expect(last).toMatchObject({ headline: "Anomaly 5." });
   });
 

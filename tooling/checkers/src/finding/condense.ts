@@ -12,8 +12,9 @@ import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryCase, StoryStep } from "../story.ts";
 import type { Finding } from "../verdict.ts";
+import { exchangeSteps, lastHeard } from "./content-steps.ts";
 import { messagesOf } from "./phrase.ts";
-import { inOrder } from "./steps.ts";
+import { distinctSteps, inOrder, withArrivals } from "./steps.ts";
 
 /** One anomaly; its sentence should stand alone. */
 export interface Anomaly {
@@ -45,7 +46,7 @@ function toldIfPossible(anomaly: Anomaly | Untold): Anomaly {
   try {
     return typeof anomaly === "function" ? anomaly() : anomaly;
   } catch (error) {
-    return { sentence: "This case could not be told.", because: String(error) };
+    return { sentence: "This case could not be explained.", because: String(error) };
   }
 }
 
@@ -92,9 +93,9 @@ export function condense(
       story: {
         headline: sentence,
         because: join(because, advice),
-        steps: stepsOf(first),
+        steps: stepsOf(run, first),
         ...(quotes.length === 0 ? {} : { quotes }),
-        others: cases.slice(1).map(caseOf),
+        others: cases.slice(1).map((told) => caseOf(run, told)),
         count: others + 1,
       },
       ...(first.at === undefined ? {} : { at: first.at }),
@@ -135,7 +136,7 @@ export function condenseByNode<Case>(
 
 const labelOf = ({ brief, sentence }: Anomaly): string => brief ?? sentence;
 
-function caseOf(told: () => Anomaly): StoryCase {
+function caseOf(run: Run, told: () => Anomaly): StoryCase {
   return {
     get label() {
       return labelOf(told());
@@ -147,13 +148,18 @@ function caseOf(told: () => Anomaly): StoryCase {
       return told().because ?? "";
     },
     get steps() {
-      return stepsOf(told());
+      return stepsOf(run, told());
     },
   };
 }
 
-function stepsOf({ steps = [] }: Anomaly): readonly StoryStep[] {
-  const all = inOrder(steps);
+function stepsOf(run: Run, { steps = [], claims = [] }: Anomaly): readonly StoryStep[] {
+  const [headline, cause] = claims;
+  const isInside = steps.every(({ role, isGuilty }) => role === "answer" || isGuilty !== true);
+  const key = headline !== undefined && "key" in headline ? headline.key : undefined;
+  const asked = isInside ? exchangeSteps(run, steps, key) : [];
+  const isBare = isInside && cause === undefined && key === undefined && asked.length === 0;
+  const all = withArrivals(inOrder(distinctSteps([...steps, ...(isBare ? lastHeard(run, steps) : asked)])));
   // Where nothing else went wrong before it, the first wrong answer is the step to look at.
   const wrong = all.some(({ isGuilty }) => isGuilty) ? -1 : all.findIndex(({ isWrong }) => isWrong);
   return all.map((step, at) => (at === wrong ? { ...step, isGuilty: true } : step));

@@ -17,7 +17,7 @@ import { pairCalls } from "../run/calls.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
-import { inBrief } from "./phrase.ts";
+import { inBrief, seconds } from "./phrase.ts";
 import { answeredError, answerOf, isTimeout, LONGEST_VALUE, refusalText, wishOf } from "./wishes.ts";
 
 type Mark = "sentence" | "gives" | "takes" | "isWrong" | "isGuilty";
@@ -31,6 +31,33 @@ export type Marks = Partial<Pick<StoryStep, Mark>> & {
 export function inOrder(steps: readonly StoryStep[]): readonly StoryStep[] {
   const turnOf = ({ message = Number.MAX_VALUE }: StoryStep): number => message;
   return steps.toSorted((one, other) => one.at - other.at || turnOf(one) - turnOf(other));
+}
+
+/** Messages stand where they were sent. That misleads if the receiver does something else of the story before one arrives. */
+export function withArrivals(steps: readonly StoryStep[]): readonly StoryStep[] {
+  return steps.map((step, place) => {
+    const { to, arrives = 0, sentence } = step;
+    const isSooner = (next: StoryStep) =>
+      next.to === to
+        ? (next.arrives ?? arrives) < arrives
+        : next.node === to && next.role !== "request" && next.at < arrives;
+    const isLate = to !== undefined && steps.slice(place + 1).some(isSooner);
+    return isLate ? { ...step, sentence: `${sentence}, arriving at ${seconds(arrives)}` } : step;
+  });
+}
+
+const MOST_STEPS = 12;
+
+/** As many steps as a story has room for, one for each message or operation. What comes first counts most. */
+export function distinctSteps(steps: readonly StoryStep[]): readonly StoryStep[] {
+  const once = new Map<number | string, StoryStep>();
+  for (const step of steps) {
+    const { message, operation, sentence } = step;
+    // Messages and operations are both counted from 0.
+    const identity = message ?? (operation === undefined ? sentence : `operation ${operation}`);
+    once.set(identity, { ...step, ...once.get(identity) });
+  }
+  return [...once.values()].slice(0, MOST_STEPS);
 }
 
 /** A client asks for an operation: `c4 asks n0 to write 7`. Works with the operation's invocation and with its completion. */

@@ -1,5 +1,14 @@
 /** How stories speak of values and of time. */
-import { type Datum, isVector, type Nanoseconds } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type ExactJson,
+  isExactList,
+  isExactRecord,
+  isVector,
+  type Nanoseconds,
+  printExactJson,
+} from "@gossip-glomers/history";
+import { isSameDatum } from "../datum/identity.ts";
 import { inBrief } from "./phrase.ts";
 
 /** So many of a list's last elements are shown. */
@@ -12,6 +21,28 @@ export function shown(value: Datum): string {
   if (value.length === 0) return "nothing";
   const last = value.slice(-LAST_ELEMENTS).map((element) => inBrief(element, 12));
   return `[${[...(value.length > LAST_ELEMENTS ? ["…"] : []), ...last].join()}]`;
+}
+
+/** So much of a value fits into a sentence. */
+const LONGEST_VALUE = 28;
+
+/**
+ * A value of a message as a sentence has it. Of a long list the end matters, as it grows there.
+ *
+ * A long object is cut down to one field: `key`, or else the first that differs from `other`.
+ */
+export function said(value: ExactJson | undefined, other?: ExactJson, key?: string): string {
+  let text = value === undefined || value === null ? "nothing" : printExactJson(value);
+  if (text.length <= LONGEST_VALUE) return text;
+  if (isExactList(value)) text = `[…,${value.slice(-LAST_ELEMENTS).map(printExactJson).join()}]`;
+  if (isExactRecord(value)) {
+    const fields = isExactRecord(other) ? other : value;
+    const names = Object.keys({ ...value, ...fields });
+    const name =
+      names.find((one) => one === key) ?? names.find((one) => !isSameDatum(value[one], fields[one]));
+    if (name !== undefined) return `{${said(name)}:${said(value[name], fields[name], key)},…}`;
+  }
+  return text.length <= LONGEST_VALUE ? text : `${text.slice(0, LONGEST_VALUE - 1)}…`;
 }
 
 /** As many of the sentences, from the first on, as a reader takes in at once: 40 words. */

@@ -5,8 +5,7 @@ import type { Operation } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { has } from "../causes/service.ts";
-import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { isNameOf } from "../linearizability/deeds.ts";
+import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { perRun } from "../run/per-run.ts";
 import { whyUntold } from "../transactions/told.ts";
 import { shown } from "./cases.ts";
@@ -25,7 +24,8 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
     if (than === undefined) return UNKNOWN;
     const messages = [...ids, asked.request.id];
     const before = { node, than, offset: entry.offset, other, text, messages };
-    const advice = "A poll must stop at the first gap.";
+    const advice =
+      "A client that has moved on misses it: hold back later messages until the earlier ones are stored.";
     return { claims: [{ kind: "answered before", ...before }], advice, isInside: true };
   };
   const put = putBy(logs, entry);
@@ -50,12 +50,12 @@ function whyLeftOut(logs: Logs, { key, offset }: Entry, poll: Operation): Cause 
   const { offset: from, shown: [first] = [] } = logs.answerOf(poll, key) ?? {};
   const count = logs.beginLate();
   if (from === offset && count > 0)
-    return cause({ kind: "begins late", count }, "That one belongs to the answer.");
+    return cause({ kind: "begins late", count }, "A poll must include the requested offset.");
   if (typeof from !== "number" || first === undefined || offsetIn(first) <= offset) return UNKNOWN;
   const isFull = logs.answerOf(poll, key)?.shown.length === logs.limit();
   const named = { key: shown(key), offset: offsetIn(first), than: from };
   return isFull
-    ? cause({ kind: "shows the newest", ...named, count: logs.limit() }, "Begin with the oldest.")
+    ? cause({ kind: "shows the newest", ...named, count: logs.limit() }, "Return the oldest messages first.")
     : cause({ kind: "begins elsewhere", ...named });
 }
 

@@ -1,12 +1,14 @@
 /** Why two messages got the same offset: the second time somebody did not know that it was taken. */
+
 import { type Cause, cause } from "../causes/cause.ts";
 import { overwriting } from "../causes/overwriting.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes, type Moment } from "../evidence/journal.ts";
 import type { StoreCall } from "../evidence/store-calls.ts";
+import { isNameOf } from "../evidence/store-calls.ts";
+import { said } from "../finding/words.ts";
 import { consultedFor } from "../linearizability/copies.ts";
-import { isNameOf } from "../linearizability/deeds.ts";
 import { callsFor } from "../transactions/holder.ts";
 import { shown } from "./cases.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
@@ -51,12 +53,12 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
   );
   return {
     claims: isAlone ? [{ kind: "each count", nodes, key }] : [],
-    advice: `${isAlone ? "" : "Does each node number the messages itself? "}Let one node number them, or lin-kv with a cas.`,
+    advice: `${isAlone ? "" : "Does each node number the messages itself? "}Let one node assign all offsets of a key, or take them from lin-kv with a cas.`,
   };
 }
 
 /** An offset that was read from a service and counted up there, though somebody else had done the same since. */
-function whyAtService({ key }: Taker, calls: readonly StoreCall[]): Cause {
+function whyAtService({ key, offset }: Taker, calls: readonly StoreCall[]): Cause {
   const over = calls.find(
     ({ type, key: name, isDone, previous, seen }) =>
       type === "write" &&
@@ -68,5 +70,15 @@ function whyAtService({ key }: Taker, calls: readonly StoreCall[]): Cause {
       !isSameDatum(previous.value, seen.value),
   );
   const claim = over && overwriting(over);
-  return claim === undefined ? UNKNOWN : cause(claim, "A cas would have noticed.");
+  if (claim !== undefined) return cause(claim, "A cas would have noticed.");
+  const refused = calls.find(
+    ({ type, key: name, isDone, from, value }) =>
+      type === "cas" && !isDone && isNameOf(`${key}`, name) && [from, value].includes(offset),
+  );
+  if (refused === undefined) return UNKNOWN;
+  const { node, service, from, value, answer } = refused;
+  return cause(
+    { kind: "offset refused", node, service, before: said(from), text: said(value), messages: [answer.id] },
+    "Does it still use that offset? Take the offset only from a cas that succeeded.",
+  );
 }

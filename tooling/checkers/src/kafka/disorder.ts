@@ -79,7 +79,7 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
   // An owner may answer through another node.
   const other = logs.run.carriers.get(poll.index)?.node ?? to;
   const headline = { kind: "shown elsewhere", ...named(entry), other, offset, than: entry.offset } as const;
-  const brief = `message ${headline.value} of key ${headline.key} at offset ${offset}`;
+  const brief = `value ${headline.value} of key ${headline.key} at offset ${offset}`;
   const twin = twinOf(logs, entry, from);
   const twice = twin === undefined ? UNKNOWN : whyTwice(logs, [entry, twin]);
   if (twin !== undefined && twice !== UNKNOWN)
@@ -117,7 +117,7 @@ export function backwardsStory(
   const got = { ...named(it), client, other: shown(before) };
   const headline = { kind: size === 0 ? "got twice" : "got after", ...got } as const;
   const why = operations.length === 1 && poll !== undefined ? whyOutOfOrder(logs, it, poll) : UNKNOWN;
-  const brief = `message ${shown(value)} of key ${shown(key)}`;
+  const brief = `value ${shown(value)} of key ${shown(key)}`;
   return logs.tell(headline, { key, value: null }, operations, why, { brief });
 }
 

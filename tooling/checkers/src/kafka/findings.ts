@@ -77,7 +77,7 @@ export function logFindings(
 function refusedStory(logs: Logs, { key, values: [value = null], operations }: LogCase): Anomaly {
   const it = { key, value };
   const node = logs.run.carriers.get(operations.at(-1)?.index ?? -1)?.node ?? "a node";
-  const why = { claims: [], advice: "What is refused must change nothing." };
+  const why = { claims: [], advice: "A refused request must have no effect." };
   return logs.tell({ kind: "shows refused send", node, ...named(it) }, it, operations, why);
 }
 

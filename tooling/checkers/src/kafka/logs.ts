@@ -15,7 +15,8 @@ import { type Handling, handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes, Journal } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import type { Anomaly } from "../finding/condense.ts";
-import { answerStep, messageStep, requestStep } from "../finding/steps.ts";
+import { contentIn, contentStep } from "../finding/content-steps.ts";
+import { answerStep, requestStep } from "../finding/steps.ts";
 import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
@@ -160,7 +161,7 @@ export class Logs {
     const guilty = isInside ? undefined : claims.flatMap(({ messages = [] }) => messages).at(-1);
     const { messages: _, ...anomaly } = tell({
       ...{ headline, claims, advice, at: last?.time ?? 0 },
-      brief: `message ${shown(it.value)} of key ${shown(it.key)}`,
+      brief: `value ${shown(it.value)} of key ${shown(it.key)}`,
       steps: [
         ...operations
           .slice(0, MOST_OPERATIONS)
@@ -205,7 +206,7 @@ export class Logs {
     const [message, fact] = [run.messages.get(id), this.factOf(it)];
     if (message === undefined) return [];
     const mark = isGuilty ? { isGuilty } : {};
-    if (fact === undefined) return [messageStep(run, message, mark)];
+    if (fact === undefined || contentIn(message) !== "") return [{ ...contentStep(run, message), ...mark }];
     const messages = knowledge.toldIn(message).includes(fact) ? [message] : [];
     const spreadOf = () => ({ fact, messages, isSure: true, isAllTold: () => false });
     // Other messages may have told other nodes.

@@ -5,13 +5,13 @@
 import { isExactRecord } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { overwriting } from "../causes/overwriting.ts";
-import { ignoredRefusal } from "../causes/service.ts";
+import { ignoredRefusal, oldAnswer } from "../causes/service.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
-import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import type { Run } from "../run/run.ts";
-import { type Deed, held, idsOf, isNameOf } from "./deeds.ts";
+import { type Deed, held, idsOf } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
 function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCall[] {
@@ -47,7 +47,9 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
     return claim ? cause(claim, `Ask ${last?.service} for a cas, which does both in one step.`) : null;
   }
   const read = calls.findLast(({ type }) => type === "read");
-  if (read !== undefined) return whyStale(deed, read);
+  const isOld =
+    isSameDatum(held(read?.value, key), needs) && !isSameDatum(held(read?.previous?.value, key), needs);
+  if (read !== undefined) return (isOld ? oldAnswer(read, String(key)) : null) ?? null;
   const put =
     newer && newer.done < asked
       ? callsFor(run, newer).find((call) => call.isDone && isPut(call, newer))
@@ -58,7 +60,7 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
   if (sent.some(({ dest }) => dest === service)) return null;
   const messages = [request.id, ...idsOf(deed).messages];
   const named = { node, service, from, content: shown(newer?.makes ?? null), messages };
-  return cause({ kind: "did not ask the service", ...named }, "What a node remembers may be old.");
+  return cause({ kind: "did not ask the service", ...named }, "A cached value may be out of date.");
 }
 
 /** A change that a service refused each time, and that was confirmed all the same. */
@@ -70,25 +72,12 @@ export function whyRefusalIgnored(run: Run, deed: Deed): Cause | null {
   if (last === undefined || tries.some(({ isDone }) => isDone)) return null;
   const advice =
     f === "cas"
-      ? "If another value is there than the client expects, answer error 22."
-      : "Try again until it is done, and confirm only then.";
+      ? "If the value is not what the client expects, answer with error 22."
+      : "Retry until it succeeds, and only then confirm.";
   return { ...ignoredRefusal(last, wish, false), advice };
 }
 
 /** Whether a call was to store what an operation puts there. */
 function isPut({ type, value }: StoreCall, { key, wish }: Deed): boolean {
   return type !== "read" && isSameDatum(held(value, key), wish);
-}
-
-/** A service that answered from an old state. */
-function whyStale(
-  { node, key, needs = null }: Deed,
-  { service, value, previous, answer }: StoreCall,
-): Cause | null {
-  const newer = held(previous?.value, key);
-  if (previous === undefined || !isSameDatum(held(value, key), needs) || isSameDatum(newer, needs))
-    return null;
-  const proof = { time: answer.at - previous.answer.at, messages: [previous.request.id, answer.id] };
-  const named = { node, service, key: shown(key), content: shown(needs), newer: shown(newer), ...proof };
-  return cause({ kind: "old answer of a service", ...named }, "lin-kv never gives old answers.");
 }

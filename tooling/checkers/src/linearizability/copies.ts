@@ -58,7 +58,7 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
     ? news === null || news.kind === "sent nothing since"
       ? "Do all nodes ask the same one for a key?"
       : "Confirm a change only when it is done."
-    : "Send changes and reads of a key to the same node, or to most nodes.";
+    : "Send writes and reads of a key to the same node, or to a majority.";
   return { claims: news === null ? [own] : [own, news], advice };
 }
 

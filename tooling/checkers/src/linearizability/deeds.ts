@@ -86,11 +86,6 @@ export function held(value: ExactJson | undefined, key: Datum): ExactJson {
   return (isExactRecord(value) ? value[String(key)] : value) ?? null;
 }
 
-/** Whether a service may have a key under a name: any with its number. */
-export function isNameOf(key: Datum, name: string): boolean {
-  return name.match(/\d+/g)?.includes(String(key)) === true;
-}
-
 /** The requests of clients by which a test finds the operations. */
 export function idsOf(...deeds: readonly Deed[]): { readonly messages: readonly number[] } {
   return { messages: deeds.flatMap(({ request }) => request?.id ?? []) };

@@ -97,7 +97,7 @@ function makerOf(all: readonly Deed[], { needs, to }: Deed): Deed | undefined {
 /** So often a change of one kind must have been confirmed. */
 const OFTEN = 5;
 
-const ZERO_IS_FALSE = "In many languages 0 counts as false: does a check take it for no value?";
+export const ZERO_IS_FALSE = "In many languages 0 counts as false: does a check take it for no value?";
 
 /** Changes that a node may confirm without a look at what is there. One that asks `if (from && from !== value)` never refuses a 0. */
 const UNSEEN: readonly (readonly [text: string, isOne: (deed: Deed) => boolean, advice: string])[] = [

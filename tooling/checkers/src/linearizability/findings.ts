@@ -3,7 +3,7 @@ import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/h
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { actorOf } from "../evidence/handling.ts";
 import { condense } from "../finding/condense.ts";
-import { count, seconds } from "../finding/phrase.ts";
+import { count, seconds, sentence } from "../finding/phrase.ts";
 import { answerStep, requestStep } from "../finding/steps.ts";
 import { before, shown } from "../finding/words.ts";
 import { getOrAdd } from "../get-or-add.ts";
@@ -11,7 +11,7 @@ import { pairCalls } from "../run/calls.ts";
 import { bodyField, type Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
 import { deedsIn } from "./deeds.ts";
-import { explainRegister } from "./explain.ts";
+import { explainRegister, ZERO_IS_FALSE } from "./explain.ts";
 import { FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
 import { type Explained, tellRefused } from "./tell.ts";
 import type { Register } from "./uses.ts";
@@ -44,7 +44,7 @@ function broken(run: Run, registers: readonly Register[]): readonly Finding[] {
 }
 
 const sequential = (key: Datum): string =>
-  `Key ${shown(key)} is not linearizable, but sequentially consistent: one order explains all operations that succeeded, though not their times.`;
+  `Key ${shown(key)} is not linearizable, but in this run it is sequentially consistent: one order explains all successful operations if their times are ignored.`;
 
 function undecided(run: Run, registers: readonly Register[]): readonly Finding[] {
   const anomalies = registers
@@ -92,10 +92,11 @@ function missingKeys(run: Run): readonly Finding[] {
       const isLate = write !== undefined && write.index < invocation.index;
       if (f !== "read" || !isLate || !isMissing(completion)) return [];
       const [node, other] = [actorOf(run, completion), actorOf(run, write)];
+      const made = shown([write.value].flat(2).at(-1) ?? null);
       return [
         {
           sentence: `${node} did not find key ${shown(key)}, which had been written.`,
-          because: `${node === other ? "It" : other} had confirmed a ${write.f} ${before(invocation.time - write.time)}. Maelstrom does not look at reads that fail.`,
+          because: `${sentence(before(invocation.time - write.time))}, ${other} had confirmed a change to ${made}. ${made === "0" ? `${ZERO_IS_FALSE} ` : ""}Maelstrom ignores reads that fail.`,
           at: completion.time,
           operations: [write.index, completion.index],
           steps: [write, completion].flatMap((operation) => [
@@ -118,9 +119,10 @@ function onlyCasIsMissing(run: Run): readonly Finding[] {
   const done = (type: string, f: string) =>
     run.history.some((operation) => operation.type === type && operation.f === f);
   if (!done("invoke", "cas") || done("ok", "cas") || !done("ok", "read") || !done("ok", "write")) return [];
-  const sentence = "Reads and writes are linearizable.";
   const because = "The run fails only because no cas ever succeeded.";
-  return condense(run, "linearizable-without-cas", "warning", [{ sentence, because }]);
+  return condense(run, "linearizable-without-cas", "warning", [
+    { sentence: "Reads and writes are linearizable.", because },
+  ]);
 }
 
 /** Changes that were refused and yet made, in a run where no client happened to notice. */

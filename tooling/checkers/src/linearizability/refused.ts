@@ -5,10 +5,11 @@ import { isSameDatum } from "../datum/identity.ts";
 import { contentOf, isError } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { type Place, Places } from "../evidence/places.ts";
+import { isNameOf } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
-import { type Deed, deedsIn, held, isNameOf } from "./deeds.ts";
+import { type Deed, deedsIn, held } from "./deeds.ts";
 
 /** Errors that say what was found: the key is missing or there, or its value is another one. */
 export const FOUND_OTHERWISE: readonly number[] = [20, 21, 22];

@@ -1,13 +1,11 @@
-/** What is told of a register that is not linearizable: a headline, a reason, and the steps that prove both. */
-import type { SendEvent } from "@gossip-glomers/history";
 import type { Cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import type { Done } from "../causes/register-claims.ts";
-import { atService } from "../causes/story.ts";
 import { tell } from "../causes/tell.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import type { Anomaly } from "../finding/condense.ts";
+import { contentStep } from "../finding/content-steps.ts";
 import { answerStep, type Marks, messageStep, requestStep } from "../finding/steps.ts";
 import { wishOf } from "../finding/wishes.ts";
 import { shown } from "../finding/words.ts";
@@ -35,12 +33,12 @@ export function tellRefused(run: Run, refused: RefusedYetDone, seen: readonly De
     : { kind: "another did it", node, other, code, isLate, messages };
   const advice = isRepeated
     ? "Carry out a repeated request only once, and answer it as before."
-    : "If you cannot know, answer error 0, or nothing.";
+    : "If the outcome is unknown, answer with error 0, or not at all.";
   const steps = [
     ...stepsOf(run, deed, isRepeated ? {} : { isGuilty: true }),
     ...exchanges.flatMap(({ request, reply }, place) => [
-      messageStep(run, request, place > 0 ? { isGuilty: true } : {}),
-      messageStep(run, reply),
+      { ...contentStep(run, request), ...(place > 0 ? { isGuilty: true } : {}) },
+      contentStep(run, reply),
     ]),
     ...seen.flatMap((one) => stepsOf(run, one)),
   ];
@@ -64,6 +62,7 @@ export function story(
 ): Explained {
   const ids = claims.flatMap(({ messages = [] }) => messages);
   const proofs = ids.flatMap((id) => run.messages.get(id) ?? []);
+  const last = proofs.slice(-1).find(({ src, dest }) => !isClient(src) && !isClient(dest))?.id;
   // Of several changes that are under way, each confirmation needs its client's name.
   const isAlone = (deed: Deed) =>
     told.every((one) => one === deed || one.to < deed.from || one.from > deed.to);
@@ -79,7 +78,10 @@ export function story(
       }),
     ),
     // Where a client's message comes last, those between nodes were as they should be.
-    ...proofs.map((message) => proofStep(run, message, wrong, message.id === ids.at(-1))),
+    ...proofs.map((message) => ({
+      ...contentStep(run, message),
+      ...(message.id === last ? { isGuilty: true } : {}),
+    })),
   ];
   const operations = told.map(({ end }) => end.index);
   const at = wrong.end.time;
@@ -125,13 +127,4 @@ function stepsOf(run: Run, { end, handling, outcome }: Deed, marks: Marks = {}):
       messageStep(run, first, { sentence: `${first.src} passes it on to ${first.dest}` }),
     ),
   ];
-}
-
-/** A message that shows why. One between nodes, or with a service, may have come too late to be of use. */
-function proofStep(run: Run, message: SendEvent, wrong: Deed, isLast: boolean): StoryStep {
-  if (isClient(message.src) || isClient(message.dest)) return messageStep(run, message);
-  const isLate = run.deliveries.has(message.id) && Journal.of(run).arrived(message) > wrong.done;
-  const step = messageStep(run, message, isLast ? { isGuilty: true } : {});
-  const sentence = atService(message) ?? step.sentence;
-  return { ...step, sentence: isLate ? `${sentence}, which arrives too late` : sentence };
 }

@@ -34,7 +34,7 @@ export function tellBusyMachine(
       sentence: `This machine was too busy for the test: its own timers were ${seconds(lateness)} late.`,
       because:
         `So ${count(Math.max(excused.size, timeouts.length), "answer")} came too late for a client, and no node is to blame for that. ` +
-        "Run it again with less beside it.",
+        "Close other programs and run it again.",
       at: "at" in first ? first.at : first.time,
       node: null,
       operations: timeouts.slice(0, MOST_NAMED).map(({ index }) => index),

@@ -1,7 +1,7 @@
 /** What is claimed of lines that nodes print, and of how they end, and the words for it. See ../causes/claims.ts. */
 
 export const FAULT_CLAIMS = {
-  "printed text": "{node} printed text to stdout, where only messages may stand.",
+  "printed text": "{node} printed text to stdout, which is only for messages.",
   "first such line": "The first such line of {node} is {text}.",
   "printed an empty line": "{node} printed an empty line to stdout.",
   "printed two and a gap": "{node} printed two messages on one line, and then an empty line.",
@@ -20,8 +20,8 @@ export const FAULT_CLAIMS = {
   "left after": "{client} had left after {time}.",
   crashed: "{node} crashed: {text}.",
   "was ended": "{node} was ended by {name}.",
-  "ended by itself": "{node} ended by itself, with status {number}: {text}.",
-  "ended without a word": "{node} ended by itself, with status {number} and without a word.",
+  "ended by itself": "{node} exited with status {number}: {text}.",
+  "ended without a word": "{node} exited with status {number}, and logged nothing.",
   "left open": "It had not answered {type} by {client} yet.",
   "got last": "Before that it had got {type} from {other}.",
   "got nothing": "{node} had not got any message yet.",

@@ -35,7 +35,7 @@ test("a crash is told with the error and the first request that was left open, n
   );
   expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [1] });
   expect(tell(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
-It had not answered an echo by c2 yet. Maelstrom judges no run in which a node has ended by itself.
+It had not answered an echo by c2 yet. Maelstrom gives no verdict if a node exits.
 0.020 request: c2 sends n0 "echo"
 0.100 killed: n0 ends ←`);
 });
@@ -50,8 +50,8 @@ test("of news, which nobody answers, the last before the end is named", () => {
 });
 
 test.each<[end: End, headline: string]>([
-  [{ code: 0 }, "n0 ended by itself, with status 0 and without a word."],
-  [{ code: 3, stderr: ["the disk is full"] }, 'n0 ended by itself, with status 3: "the disk is full".'],
+  [{ code: 0 }, "n0 exited with status 0, and logged nothing."],
+  [{ code: 3, stderr: ["the disk is full"] }, 'n0 exited with status 3: "the disk is full".'],
   [{ code: null, signal: "SIGSEGV" }, "n0 was ended by SIGSEGV."],
   [{ stderr: ["panic: nil map", "", "goroutine 1 [running]:"] }, 'n0 crashed: "panic: nil map".'],
   [

@@ -20,7 +20,7 @@ export function tellExit(run: Run, node: string, exit: Exit, at: number): Told {
   return {
     headline: headlineOf(node, exit),
     claims: [message === undefined ? { kind: "got nothing", node } : claimOf(message, isOpen === true)],
-    advice: "Maelstrom judges no run in which a node has ended by itself.",
+    advice: "Maelstrom gives no verdict if a node exits.",
     steps: [
       ...(message === undefined ? [] : [messageStep(run, message)]),
       { role: "killed", sentence: `${node} ends`, at, node, isGuilty: true },
@@ -58,7 +58,7 @@ const ERROR =
   /^(Uncaught |Caused by: )?[\w.:]*(Error|Exception)\b|^panic: |^fatal error: |^Exception in thread |^thread '.*' panicked |\((\w|::)*Error\)$/;
 
 /** The line that names the error, and those around it that say where. */
-function errorIn(stderr: readonly string[]): { line: string; around: readonly string[] } | null {
+export function errorIn(stderr: readonly string[]): { line: string; around: readonly string[] } | null {
   const lines = stderr.filter((line) => line.trim() !== "");
   const index = lines.findLastIndex((line) => ERROR.test(line));
   const line = lines[index];

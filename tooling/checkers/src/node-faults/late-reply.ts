@@ -10,9 +10,8 @@ import { duration } from "../finding/words.ts";
 import { bodyField, type Run } from "../run/run.ts";
 
 /** A node that answers whoever sent `init`, or a client's name that it keeps in one variable. */
-const SWAP = "Answer the src of each request. Maelstrom never reads this node again.";
-const IN_TIME =
-  "Maelstrom never reads a node again that answers a client after that. Answer in time, or not at all.";
+const SWAP = "Answer the src of each request. Maelstrom now ignores this node's output.";
+const IN_TIME = "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.";
 
 export function tellLateReply(run: Run, event: NodeFaultEvent): Told {
   const { node, at, fault } = event;

@@ -35,8 +35,8 @@ describe("a node that", () => {
     const { valid, findings } = check(script);
     expect(valid).toBe(false);
     expect(findings.map(tell)).toEqual([
-      `n0 printed text to stdout, where only messages may stand.
-The first such line of n0 is "got an echo!". The real Maelstrom never reads a node again after that. Print everything else to stderr.
+      `n0 printed text to stdout, which is only for messages.
+The first such line of n0 is "got an echo!". After that, the real Maelstrom ignores the node's output. Print everything else to stderr.
 0.008 request: c1 sends n0 "init"
 0.010 answer: n0 prints "got an echo!" ✗ ←`,
     ]);
@@ -64,19 +64,19 @@ The first such line of n0 is "got an echo!". The real Maelstrom never reads a no
       "a Python dict",
       { fault: "not-json", line: "{'src': 'n0'}", reason: "its strings are in single quotes" },
       "n0 printed a message that is not JSON.",
-      "Its strings are in single quotes. The real Maelstrom never reads",
+      "Its strings are in single quotes. After that, the real Maelstrom ignores",
     ],
     [
       "a line for a person that begins like a list",
       { fault: "not-json", line: "[n0] ready", reason: "Unexpected token 'n'" },
-      "n0 printed text to stdout, where only messages may stand.",
-      'The first such line of n0 is "[n0] ready". The real Maelstrom never reads',
+      "n0 printed text to stdout, which is only for messages.",
+      'The first such line of n0 is "[n0] ready". After that, the real Maelstrom ignores',
     ],
     [
       "an empty line",
       { fault: "not-json", line: "", reason: "the line is empty" },
       "n0 printed an empty line to stdout.",
-      "The real Maelstrom never reads a node again after that.",
+      "After that, the real Maelstrom ignores the node's output.",
     ],
     [
       "a field too many in the envelope",
@@ -100,7 +100,7 @@ The first such line of n0 is "got an echo!". The real Maelstrom never reads a no
       "two messages on a line",
       { fault: "trailing-text", line: "{}{}", text: "{}" },
       "n0 printed more than one message on a line.",
-      "Maelstrom reads the first and drops the rest",
+      "Maelstrom reads the first and silently drops the rest",
     ],
     [
       "too much",
@@ -126,7 +126,7 @@ The first such line of n0 is "got an echo!". The real Maelstrom never reads a no
     expect(findings).toMatchObject([{ kind: "late-reply", severity: "error", node: "n1", messages: [0] }]);
     expect(findings.map(tell)).toEqual([
       `n1 took 6.1 s to answer an echo.
-c4 had left after 5.0 s. Maelstrom never reads a node again that answers a client after that. Answer in time, or not at all.
+c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.
 1.000 request: c4 asks n1 to echo "a"
 7.100 answer: n1 answers, 6.1 s later ✗ ←`,
     ]);

@@ -9,8 +9,8 @@ import { bodyField, isClient, type Run } from "../run/run.ts";
 import { tellExit } from "./exit.ts";
 import { tellLateReply } from "./late-reply.ts";
 
-const NEVER_AGAIN = "The real Maelstrom never reads a node again after that.";
-const ONE_AT_A_TIME = "Do two threads print at the same time? Print a message and its line end in one piece.";
+const NEVER_AGAIN = "After that, the real Maelstrom ignores the node's output.";
+const ONE_AT_A_TIME = "Do two threads print at the same time? Print a message and its newline in one call.";
 
 /** Its details are what the node printed. */
 export function tellFault(run: Run, event: NodeFaultEvent): Told {
@@ -39,7 +39,7 @@ export function tellFault(run: Run, event: NodeFaultEvent): Told {
       return tellExit(run, node, fault, at);
     case "trailing-text": {
       const advice =
-        "Maelstrom reads the first and drops the rest without a word. End each message with a line end.";
+        "Maelstrom reads the first and silently drops the rest. End each message with a newline.";
       const told = printed(run, event, fault.line, { kind: "printed two", node }, advice);
       return { ...told, details: [`stdout: ${fault.line}`, `lost: ${fault.text}`] };
     }
@@ -61,7 +61,7 @@ function tellText(run: Run, event: NodeFaultEvent, line: string, reason: string)
   const print = (headline: Claim, advice = "", claims: readonly Claim[] = []) =>
     printed(run, event, line, headline, `${NEVER_AGAIN} ${advice}`.trim(), claims);
   if (line.trim() === "")
-    return print({ kind: "printed an empty line", node }, "Print messages alone to stdout.");
+    return print({ kind: "printed an empty line", node }, "Print only messages to stdout.");
   // What begins like a message was meant as one; anything else, as "[n0] ready", was meant for a person.
   if (!/^\s*[{\ufeff]/.test(line))
     return print({ kind: "printed text", node }, "Print everything else to stderr.", [

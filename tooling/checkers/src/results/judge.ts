@@ -70,7 +70,9 @@ function findingsOf(run: Run, verdict: Verdict): readonly Finding[] {
   } catch (error) {
     if (error instanceof MalformedOperationError) return malformed(run, error);
     const because = error instanceof Error ? error.message : String(error);
-    return condense(run, "untold", "warning", [{ sentence: "What was found could not be told.", because }]);
+    return condense(run, "untold", "warning", [
+      { sentence: "The findings could not be explained.", because },
+    ]);
   }
 }
 

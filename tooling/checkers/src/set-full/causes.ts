@@ -44,8 +44,7 @@ function becameText(
       told === undefined
         ? []
         : [{ kind: "told as", from: told.src, to: node, value, isText, messages: [told.id] }],
-    advice:
-      "The keys of an object are always texts, in JSON and in JavaScript: turn them into numbers again.",
+    advice: "Object keys are always strings, in JSON and in JavaScript: convert them back to numbers.",
     steps: [answerStep(knowledge.run, read.completion, { sentence, isWrong: true, isGuilty: true })],
   };
 }

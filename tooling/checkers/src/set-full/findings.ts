@@ -71,7 +71,7 @@ function missingValues(
   ];
 }
 
-const STALE = "Maelstrom calls that stale, not lost, since the read that began last shows it.";
+const STALE = "Maelstrom calls a value stale, not lost, if the read that started last has it.";
 
 function nothingToCheck(run: Run): readonly Finding[] {
   return condense(run, "nothing-to-check", "warning", [

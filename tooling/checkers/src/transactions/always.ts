@@ -21,7 +21,7 @@ export function whyNeverFound(scene: Scene, { key }: MicroOperation): Cause | un
     ? undefined
     : cause(
         { kind: "never found", count: all.length },
-        `Names of fields are texts in JSON. Do you look for ${key}, or for "${key}"?`,
+        `JSON object keys are strings. Do you look for ${key}, or for "${key}"?`,
       );
 }
 

@@ -11,7 +11,7 @@ import type { Scene } from "./scene.ts";
 import { isBefore, isWrite, listOf, type MicroOperation, readsOf, shows } from "./transaction.ts";
 
 const TOGETHER =
-  "What a transaction reads must still be so when it ends: check it then, as a cas does, or lock it for all nodes.";
+  "What a transaction read, even a missing key, must be unchanged when it commits: check it then, or lock it.";
 
 export function ofCircle(scene: Scene, links: readonly Link[]): Plot {
   // What was missed says most, then what was seen.
@@ -84,7 +84,7 @@ function whyUnchecked({ transactions }: Scene): Cause | undefined {
   return updates.length >= ENOUGH && updates.every(({ length }) => length === 1)
     ? cause(
         { kind: "only reads unchecked", count: updates.length },
-        "Does it lock or check only what a transaction writes? What is merely read matters as much.",
+        "This looks like write skew: lock or check the keys that a transaction only reads, too.",
       )
     : undefined;
 }

@@ -10,7 +10,9 @@ export const TRANSACTION_CLAIMS = {
   "read without": "{node} showed key {key} without {value}, which {by} had confirmed.",
   "read replaced": "{node} showed {got} in key {key} after {by} had confirmed a change to {value}.",
   half: (c: Of<"node" | "key" | "otherKey" | "otherValue"> & { readonly value: string }): string =>
-    `${c.node} showed half a transaction: key ${c.otherKey} with ${c.otherValue}, but ${c.key === c.otherKey ? "" : `key ${c.key} `}without ${c.value}.`,
+    c.key === c.otherKey
+      ? `${c.node} showed half a transaction: a read of key ${c.key} has ${c.otherValue}, not ${c.value}.`
+      : `${c.node} showed half a transaction: key ${c.otherKey} with ${c.otherValue}, but key ${c.key} without ${c.value}.`,
   "both wrote over": "{client} and {other} both read {got} from key {key}, and both changed it.",
   "each missed": "{client} and {other} missed each other's writes in keys {key} and {otherKey}.",
   "wrote after": "{client} read key {key} without {other}'s {value}, but its own write came after that.",
@@ -44,24 +46,22 @@ export const TRANSACTION_CLAIMS = {
   "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
   "one by one": "{node} had {otherValue} from {by} before it had {value}, and {other} looked in between.",
   "half undone":
-    "{client}'s refused transaction was to write {value} to key {key} and then {got}, and {value} stayed.",
+    "{client}'s refused transaction asked to write {value} and then {got} to key {key}. Afterwards the key held {value}.",
   "never its own": "None of the {count} reads that follow a write of their own transaction shows it.",
   "first stays":
     "Where a transaction wrote a key several times, {count} reads by others show the first value, and none a later one.",
   grown: "Of {size} reads before a write of their own transaction, {count} show it already.",
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
-  "not there yet": "{service} gave {node} nothing for {name}, though {by} had stored it.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "two fields": '{node} put an object into {service} that has the field "{key}" twice.',
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
   "only reads unchecked":
-    "{count} times, a transaction read a key and then wrote it, and no two had read the same state of that key.",
+    "No update was lost, although transactions read a key and then wrote it {count} times.",
   "got both at once": "{node} had got both transactions before it answered either.",
-  "two leaders": "Nodes pass transactions on, but {from} to {to}, and {sender} to {leader}.",
   "wrote meanwhile": "Meanwhile {node} carried out {client}'s transaction, which wrote {value}.",
   "told and lost": "{from} told {to} of {value} in key {key} {times}, but no such message arrived.",
   "told others": "{from} told other nodes of {value} in key {key}, but never {to}.",
   "told no node": "{from} told no other node of {value} in key {key}.",
-  "given away": "{by} had given {value} to {node}.",
+  "given away": "{by} had already sent {value} to {node}.",
   "heard again": "{node} was told {times} of {value}.",
 } as const;

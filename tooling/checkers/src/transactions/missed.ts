@@ -2,12 +2,14 @@
  * Why a read lacks what another transaction had written. Somebody had the key: the node that answered, one that it asked, or a service.
  * The value came there too late (here), or it was there and was not shown (not-kept.ts).
  */
+
 import { printExactJson } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
+import { neverTalk } from "../causes/never-talk.ts";
+import { oldAnswer } from "../causes/service.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
+import { mayHold } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import { bodyField } from "../run/run.ts";
 import { whyFirstStays, whyGrown, whyNeverFound } from "./always.ts";
@@ -17,7 +19,7 @@ import { whyNotKept } from "./not-kept.ts";
 import type { Missed } from "./offence.ts";
 import type { Scene } from "./scene.ts";
 import { whyNameTaken, whyTwoFields } from "./stored-forms.ts";
-import { askedInVain } from "./told.ts";
+import { askedInVain, TELL_ALL } from "./told.ts";
 import { isBefore, lastWrite, listOf, type MicroOperation, type Transaction } from "./transaction.ts";
 import { elementsFor, isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
@@ -43,8 +45,7 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
     whyNameTaken(run, from.completion.time, fromStep.value) ??
     whyFirstTry(scene, missed, read) ??
     didNotWait(scene, from) ??
-    whyTwoLeaders(read, write) ??
-    whyNotYet(scene, read, fromStep) ??
+    whyStale(scene, from, fromStep) ??
     whyGivenOtherwise(scene, missed, read, holder);
   if (known !== undefined) return known;
   const { node, asked, asker, versions, call } = holder;
@@ -60,7 +61,7 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const both = { client: scene.clientOf(from), other: scene.clientOf(to) };
   if (worker !== undefined && areTogether && write.node === worker && from !== to)
     return cause({ kind: "got both at once", node: worker, ...both }, AT_ONCE);
-  if (first === undefined) return neverTalk(scene, node);
+  if (first === undefined) return neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;
   const isOver = isBefore(to, from);
@@ -68,7 +69,7 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const messages = [...(call === undefined ? [] : [call.answer.id]), first.message.id];
   return cause(
     { kind: "had it late", ...late, other: asker, messages },
-    isOver || !there ? (call === undefined ? ONE_ORDER : isOver ? STORED : "") : "",
+    isOver ? (call === undefined ? ONE_ORDER : STORED) : "",
   );
 }
 
@@ -97,7 +98,7 @@ function whyHalf(
   return cause(
     { kind: "one by one", ...named, messages },
     call === undefined
-      ? "Send each transaction in one message, and apply these in the order in which they were sent."
+      ? "Send each transaction in one message, and apply it all at once."
       : "Store the whole transaction with one cas, or lock its keys until the end.",
   );
 }
@@ -123,28 +124,20 @@ function didNotWait(scene: Scene, transaction: Transaction): Cause | undefined {
       );
 }
 
-/** Nodes that pass transactions on, but not all to the same one. */
-function whyTwoLeaders(...both: readonly Handling[]): Cause | undefined {
-  const [one, other] = both.map(({ forwards }) => forwards.at(-1)?.request);
-  if (!one || !other || one.dest === other.dest) return undefined;
-  return cause(
-    { kind: "two leaders", from: one.src, to: one.dest, sender: other.src, leader: other.dest },
-    "All must agree on who carries out transactions on a key.",
-  );
-}
-
-/** A service that did not have yet what a node had stored there, which was taken for nothing. */
-function whyNotYet({ run }: Scene, handling: Handling, { value: got }: MicroOperation): Cause | undefined {
-  if (listOf(got).length > 0) return undefined;
-  const late = readsFor(run, handling).findLast(
-    ({ value, previous, request }) => value === undefined && previous && previous.answer.id < request.id,
-  );
-  if (late?.previous === undefined) return undefined;
-  const { node, service, key: name, previous, answer } = late;
-  return cause(
-    { kind: "not there yet", node, service, name, by: previous.node, messages: [answer.id] },
-    "Only lin-kv never gives old answers. Ask again until it is there.",
-  );
+/** A service that answered from an old state: without the list that was asked for, or with what the client then got. */
+export function whyStale(
+  { run }: Scene,
+  { completion, steps }: Transaction,
+  { key, value: got }: MicroOperation,
+): Cause | undefined {
+  const handling = handlingOf(run, completion);
+  const isEmpty = steps.some((step) => step.key === key && listOf(step.value).length === 0);
+  const old = (handling === null ? [] : readsFor(run, handling)).findLast((call) => {
+    if (call.previous === undefined || !mayHold(call.key, key)) return false;
+    const [found, newer] = [call, call.previous].map((one) => `${elementsFor(one, key)}`);
+    return call.value === undefined ? isEmpty : found === `${listOf(got)}` && found !== newer;
+  });
+  return old && oldAnswer(old, String(key));
 }
 
 /** A service gave a node another value than it answered with, so nothing that came between is to blame. */
@@ -167,11 +160,4 @@ function whyGivenOtherwise(
     advice: "Answer with what was read last. Does something stay from an earlier transaction or try?",
     isInside: true,
   };
-}
-
-/** Nodes that have nothing from each other, be it through a service. */
-export function neverTalk({ run }: Scene, node: string): Cause | undefined {
-  return storeCalls(run).length > 0 || [...run.messages.values()].some(isBetweenNodes)
-    ? undefined
-    : cause({ kind: "never talk", node }, "Tell all nodes, or ask the one that has it.");
 }

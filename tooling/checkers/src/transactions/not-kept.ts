@@ -50,6 +50,6 @@ export function whyNotKept(
     { kind: "stored without", ...named, by: over.by, messages: [first.message.id, over.message.id] },
     over.call?.type === "cas"
       ? "Work out each change from what was read last. If a cas is refused, carry out the whole transaction again."
-      : "Use a cas from what was read, and begin anew if it is refused.",
+      : "Use a cas from what was read, and start over if it is refused.",
   );
 }

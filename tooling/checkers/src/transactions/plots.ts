@@ -56,8 +56,9 @@ export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: 
     const isEarly = reader.completion.index < writer.completion.index;
     const advice = isEarly
       ? "Show nothing of a transaction before it has succeeded."
-      : "What is refused must change nothing.";
-    return { headline: { kind: "shows refused", ...named }, why: whyKept(scene, offence), advice };
+      : "A refused request must have no effect.";
+    const why = whyKept(scene, offence) ?? whyNameTaken(scene.run, reader.completion.time, step.value);
+    return { headline: { kind: "shows refused", ...named }, why, advice };
   }
   const toStep = lastWrite(writer.askedSteps, step) ?? step;
   if (shows(step, toStep.value)) return ofWrongOrder(scene.entry(reader, toStep), shown(value));
@@ -73,7 +74,7 @@ export function ofOld(scene: Scene, missed: Missed): Plot {
   return {
     headline: { kind, ...write, node: scene.who(from), by, got },
     why: whyMissed(scene, missed),
-    advice: "What was confirmed must be in every later read, until something newer replaces it.",
+    advice: "Every later read must see a confirmed write, until a newer one replaces it.",
   };
 }
 
@@ -208,7 +209,7 @@ function whyKept(
   if (last !== undefined && isWhole && isHalfUndone(scene, writer, { ...step, value }))
     return cause(
       { kind: "half undone", client: scene.clientOf(writer), ...it, got: shown(last.value) },
-      "Undo the last write first.",
+      "Undo the writes in reverse order.",
     );
   if (given === undefined) return undefined;
   const handling = handlingOf(run, writer.completion);
@@ -222,7 +223,7 @@ function whyKept(
       )
     : cause(
         { kind: "given away", node: dest, by, ...it, messages: [id] },
-        "Write all at once in the end, or undo everywhere what is refused.",
+        "Write everything at once at the end, or roll back a refused transaction everywhere.",
       );
 }
 

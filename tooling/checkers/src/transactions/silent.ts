@@ -1,4 +1,6 @@
 /** What Maelstrom passes without a word, and what is wrong all the same. */
+
+import { neverTalk } from "../causes/never-talk.ts";
 import { tell as tellClaims } from "../causes/tell.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
@@ -6,7 +8,6 @@ import { type Anomaly, condense } from "../finding/condense.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import type { Finding, Validity } from "../verdict.ts";
 import type { Analysis } from "./analysis.ts";
-import { neverTalk } from "./missed.ts";
 import type { Anomalies } from "./offence.ts";
 import type { Scene } from "./scene.ts";
 import { stepsOfOne, tell } from "./story.ts";
@@ -28,7 +29,7 @@ export function silentFindings(
   const { run } = scene;
   const unwritten = condense(run, "unwritten-value", "warning", scene.isList ? [] : valuesFromNowhere(scene));
   if (valid !== true || unwritten.length > 0) return unwritten;
-  if (Knowledge.of(run).nodes.length > 1 && neverTalk(scene, "") !== undefined)
+  if (Knowledge.of(run).nodes.length > 1 && neverTalk(run, "", "") !== undefined)
     return condense(run, "not-replicated", "warning", [
       {
         sentence: "The nodes never send each other anything.",

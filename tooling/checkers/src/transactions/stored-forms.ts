@@ -71,6 +71,6 @@ export function whyTwoFields(run: Run, { key }: MicroOperation): Cause | undefin
   const { node, service, request } = twice;
   return cause(
     { kind: "two fields", node, service, key: String(key), messages: [request.id] },
-    `JSON makes texts of all names. Does your code have both ${key} and "${key}" as keys?`,
+    `JSON turns all keys into strings. Does your code have both ${key} and "${key}" as keys?`,
   );
 }

@@ -7,18 +7,19 @@ import { tell as tellClaims } from "../causes/tell.ts";
 import type { Identity } from "../datum/identity.ts";
 import { handlingOf } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
 import type { Anomaly } from "../finding/condense.ts";
+import { contentIn, contentStep, fateOf } from "../finding/content-steps.ts";
 import { answerStep, messageStep, requestStep } from "../finding/steps.ts";
 import { shown } from "../finding/words.ts";
 import { isClient } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { ofCircle } from "./circle.ts";
+import { whyStale } from "./missed.ts";
 import type { Offence } from "./offence.ts";
 import { ofRead, type Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
 import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
-import { dataCalls, elementsFor, elementsIn, hasFor } from "./versions.ts";
+import { dataCalls, hasFor } from "./versions.ts";
 
 /** What is said of several mistakes, or of the same as another claim. */
 const MISTAKES: { readonly [kind: string]: string | null } = {
@@ -34,10 +35,16 @@ export interface Told extends Anomaly {
 
 export function tell(scene: Scene, offence: Offence): Told {
   const { reader } = offence;
-  const { headline, why, advice, witness } =
-    ofChanged(scene, [reader, ...othersIn(offence)]) ??
-    ofRefused(scene, [reader, ...othersIn(offence)]) ??
-    (offence.kind === "circle" ? ofCircle(scene, offence.links) : ofRead(scene, offence));
+  const {
+    headline,
+    why: known,
+    advice,
+    witness,
+  } = ofChanged(scene, [reader, ...othersIn(offence)]) ??
+  ofRefused(scene, [reader, ...othersIn(offence)]) ??
+  (offence.kind === "circle" ? ofCircle(scene, offence.links) : ofRead(scene, offence));
+  // Whatever went wrong, an old answer of a service may have led to it.
+  const why = known ?? whyStale(scene, witness ?? reader, offence.step);
   const { claims = [] } = why ?? {};
   const { kind = "" } = claims[0] ?? {};
   const others = [witness ?? reader, ...othersIn(offence)].filter((one) => one !== reader);
@@ -109,10 +116,7 @@ function othersIn(offence: Offence): readonly Transaction[] {
 }
 
 /** The messages that claims name, of which the last went wrong. */
-export function proofOf(
-  scene: Pick<Scene, "run" | "isList">,
-  { claims, isInside = false }: Cause,
-): readonly StoryStep[] {
+function proofOf(scene: Scene, { claims, isInside = false }: Cause): readonly StoryStep[] {
   const steps = claims.flatMap((claim) =>
     (claim.messages ?? []).flatMap((id) => {
       const message = scene.run.messages.get(id);
@@ -124,33 +128,17 @@ export function proofOf(
   );
 }
 
-/** What a message says of the key of a claim: `n0 tells n1 [3,4]`, `lin-kv gives n1 nothing for key 9`. */
-function stepFor(
-  { run, isList }: Pick<Scene, "run" | "isList">,
-  claim: Claim,
-  message: SendEvent,
-): StoryStep {
+/** A message as it is, or what a long one says of the key of a claim: `n0 sends n1 [3,4] for key 9`. */
+function stepFor({ run, isList }: Scene, claim: Claim, message: SendEvent): StoryStep {
   const { src, dest, id } = message;
-  const call = storeCalls(run).find(({ request, answer }) => request === message || answer === message);
-  if (call?.isDone === false && call.type !== "read" && call.answer === message)
-    return messageStep(run, message, { sentence: `${src} refuses ${dest}'s ${call.type}` });
   const facts = Knowledge.of(run).toldIn(message);
-  const keys = ["key" in claim ? claim.key : "", ...("otherKey" in claim ? [claim.otherKey] : [])];
-  const isIn = (one: string) =>
-    call ? elementsFor(call, one)?.length : facts.some((fact) => fact.key === one);
-  // A claim without a key is about all that is there.
-  const key = keys.find(isIn) ?? keys[0] ?? "";
-  const elements = call
-    ? ((key === "" ? elementsIn(call.value) : elementsFor(call, key)) ?? [])
-    : facts.flatMap((fact) => (fact.key === key ? fact.value : []));
-  const values = isList || elements.length === 0 ? shown([...elements]) : elements.map(shown).join(" and ");
-  const what = call === undefined && elements.length === 0 ? "" : ` ${values}`;
-  const where = call === undefined || key === "" ? "" : ` for key ${key}`;
-  const isLast = claim.kind === "arrived last" && claim.messages?.at(-1) === id;
-  const fate = isLast ? ", which arrives last" : run.deliveries.has(id) ? "" : ", but the message is lost";
-  return messageStep(run, message, {
-    sentence: `${src} ${call ? "gives" : "tells"} ${dest}${what}${where}${fate}`,
-  });
+  const keys = ["key" in claim ? claim.key : "", "otherKey" in claim ? claim.otherKey : ""];
+  const key = keys.find((one) => facts.some((fact) => fact.key === one)) ?? keys[0];
+  const elements = facts.flatMap((fact) => (fact.key === key ? fact.value : []));
+  const step = contentStep(run, message, key);
+  if (elements.length === 0 || contentIn(message) !== "") return step;
+  const values = isList ? shown(elements) : elements.join(" and ");
+  return { ...step, sentence: `${src} sends ${dest} key ${key} with ${values}${fateOf(run, id)}` };
 }
 
 /** What a client asked for, as far as it matters, and what it was told. */
@@ -171,11 +159,12 @@ export function stepsOfOne(
     .filter((step) => isMeant(step) && !isWrite(step))
     .map(({ key, value }) => `key ${shown(key)} is ${shown(value) === "nothing" ? "empty" : shown(value)}`);
   const client = scene.clientOf(transaction);
-  const sentence = `${client} ${[...new Set(askedSteps.filter(isMeant).map(wish))].join(", ")}`;
+  const wishes = askedSteps.map((step) => (isMeant(step) ? wish(step) : "…"));
+  const sentence = `${client} ${wishes.filter((one, at) => one !== "…" || one !== wishes[at - 1]).join(", ")}`;
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });
-  const confirmed = reads.length === 0 ? "confirms it" : `answers: ${[...new Set(reads)].join(", ")}`;
+  const confirmed = reads.length === 0 ? "confirms it" : `answers: ${reads.join(", ")}`;
   const told = status === "fail" ? `refuses ${client}` : confirmed;
   const forwards = handlingOf(run, completion)?.forwards ?? [];
   return [

@@ -1,6 +1,8 @@
 /** What nodes told each other of a value in a key, be that a message in a log: too often, in vain, or never. */
+
 import type { Datum, SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
+import { neverTalk } from "../causes/never-talk.ts";
 import type { Of } from "../causes/say.ts";
 import type { Fact } from "../evidence/facts.ts";
 import type { Handling } from "../evidence/handling.ts";
@@ -8,6 +10,8 @@ import { isBetweenNodes } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { isClient, type Run } from "../run/run.ts";
 import { versionsAtNode } from "./versions.ts";
+
+export const TELL_ALL = "Tell all nodes, or ask the one that has it.";
 
 /** A node that other nodes told of a value more than once. */
 export function toldAgain(run: Run, key: Datum, value: Datum, node: string): Cause | undefined {
@@ -19,7 +23,7 @@ export function toldAgain(run: Run, key: Datum, value: Datum, node: string): Cau
   if (told.length < 2) return undefined;
   const messages = told.slice(0, 2).map(({ message }) => message.id);
   const again = { node, key: String(key), value: String(value), times: told.length, messages };
-  return cause({ kind: "heard again", ...again }, "What may come twice must be carried out once.");
+  return cause({ kind: "heard again", ...again }, "A message that arrives twice must take effect only once.");
 }
 
 /** What a node had asked another one, and not heard of when it answered its client. */
@@ -41,9 +45,7 @@ export function askedInVain(
 /** Why a node never heard of a value that another one had; undefined if it may have. */
 export function whyUntold(run: Run, fact: Fact, from: string, to: string): Cause | undefined {
   const knowledge = Knowledge.of(run);
-  const advice = "Tell all nodes, or ask the one that has it.";
-  if (![...run.messages.values()].some(isBetweenNodes))
-    return cause({ kind: "never talk", node: from }, advice);
+  if (![...run.messages.values()].some(isBetweenNodes)) return neverTalk(run, from, TELL_ALL);
   const told = knowledge.toldBy(from).flatMap(({ message, facts }) => (facts.includes(fact) ? message : []));
   const tries = told.filter(({ dest }) => dest === to);
   const way = { from, to, key: fact.key ?? "", value: fact.value };
@@ -52,5 +54,5 @@ export function whyUntold(run: Run, fact: Fact, from: string, to: string): Cause
     return cause({ kind: "told and lost", ...way, ...lost }, "Send it again until it is acknowledged.");
   }
   if (tries.length > 0 || !knowledge.isUnderstood) return undefined;
-  return cause({ kind: told.length > 0 ? "told others" : "told no node", ...way }, advice);
+  return cause({ kind: told.length > 0 ? "told others" : "told no node", ...way }, TELL_ALL);
 }

@@ -20,13 +20,10 @@ export const ID_CLAIMS = {
   "all are one": "So are all {count} ids of this run.",
   "are floats": "Near this id, 64-bit floats lie {number} apart, so different ids become the same.",
   "hold the time": (ids: { readonly count: number; readonly text: string; readonly time: number }): string =>
-    `All ${ids.count} ids hold the time in ${ids.text}${ids.time > EXACT ? `, give or take ${duration(ids.time)}` : ""}.`,
-  "have a sign": "Some of {node}'s ids are negative, and none needs more than 32 bits.",
+    `All ${ids.count} ids contain the time in ${ids.text}${ids.time > EXACT ? `, give or take ${duration(ids.time)}` : ""}.`,
   "are drawn": "The numbers in all {count} ids lie between {earlier} and {number}, in no order.",
 
   "go by msg_id": "{node} gave the same id to all requests with the same msg_id, whichever client sent them.",
-  "have bits set":
-    "{node}'s ids count up, but the bits of {number} are set in all of them, so several become the same.",
 
   "killed between": "{node} was killed at {at}, and lost what was in its memory.",
   "refused and used":
@@ -40,8 +37,8 @@ export const ID_CLAIMS = {
     readonly text: string;
   }): string =>
     ids.before === ids.text
-      ? `Around it, ${ids.from} and ${ids.to} both gave out ${ids.text}.`
-      : `Around it, ${ids.from} gave out ${ids.before}, and ${ids.to} gave out ${ids.text}.`,
+      ? `Around that id, ${ids.from} and ${ids.to} both gave out ${ids.text}.`
+      : `Around that id, ${ids.from} gave out ${ids.before}, and ${ids.to} gave out ${ids.text}.`,
   "share ids": (ids: { readonly nodes: readonly string[]; readonly count: number }): string => {
     const givers = ids.nodes.length === 2 ? `both ${listed(ids.nodes)}` : "several nodes";
     return `${count(ids.count, "id")} came from ${givers}, and none twice from one node.`;

@@ -14,7 +14,7 @@ export const areFloats: Why = ({ first: { id }, all }) => {
     all.every(isFloat) &&
     cause(
       { kind: "are floats", number: 2 ** (Math.floor(Math.log2(size)) - 52) },
-      "JavaScript's numbers are such floats, and so are those that Go decodes into a map[string]any. Keep it an exact integer, and send it as text.",
+      "JavaScript's numbers are such floats, and so are those that Go decodes into a map[string]any. Build the id as an exact integer, such as a BigInt, and send it as a string.",
     )
   );
 };
@@ -55,7 +55,7 @@ export const holdTime: Why = ({ all, givers, ones, first }) => {
       if (isSince1970 || isClock)
         return cause(
           { kind: "hold the time", count: all.length, text, time: 1e9 * (most - least) },
-          `Put ${whatIsMissing(givers)} beside it.`,
+          `Add ${whatIsMissing(givers)} to the id.`,
         );
     }
   }
@@ -68,16 +68,6 @@ function whatIsMissing(givers: Duplicate["givers"]): string {
   const isRepeated = givers.some((names) => new Set(names).size < names.length);
   return [isShared ? "the node's name" : [], isRepeated ? "a counter" : []].flat().join(" and ");
 }
-
-/** The time shifted to the left, as in `now << 22`: JavaScript keeps only the last 32 bits of that, and the first is a sign. */
-export const haveASign: Why = ({ ones, isOne, first: { node } }) =>
-  isOne &&
-  ones.some(({ text }) => text.startsWith("-")) &&
-  ones.every(({ text }) => String(Number(text) | 0) === text) &&
-  cause(
-    { kind: "have a sign", node },
-    "In JavaScript, << and | keep only 32 bits, and the first becomes the sign. Use BigInt, or join the parts as text.",
-  );
 
 /** Of n ids out of r, chance gives n²/2r pairs. Ids that are counted up are in order, and no matter of chance. */
 export const areDrawn: Why = ({ all }) => {
@@ -98,28 +88,13 @@ export const areDrawn: Why = ({ all }) => {
     Math.abs(pairs - expected) < 2 * Math.sqrt(expected) &&
     cause(
       { kind: "are drawn", earlier, number, count: draws.length },
-      "Chance soon gives the same number again. Draw from far more, or count and add the node's name.",
+      "Random numbers from a small range soon repeat. Use a far larger range, or a counter with the node's name.",
     )
   );
 };
 
 /** Fewer ids may be like that by chance. */
 const MANY = 8;
-
-/** A counter with other bits in its place, as `node << 32 | count` has in JavaScript. */
-export const haveBitsSet: Why = ({ ones, first: { node } }) => {
-  const number = ones.reduce((bits, one) => bits & one.number, -1);
-  const isCount = (start: number) => ones.every(({ id }, place) => id === ((start + place) | number));
-  return (
-    ones.length >= MANY &&
-    number > 0 &&
-    (isCount(0) || isCount(1)) &&
-    cause(
-      { kind: "have bits set", node, number },
-      "Shift the one out of the way of the other. In JavaScript, << 32 shifts by nothing.",
-    )
-  );
-};
 
 /** Ids that are made of the request's msg_id, or answers that are remembered by it. */
 export const goByNumber: Why = ({ ones, isOne, first: { node } }) => {
@@ -136,7 +111,7 @@ export const goByNumber: Why = ({ ones, isOne, first: { node } }) => {
     ids.size > 1 &&
     cause(
       { kind: "go by msg_id", node },
-      "Each client counts its own, so a msg_id tells two requests apart only beside the client's name.",
+      "Each client numbers its own requests, so a msg_id is unique only together with the client's name.",
     )
   );
 };

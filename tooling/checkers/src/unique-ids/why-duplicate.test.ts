@@ -30,13 +30,13 @@ function reasonIn({ events }: Script): string | undefined {
 
 test("two nodes that count by themselves", () => {
   expect(reason([10, "n0", 1], [11, "n1", 1], [20, "n0", 2], [21, "n1", 2])).toBe(
-    "Around it, n0 and n1 both gave out 1, 2. 2 ids came from both n0 and n1, and none twice from one node. What keeps two nodes from making the same id?",
+    "Around that id, n0 and n1 both gave out 1, 2. 2 ids came from both n0 and n1, and none twice from one node. What keeps two nodes from making the same id?",
   );
 });
 
 test("blocks that share a number", () => {
   const blocks = [1, 2, 3, 4, 5, 6].map((id): Given => [10 * id, id < 4 ? "n0" : "n1", id < 4 ? id : id - 1]);
-  expect(reason(...blocks)).toContain("Around it, n0 gave out 2, 3, and n1 gave out 3, 4, 5.");
+  expect(reason(...blocks)).toContain("Around that id, n0 gave out 2, 3, and n1 gave out 3, 4, 5.");
 });
 
 test("nodes that take turns, but fewer than there are", () => {
@@ -44,7 +44,7 @@ test("nodes that take turns, but fewer than there are", () => {
     { length: 15 },
     (_, i): Given => [10 * i + 10, `n${i % 5}`, (i % 5) + 3 * ((i / 5) | 0)],
   );
-  expect(reason(...given)).toMatch(/ Does each count on by the number of nodes\?$/);
+  expect(reason(...given)).toMatch(/ Does each step by the number of nodes\?$/);
 });
 
 test("a node that repeats itself", () => {
@@ -56,9 +56,9 @@ test("a node that repeats itself", () => {
 test("the time is told with what the ids lack", () => {
   const second = (text: string, other: string) =>
     reason([10, "n0", `${text}5`], [300, other, `${text}5`], [1300, "n0", `${text}6`]);
-  expect(second("a-179803347", "n0")).toBe("All 3 ids hold the time in seconds. Put a counter beside it.");
+  expect(second("a-179803347", "n0")).toBe("All 3 ids contain the time in seconds. Add a counter to the id.");
   expect(second("a-179803347", "n1")).toBe(
-    "All 3 ids hold the time in seconds. Put the node's name beside it.",
+    "All 3 ids contain the time in seconds. Add the node's name to the id.",
   );
 });
 
@@ -67,15 +67,15 @@ test("the time from another year on, or with letters", () => {
     const given = Array.from({ length: 12 }, (_, i): Given => [500 * i + 10, "n0", idAt(500 * i)]);
     return reason(...given, [5_512, "n0", idAt(5_500)]);
   };
-  const because = "All 13 ids hold the time in milliseconds. Put a counter beside it.";
+  const because = "All 13 ids contain the time in milliseconds. Add a counter to the id.";
   expect(ids((ms) => `${220301385419 + ms}-n0`)).toBe(because);
   expect(ids((ms) => `n0-${(1798133773708 + ms).toString(36)}`)).toBe(because);
-  expect(ids((ms) => `n0-${ms / 500}`)).not.toContain("hold the time");
+  expect(ids((ms) => `n0-${ms / 500}`)).not.toContain("contain the time");
 });
 
 test("the time with chance in it", () => {
   expect(reason([10, "n0", 1798033475900], [5010, "n0", 1798033475900], [5020, "n0", 1798033475901])).toBe(
-    "All 3 ids hold the time in milliseconds, give or take 5.0 s. Put a counter beside it.",
+    "All 3 ids contain the time in milliseconds, give or take 5.0 s. Add a counter to the id.",
   );
 });
 
@@ -84,7 +84,7 @@ test("the time shifted beyond 32 bits, even if a busy node answers late", () => 
     { length: 150 },
     (_, i): Given => [40 * i + 10 + ((i * 17) % 30), "n0", (1_700_000_000_000 + 40 * i) << 22],
   );
-  expect(reason(...given)).toMatch(/^Some of n0's ids are negative, and none needs more than 32 bits\./);
+  expect(reason(...given)).toMatch(/^Around then, n0 gave out -503316480, .* keep only 32 bits\./);
 });
 
 test("numbers that are rounded, as JavaScript holds them or prints them", () => {
@@ -133,7 +133,7 @@ test("a few digits drawn by chance, before the name of the node", () => {
 });
 
 test("only of requests that were at once it is asked whether they may be", () => {
-  expect(reason([10, "n0", "a"], [10, "n0", "a"])).toContain("Can two requests at once get the same id?");
+  expect(reason([10, "n0", "a"], [10, "n0", "a"])).toContain("Can two requests at once read the same");
 });
 
 test("ids that both one node and two nodes gave again", () => {

@@ -7,19 +7,10 @@ import { beginning } from "../finding/phrase.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import type { Run } from "../run/run.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
-import { areDrawn, areFloats, goByNumber, haveASign, haveBitsSet, holdTime } from "./made-of.ts";
+import { areDrawn, areFloats, goByNumber, holdTime } from "./made-of.ts";
 
 /** The first that has something to say is told. */
-const CAUSES: readonly Why[] = [
-  areFloats,
-  takenTwice,
-  haveASign,
-  holdTime,
-  haveBitsSet,
-  goByNumber,
-  areDrawn,
-  killedBetween,
-];
+const CAUSES: readonly Why[] = [areFloats, takenTwice, holdTime, goByNumber, areDrawn, killedBetween];
 
 /** What holds for all ids is found out once, as there may be a hundred duplicates to explain. */
 export function whyDuplicates(run: Run, all: readonly Given[]): (first?: Given, second?: Given) => Cause {
@@ -61,7 +52,7 @@ function takenTwice({ run, first, second }: Duplicate): Cause | undefined {
       );
     const isOver = type === "write" && previous?.node !== node && previous?.value !== seen?.value;
     const claim = isOver ? overwriting(taken) : undefined;
-    if (claim !== undefined) return cause(claim, "So both took the same ids. A cas would have noticed.");
+    if (claim !== undefined) return cause(claim, "So both reserved the same ids. A cas would have noticed.");
   }
   return undefined;
 }
@@ -95,10 +86,12 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
   const isSlow = changes.slice(2).every((time, turn) => time - (changes[turn + 1] ?? 0) > 8e8);
   const question =
     isSlow && changes.length > 2 && ones.length > 3 * changes.length
-      ? "Does it change only once a second? Put a counter beside the time."
+      ? "Does it change only once a second? Add a counter to the time."
       : second.asked < first.time
-        ? "Can two requests at once get the same id?"
-        : "What makes each id differ from all before it?";
+        ? "Can two requests at once read the same counter, or the same time?"
+        : typeof second.id === "number" || /^-?\d+$/.test(second.text)
+          ? "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
+          : "What makes each id differ from all before it?";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }
 
@@ -120,8 +113,8 @@ function shareIds({ all, givers, ones, others, first, second }: Duplicate): Caus
   const areCounted = isShown && apart > 0 && lists.some(isSteady);
   const question =
     apart < new Set(all.map(({ node }) => node)).size
-      ? "Does each count on by the number of nodes?"
-      : "Does one node count on into the numbers of the other?";
+      ? "Does each step by the number of nodes?"
+      : "Does one node run into the other's range?";
   const isOnce = givers.every((nodes) => new Set(nodes).size === nodes.length);
   // Random numbers fall as often as they rise.
   const falls = ones.filter(({ text }, turn) => text < (ones[turn - 1]?.text ?? ""));
@@ -129,12 +122,15 @@ function shareIds({ all, givers, ones, others, first, second }: Duplicate): Caus
   const shared = { kind: "share ids", nodes: [...new Set(givers.flat())], count: givers.length } as const;
   return {
     claims: [...(isShown ? [rows] : []), ...(isOnce ? [shared] : [])],
-    advice: areCounted
-      ? question
-      : isOnce
-        ? isSeeded
-          ? "Do all nodes start from the same seed or number?"
-          : "What keeps two nodes from making the same id?"
-        : "What makes each id differ from all others?",
+    advice:
+      /null|None|undefined|NaN|nil|^[-_:.]\d+$/.test(first.text) && typeof first.id === "string"
+        ? "Should the node's name be in it? A node learns its name only from init."
+        : areCounted
+          ? question
+          : isOnce
+            ? isSeeded
+              ? "Do all nodes start from the same seed or number?"
+              : "What keeps two nodes from making the same id?"
+            : "What makes each id differ from all others?",
   };
 }

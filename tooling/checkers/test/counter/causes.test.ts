@@ -72,8 +72,8 @@ describe("a story of a counter", () => {
       counter.read(at + 40, "n3", sumOf("n2") + sumOf("n3"));
     }
     expect(counter.told(840)).toContain(
-      "n3 answered 1620, but the adds make 1800.\n" +
-        "1620 is just the sum of the adds at n2 and n3. Of all nodes, only n2 sends n3 messages.",
+      "n3 answered 1620, but the adds sum to 1800.\n" +
+        "1620 is just the sum of the adds at n2 and n3. Do nodes pass on, and count,",
     );
   });
 });

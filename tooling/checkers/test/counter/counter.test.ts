@@ -112,7 +112,7 @@ describe("a run of a counter", () => {
 
   test("tells what was read and what the adds make", () => {
     expect(judged("read 5 final", "read 7 final").verdict.findings[0]?.summary).toBe(
-      "2 last reads answered 7, but the adds make at most 5.",
+      "2 last reads answered 7, but the adds sum to at most 5.",
     );
   });
 

@@ -78,8 +78,8 @@ test("messages that no poll showed are all counted, even of keys of which anothe
   3 ok     poll [[:poll {"7" [[1 2] [2 3] [3 4]]}]]`),
   );
   expect(verdict.findings.map(({ story }) => `${story.headline} ${story.count}`)).toEqual([
-    "A poll by process 2 skipped message 3 of key 7. 1",
-    "No poll ever showed message 1 of key 7, although it was acknowledged. 2",
+    "A poll by process 2 skipped value 3 of key 7. 1",
+    "No poll ever showed value 1 of key 7, although it was acknowledged. 2",
   ]);
 });
 
@@ -125,10 +125,10 @@ describe("one reply changed", () => {
       "a poll",
       lastPoll,
       "[[0 1] [1 2] [3 4] [4 5]]",
-      "A poll by process 13 skipped message 3 of key 7.",
+      "A poll by process 13 skipped value 3 of key 7.",
       [9, 23],
     ],
-    ["a session", "[[2 3] [3 4]]", "[[4 5]]", "A poll by process 2 skipped message 3 of key 7.", [9, 15]],
+    ["a session", "[[2 3] [3 4]]", "[[4 5]]", "A poll by process 2 skipped value 3 of key 7.", [9, 15]],
   ])("%s that skips a message names it, its send and the poll", (_, from, to, headline, operations) => {
     expect(broken(from, to).verdict.findings).toMatchObject([{ story: { headline }, operations }]);
   });
@@ -146,8 +146,8 @@ describe("one reply changed", () => {
     const polled = poll(1, "[0 1] [2 3]", "[0 1] [2 3]") + poll(2, "[0 1] [1 2] [2 3]", "[0 1] [2 3]");
     const { findings } = judged(historyOf(sent + polled)).verdict;
     expect(findings.map(({ story }) => story.headline).sort()).toEqual([
-      "A poll by process 1 skipped message 2 of key 7.",
-      "No poll ever showed message 2 of key 8, although it was acknowledged.",
+      "A poll by process 1 skipped value 2 of key 7.",
+      "No poll ever showed value 2 of key 8, although it was acknowledged.",
     ]);
   });
 
@@ -179,7 +179,7 @@ describe("one reply changed", () => {
       operations: [23],
     });
     expect(phantom.verdict.findings[0]?.story.headline).toBe(
-      "A poll showed message 77 of key 7, which nobody sent.",
+      "A poll showed value 77 of key 7, which nobody sent.",
     );
   });
 

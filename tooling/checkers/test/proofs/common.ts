@@ -1,4 +1,6 @@
 /** Checks of what may be claimed in any workload. */
+
+import type { TraceEvent } from "@gossip-glomers/history";
 import type { COMMON_CLAIMS } from "../../src/causes/common-claims.ts";
 import type { SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
 import type { ProofsOf } from "./proofs.ts";
@@ -9,6 +11,7 @@ import {
   isClient,
   isNode,
   lastRead,
+  quotes,
   type Raw,
   type RawMessage,
   text,
@@ -190,7 +193,7 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
   },
 
   "never talk": ({ node }, raw) =>
-    raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => !isNode(src) || !isNode(dest)),
+    raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
 
   "empty field": (claim, raw) => {
     const all = raw.messages.filter(
@@ -201,6 +204,29 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
 
   "told nobody": ({ node, value }, raw) =>
     had(raw, node, value, END) && toldBy(raw, node).every(({ values }) => !values.includes(value)),
+
+  "fell silent": ({ node, at, value }, raw) => {
+    const last = raw.messages.findLast(({ src, dest }) => src === node && isNode(dest));
+    const isLater = last !== undefined && !had(raw, node, value, last.sent) && had(raw, node, value, END);
+    return isLater && raw.timeOf(last.sent) === at;
+  },
+
+  logged: ({ node, text: line }, raw) =>
+    raw.events.some((event) => event.kind === "log" && event.node === node && quotes(line, event.line)),
+
+  "all from": ({ number, count }, raw) => {
+    const given = raw.messages.flatMap(({ src, values }) => (isClient(src) ? values : []));
+    const greater = new Set(given.filter((value) => value >= number));
+    const isMissing = (value: number) =>
+      raw.nodes.some((node) => !lastRead(raw, node)?.values.includes(value));
+    return greater.size === count && [...greater].every(isMissing);
+  },
+
+  "overtaken on its way": (claim, raw) => {
+    const [first, later] = [raw.message(claim, 0), raw.message(claim, 1)];
+    const isSameWay = first.src === claim.from && later.src === claim.from && first.dest === later.dest;
+    return isSameWay && first.sent < later.sent && later.arrived < first.arrived;
+  },
 
   "never told": ({ from, to, value }, raw) =>
     had(raw, from, value, END) &&
@@ -223,17 +249,6 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
     );
   },
 
-  "told it nothing": (claim, raw) => {
-    const { from, other, to, value } = claim;
-    const empty = raw.message(claim, 0);
-    return (
-      [empty.src, empty.dest, empty.body.type].join() === [from, to, claim.text].join() &&
-      empty.values.length === 0 &&
-      had(raw, from, value, empty.sent) &&
-      tries(raw, from, other, value).length > 0 &&
-      tries(raw, from, to, value).length === 0
-    );
-  },
   "none told": ({ holders, lacking, value }, raw) =>
     lacking.every((node) => !holders.includes(node) && raw.nodes.includes(node)) &&
     holders.length > 0 &&
@@ -317,6 +332,41 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
       lost.arrived < change.arrived &&
       [lost, change].every((one) => /_ok$/.test(raw.replyTo(one)?.body.type)) &&
       change.sent < lost.sent
+    );
+  },
+  "wrote after a restart": (claim, raw) => {
+    const [lost, change] = [raw.message(claim, 0), raw.message(claim, 1)];
+    const isKill = (event: TraceEvent) =>
+      event.kind === "op" && event.op.f === "kill" && event.at === claim.at;
+    return (
+      [lost, change].every(({ src, dest }) => src === claim.node && dest === claim.service) &&
+      before(raw, change) === lost &&
+      isSame([stored(lost), stored(change)], [claim.lost, claim.value]) &&
+      raw.events.slice(lost.sent, change.sent).some(isKill)
+    );
+  },
+  "old answer": (claim, raw) => {
+    const [change, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
+    const asked = raw.messages.find(
+      ({ src, dest, body }) =>
+        src === answer.dest && dest === answer.src && body.msg_id === answer.body.in_reply_to,
+    );
+    const confirmations = raw.messages.filter(
+      ({ src, dest, body }) =>
+        src === change.dest && dest === change.src && body.in_reply_to === change.body.msg_id,
+    );
+    return (
+      [answer.src, answer.dest, change.src, change.dest].join() ===
+        [claim.service, claim.node, claim.by, claim.service].join() &&
+      isSame([asked?.body.type, asked?.body.key], ["read", change.body.key]) &&
+      isSame([answer.body.value, stored(change)], [claim.value, claim.lost]) &&
+      !isSame(claim.value, claim.lost) &&
+      confirmations.some(
+        ({ body, sent }) =>
+          /_ok$/.test(body.type) &&
+          sent < answer.sent &&
+          raw.timeOf(answer.sent) - raw.timeOf(sent) === claim.time,
+      )
     );
   },
   "ignored a refusal": (claim, raw) => {

@@ -122,17 +122,14 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     sum(addsAt(raw, node).flatMap(({ arrived, body }) => (raw.timeOf(arrived) < at ? body.delta : []))) ===
       made,
 
-  "old number": (claim, raw) => {
-    const [change, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
+  "sent again": (claim, raw) => {
+    const [first, reply, second] = [raw.message(claim, 0), raw.message(claim, 1), raw.message(claim, 2)];
+    const said = ({ src, dest, body }: RawMessage) => text([src, dest, { ...body, msg_id: 0 }]);
     return (
-      change.dest === claim.service &&
-      target(change) === claim.number &&
-      raw.timeOf(raw.replyTo(change)?.sent ?? 0) === claim.at &&
-      storedAt(raw, claim.service, change.body.key, answer.sent) === change &&
-      answer.src === claim.service &&
-      answer.dest === claim.node &&
-      (answer.body.value ?? 0) === claim.earlier &&
-      answer.sent > change.arrived
+      [first.src, first.dest, reply.src, reply.dest].join() ===
+        [claim.from, claim.to, claim.to, claim.from].join() &&
+      said(first) === said(second) &&
+      first.arrived < reply.sent
     );
   },
   "did not ask": ({ node, service, at }, raw) => {
@@ -140,14 +137,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const all = between(raw, node, service).filter(({ sent }) => sent > asked && raw.timeOf(sent) < time);
     const heard = between(raw, service, node).filter(({ arrived }) => raw.timeOf(arrived) < time);
     return all.length === 0 && Math.max(...heard.map(({ arrived }) => raw.timeOf(arrived))) === at;
-  },
-
-  "asks only to store": ({ node, service }, raw) => {
-    const reads = between(raw, node, service).filter(({ body }) => body.type === "read");
-    const givenBy = (until: number) => total(addsAt(raw, node).filter(({ arrived }) => arrived < until));
-    return (
-      reads.length > 0 && reads.every(({ sent }) => givenBy(sent) !== storedBy(raw, { node, service }, sent))
-    );
   },
 
   "is the sum of": ({ nodes, number, part }, raw) => {
@@ -163,10 +152,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       (event) => event.kind === "op" && event.op.final === true && Number(event.op.value) === number,
     );
     return isShown && made === number && nodes.every((node) => raw.nodes.includes(node));
-  },
-  "hears only from": ({ node, from }, raw) => {
-    const told = raw.messages.filter(({ src, dest }) => isNode(src) && dest === node);
-    return told.length > 0 && told.every(({ src }) => src === from);
   },
   "nothing came since": (claim, raw) => {
     const add = raw.message(claim, 0);
@@ -255,23 +240,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       earlier !== number &&
       sum(deltas(raw, other)) === number
     );
-  },
-  "answered an old sum": (claim, raw) => {
-    const { from, to, number, earlier } = claim;
-    const [old, last] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return (
-      [old, last].every(({ src, dest }) => src === from && dest === to) &&
-      old.arrived < last.arrived &&
-      last.arrived < (lastAnswer(raw, to)?.asked ?? 0) &&
-      holds(old.body, earlier) &&
-      holds(last.body, number) &&
-      total(addsAt(raw)) === number &&
-      lastAnswer(raw, to)?.value === earlier
-    );
-  },
-  "has one for all": (claim, raw) => {
-    const { src, body } = raw.message(claim, 0);
-    return src === claim.node && text(body).split(claim.text).length > 2;
   },
   "took the total": (claim, raw) => {
     const { from, to, earlier, number } = claim;
@@ -368,15 +336,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       within(change.sent, stored) === claim.number &&
       within(stored, next.sent) === claim.sum &&
       storedBy(raw, claim, next.sent) - storedBy(raw, claim, change.sent) === claim.sum
-    );
-  },
-  "wrote over its own": (claim, raw) => {
-    const [first, second] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return (
-      [first, second].every(({ src, dest }) => src === claim.node && dest === claim.service) &&
-      target(first) === claim.earlier &&
-      target(second) === claim.number &&
-      storedAt(raw, claim.service, second.body.key, second.arrived) === first
     );
   },
   "stored otherwise": (claim, raw) => {

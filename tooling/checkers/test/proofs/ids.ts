@@ -6,13 +6,12 @@ import type { Raw, RawMessage } from "./raw.ts";
 
 /** The ids that clients were given, in order. */
 function idsIn(raw: Raw, node?: string) {
+  const byId = new Map(raw.messages.map((message) => [message.id, message]));
   return raw.events.flatMap((event) => {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "generate") return [];
     if (node !== undefined && event.node !== node) return [];
     const text = typeof event.op.value === "string" ? event.op.value : printEdn(event.op.value);
-    const [request, reply] = [event.request, event.reply].map((id) =>
-      raw.messages.find((one) => one.id === id),
-    );
+    const [request, reply] = [event.request, event.reply].map((id) => byId.get(id ?? -1));
     const at = reply === undefined ? event.op.time : raw.timeOf(reply.sent);
     return [{ node: event.node, value: event.op.value, text, at, request, reply }];
   });
@@ -64,10 +63,6 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     };
     return all.length === count && [0, 1, 2, 3].some((place) => isTime(place, 10) || isTime(place, 36));
   },
-  "have a sign": ({ node }, raw) => {
-    const ids = idsIn(raw, node).map(({ text }) => Number(text));
-    return ids.some((id) => id < 0) && ids.every((id) => id >= -(2 ** 31) && id < 2 ** 31);
-  },
   "are drawn": ({ count, earlier, number }, raw) =>
     idsIn(raw).length === count &&
     Math.min(...numbersIn(raw)) === earlier &&
@@ -84,8 +79,6 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
       )
     );
   },
-  "have bits set": ({ node, number }, raw) =>
-    numbersIn(raw, node).every((id) => (id & number) === number) && twice(raw, node).length > 0,
 
   "killed between": ({ node, at }, raw) =>
     twice(raw, node).some(({ first, second }) => first.at < at && second.at > at) &&

@@ -143,6 +143,15 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       arrivalsAt(raw, node, next).some((came) => began < came && came < until),
     );
   },
+  "offset refused": (claim, raw) => {
+    const answer = raw.message(claim, 0);
+    const { src, dest, body } = raw.messages.find((one) => raw.replyTo(one) === answer) ?? answer;
+    return (
+      [src, dest, body.type, answer.body.type].join() ===
+        [claim.node, claim.service, "cas", "error"].join() &&
+      `${body.from ?? "nothing"} ${body.to}` === `${claim.before} ${claim.text}`
+    );
+  },
   "each count": ({ nodes, key }, raw) =>
     nodes.every((node) =>
       logsOf(raw).sends.some(

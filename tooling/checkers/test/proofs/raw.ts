@@ -40,6 +40,8 @@ export interface Raw {
   readonly nodes: readonly string[];
   /** The message of a claim, counted from its end if the place is below 0. */
   message(claim: { readonly messages?: readonly number[] }, place: number): RawMessage;
+  /** All that was sent to somebody, lost or not. */
+  to(node: string): readonly RawMessage[];
   replyTo(request: RawMessage): RawMessage | undefined;
   timeOf(place: number): number;
 }
@@ -65,6 +67,8 @@ export function rawOf(events: readonly TraceEvent[], valuesIn: ValuesIn): Raw {
     return [{ ...event, body: unpacked(event.body), sent, arrived, arrivals, values }];
   });
   const byId = new Map(messages.map((message) => [message.id, message]));
+  const to = new Map<string, RawMessage[]>(messages.map(({ dest }) => [dest, []]));
+  for (const message of messages) to.get(message.dest)?.push(message);
   const reads = events.flatMap((event): readonly RawRead[] => {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") return [];
     const [request, reply] = [byId.get(event.request ?? -1), byId.get(event.reply ?? -1)];
@@ -84,13 +88,10 @@ export function rawOf(events: readonly TraceEvent[], valuesIn: ValuesIn): Raw {
       return found;
     },
     replyTo: ({ src, dest, body }) =>
-      messages.find(
-        (one) =>
-          one.src === dest &&
-          one.dest === src &&
-          one.body?.in_reply_to === body?.msg_id &&
-          body?.msg_id !== undefined,
-      ),
+      body?.msg_id === undefined
+        ? undefined
+        : to.get(src)?.find((one) => one.body?.in_reply_to === body.msg_id && one.src === dest),
+    to: (node) => to.get(node) ?? [],
     timeOf: (place) => events[place]?.at ?? Number.POSITIVE_INFINITY,
   };
 }
@@ -109,8 +110,9 @@ export const lastRead = (raw: Raw, node: string): RawRead | undefined =>
 
 /** All that brought a node values before a place in the trace, in the order of arrival. */
 export function broughtTo(raw: Raw, node: string, until: number): readonly RawMessage[] {
-  return raw.messages
-    .filter(({ dest, arrived, values }) => dest === node && arrived < until && values.length > 0)
+  return raw
+    .to(node)
+    .filter(({ arrived, values }) => arrived < until && values.length > 0)
     .sort((one, other) => one.arrived - other.arrived);
 }
 
@@ -122,7 +124,7 @@ export const toldBy = (raw: Raw, from: string, to?: string): readonly RawMessage
 
 /** Whether a node had a value by then. */
 export const had = (raw: Raw, node: string, value: number, until: number): boolean =>
-  broughtTo(raw, node, until).some(({ values }) => values.includes(value));
+  raw.to(node).some(({ arrived, values }) => arrived < until && values.includes(value));
 
 export const text = (part: unknown): string =>
   JSON.stringify(part, (_, item) => (typeof item === "bigint" ? String(item) : item)) ?? "undefined";

@@ -301,18 +301,6 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       !between(raw, claim.node, claim.service).some(({ sent }) => sent > from && sent < to)
     );
   },
-  "old answer of a service": (claim, raw) => {
-    const [put, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
-    const age = raw.timeOf(answer.sent) - raw.timeOf(raw.replyTo(put)?.sent ?? 0);
-    return (
-      answer.src === claim.service &&
-      answer.dest === claim.node &&
-      at(answer.body.value, claim.key) === claim.content &&
-      at(stored(put), claim.key) === claim.newer &&
-      claim.content !== claim.newer &&
-      age === claim.time
-    );
-  },
   "confirmed too": (claim, raw) => {
     const [asked, refusal, answer] = [0, 1, 2].map((place) => raw.message(claim, place));
     return (

@@ -34,7 +34,7 @@ const only = ({ came, out }: Kept, isSo: (one: RawMessage, value: number) => boo
   );
 
 /** Whether nothing came out that had come in by such messages alone; a node passes on what is new to it, so then the first counts. */
-const nothing = ({ came, out, to }: Kept, isSo: (one: RawMessage) => boolean): boolean =>
+const _nothing = ({ came, out, to }: Kept, isSo: (one: RawMessage) => boolean): boolean =>
   [...out].every((value) => {
     const bearers = came.filter(({ values }) => values.includes(Number(value)));
     return !(to === null
@@ -84,8 +84,6 @@ const PROOFS: { readonly [rule in RuleName]: (kept: Kept) => boolean } = {
     // A busy machine makes a few wait for longer.
     return all.filter(isTold(5e6)).length <= all.length / 10 && !all.some(isTold(1e8));
   },
-  "spent on its way": (kept) =>
-    nothing(kept, ({ body }) => body?.[kept.terms.field ?? ""] === kept.terms.number),
   "after a place in order": (kept) =>
     [...firsts(kept)].every(([value, { arrived }]) => {
       const next = nextTold(kept, arrived);

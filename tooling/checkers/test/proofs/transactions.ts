@@ -375,21 +375,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       )
     );
   },
-  "not there yet": (claim, raw) => {
-    const { service, node, name, by } = claim;
-    const answer = raw.message(claim, 0);
-    const asked = raw.messages.find((one) => raw.replyTo(one) === answer);
-    return (
-      [answer.src, answer.dest, answer.body.type].join() === [service, node, "error"].join() &&
-      text(asked?.body.key) === name &&
-      raw.messages.some(
-        (one) =>
-          [one.src, one.dest, text(one.body.key)].join() === [by, service, name].join() &&
-          didStore(raw, one) &&
-          (raw.replyTo(one)?.sent ?? END) < (asked?.sent ?? 0),
-      )
-    );
-  },
   "name taken": (claim, raw) => {
     const [first, last] = [raw.message(claim, 0), raw.message(claim, 1)];
     const isMeant = (one: RawMessage, node: string) =>
@@ -443,19 +428,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
         one.asked < two.answered &&
         two.asked < one.answered,
     );
-  },
-  "two leaders": ({ from, to, sender, leader }, raw) => {
-    const passOn = (src: string, dest: string) =>
-      txnsIn(raw).some(({ asked, answered, steps, nodes }) =>
-        raw.messages.some(
-          (one) =>
-            [nodes[0], one.src, one.dest].join() === [src, src, dest].join() &&
-            one.sent > asked &&
-            one.sent < answered &&
-            steps.every(([, key]) => holds(one.body, key)),
-        ),
-      );
-    return to !== leader && passOn(from, to) && passOn(sender, leader);
   },
   "wrote meanwhile": ({ node, value, client, ...claim }, raw) =>
     some(

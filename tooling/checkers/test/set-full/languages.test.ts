@@ -78,7 +78,8 @@ function lieIn({ run, carried }: Gossip, { value, text, steps }: Told): string |
   const holding = [...run.messages.values()].filter(({ id }) => carried.get(id)?.includes(value));
   const arrived = holding.filter(({ id }) => run.deliveries.has(id));
   for (const { role, message, node, sentence } of steps) {
-    const isTelling = role === "told" || role === "lost";
+    // A message that is quoted speaks for itself.
+    const isTelling = (role === "told" || role === "lost") && !/^\w+ sends \w+ "\w+" \{/.test(sentence);
     if (isTelling && !holding.some(({ id }) => id === message)) return `${sentence} (message ${message})`;
     const mute =
       role === "silence" && /none tells/.test(sentence) && arrived.some(({ dest }) => dest === node);
@@ -118,7 +119,7 @@ test.each(CIPHERS)("of messages with %s nothing is said", (_, language) => {
       const gossip = gossipIn(language, seed);
       for (const story of storiesOf(gossip)) {
         expect(lieIn(gossip, story)).toBeNull();
-        expect(story.text).not.toMatch(/ told |heard/);
+        expect(story.text).not.toMatch(/ told | to tell |heard/);
       }
     }),
     { numRuns: 12 },

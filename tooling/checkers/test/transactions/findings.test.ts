@@ -41,6 +41,6 @@ test("of more than two transactions that missed each other, it matters whether u
   };
   expect(reasonAfter(0)).toStrictEqual(["No order of them explains that."]);
   expect(reasonAfter(25)).toStrictEqual([
-    expect.stringMatching(/^25 times, .* Does it lock or check only what a transaction writes\?/),
+    expect.stringMatching(/^No update was lost, .* 25 times\. This looks like write skew/),
   ]);
 });

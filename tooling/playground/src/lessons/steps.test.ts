@@ -18,7 +18,7 @@ const FAULTS: { readonly [step: string]: RegExp } = {
   "3c": /never heard of \d+/,
   "3d": /messages per operation; this must be less than 30/,
   "3e": /messages per operation; this must be less than 20.* Each message carried one value/,
-  "4": /but the adds make/,
+  "4": /but the adds sum to/,
   "5a": /offset/,
   "5b": /offset/,
   "5c": /messages per operation; this must be less than the [\d.]+ of step 5b/,

@@ -8,19 +8,20 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   // Of `{:number 5}`.
   [/(?<=[{ ]):(\w+) /g, "$1: "],
   [/\bthe node's name\b/g, "node.id"],
-  [/To Maelstrom the (\w+) may have happened or not\./, "The client cannot tell whether the $1 happened."],
+  [
+    /To Maelstrom the (\w+) may or may not have happened\./,
+    "The client cannot tell whether the $1 happened.",
+  ],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
-    /What keeps two nodes from making the same id\?|Does one node count on into the numbers of the other\?/,
+    /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,
     "Put node.id into the id.",
   ],
-  [/^(.*seq-kv may .*)lin-kv never does\./, "$1Before reading, call store.sync()."],
+  [/(seq-kv may return old values\. ).*/, "$1Before reading, call store.sync()."],
   [
     /Does it add to what it read last\?|A cas would have noticed\./,
     "Use store.update: it starts over if another node has written.",
   ],
-  // A register has one value, not a list.
-  [/^(n\d+ tells n\d+) (\d+)/, "$1 of $2"],
 ];
 
 export function inJavaScript(story: Story, run: Run): Story {

@@ -66,7 +66,12 @@ export function stderrText({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readonly
     const last = log.findLast((line) => line.trim() !== "");
     return last === undefined
       ? []
-      : [figureLine("Stderr", `${node}, the last of ${log.length} lines: ${quotable(last)}`)];
+      : [
+          figureLine(
+            "Stderr",
+            `${node}${log.length === 1 ? "" : `, the last of ${log.length} lines`}: ${quotable(last)}`,
+          ),
+        ];
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
 }

@@ -67,7 +67,7 @@ describe("one run", () => {
       const workload = run === "echo/012" ? "echo" : "lin-kv";
       const { code, out } = await check(["run"], { workload }, false, store);
       expect(code).toBe((await check([run], { workload })).code);
-      expect(out).toMatch(/warning {2}n0 printed text to stdout, where only messages may stand\./i);
+      expect(out).toMatch(/warning {2}n0 printed text to stdout, which is only for messages\./i);
       expect(out).toContain("the same verdict and the same figures");
     },
   );

@@ -29,7 +29,7 @@ export function blamedIn([finding]: readonly Finding[], nodes: readonly string[]
   const { steps } = finding.story;
   const step =
     steps.find(({ isGuilty }) => isGuilty === true) ?? steps.find(({ isWrong }) => isWrong === true);
-  // "n2 tells n0 that its adds make 6" is right; n0, of which the finding is, has added it to the 3 of before.
+  // "n2 tells n0 that its adds sum to 6" is right; n0, of which the finding is, has added it to the 3 of before.
   const isMistaken = step?.role === "told" && step.to !== undefined && step.to === finding.node;
   // A service that refuses something is not to blame, but who takes no notice of it.
   const suspects = [isMistaken ? step.to : undefined, step?.node, step?.to, finding.node];

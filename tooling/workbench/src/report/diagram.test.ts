@@ -24,7 +24,7 @@ const steps: readonly StoryStep[] = [
 
 test("nodes are columns, side by side with those that they still hear, and time runs down", () => {
   expect(diagram(steps, 80, plain)).toEqual([
-    "          n0    n2    n1    ┃ was told the value",
+    "          n0    n2    n1    ┃ marks nodes that were told the value",
     "   1.500  │     │     ●     n1 is given 7  (operation 4, message 9)",
     "   1.600  ┄┄┄┄┄┄┄┄┄┄┄┄┄     the network is cut: n0 n2 | n1",
     "▶  1.700  │ ✕───┼─────┤     n1 tells n0, in vain",
@@ -78,7 +78,7 @@ test("services stand behind the nodes, with their whole names", () => {
 
 test("sentences are wrapped beside the lifelines", () => {
   expect(diagram(steps.slice(0, 1), 52, plain)).toEqual([
-    "         n1    ┃ was told the value",
+    "         n1    ┃ marks nodes that were told the value",
     "  1.500  ●     n1 is given 7",
     "         ┃     (operation 4, message 9)",
   ]);

@@ -49,7 +49,9 @@ export function diagram(
     );
     return isGuilty ? lines.map((line) => paint.bold(line)) : lines;
   });
-  const legend = rows.some((row) => row.includes(HAVING)) ? paint.dim(`${HAVING} was told the value`) : "";
+  const legend = rows.some((row) => row.includes(HAVING))
+    ? paint.dim(`${HAVING} marks nodes that were told the value`)
+    : "";
   return lanes.width === 0 ? rows : [`${" ".repeat(margin)}${lanes.heading}${legend}`.trimEnd(), ...rows];
 }
 

@@ -40,7 +40,7 @@ const printed: Finding = {
   severity: "error",
   summary: "",
   story: {
-    headline: "n0 printed text to stdout, where only messages may stand.",
+    headline: "n0 printed text to stdout, which is only for messages.",
     because: 'The first such line is "got an echo".',
     steps: [
       { role: "request", sentence: "c1 asks n0 to echo", at: 1.2e9, node: "n0", operation: 3, message: 12 },
@@ -78,7 +78,7 @@ Everything looks good! ヽ(‘ー\`)ノ`,
   it("of an invalid run begins with the story, then tells the rest in a line or two", () => {
     const text = reportText({ ...run, valid: false, findings: [printed, silent] }, store, false);
     expect(text).toBe(
-      `INVALID  n0 printed text to stdout, where only messages may stand.
+      `INVALID  n0 printed text to stdout, which is only for messages.
          The first such line is "got an echo".
 
          n0

@@ -1,0 +1,99 @@
+/**
+ * Steps that quote messages. They need no understanding of a node's protocol, so they also serve where no cause is known: a reader who
+ * sees what a node asked and was told before its wrong answer often finds the mistake unaided.
+ */
+import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { mentions } from "../evidence/content.ts";
+import { isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
+import { MISSING, mayHold } from "../evidence/store-calls.ts";
+import { bodyField, isClient, type Run } from "../run/run.ts";
+import type { StoryStep } from "../story.ts";
+import { messageStep } from "./steps.ts";
+import { said } from "./words.ts";
+
+/** A message with what it says: `n1 sends n0 "ack" {"value":5}`. */
+export function contentStep(run: Run, message: SendEvent, key?: string): StoryStep {
+  const { id, src, dest } = message;
+  if (isClient(src) || isClient(dest)) return messageStep(run, message);
+  const quoted = `${src} sends ${dest} ${contentIn(message, true) || `"${typeOf(message)}"`}`;
+  return messageStep(run, message, {
+    sentence: `${atService(run, message, key) ?? quoted}${fateOf(run, id)}`,
+  });
+}
+
+/** `n1 asks lin-kv to set "log" to [1,8]`; null for messages between nodes. An answer repeats its request, so it can stand alone. */
+function atService(run: Run, message: SendEvent, key?: string): string | null {
+  const { src, dest } = message;
+  const request = isService(src) ? Journal.of(run).requestOf(message) : message;
+  if (!isExactRecord(request?.body) || !isService(request.dest)) return null;
+  const { type, key: place, value, from, to } = request.body;
+  const name = typeof place === "number" ? `key ${place}` : said(place);
+  const change =
+    type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
+  if (request === message)
+    return `${src} asks ${dest} ${type === "read" ? `for ${name}` : `to set ${name} ${change}`}`;
+  if (bodyField(message, "code") === MISSING) return `${src} tells ${dest} that ${name} does not exist`;
+  if (typeOf(message) === "error") return `${src} refuses to set ${name} ${change} for ${dest}`;
+  if (type !== "read") return `${src} sets ${name} ${change} for ${dest}`;
+  return `${src} tells ${dest} that ${name} is ${said(bodyField(message, "value"), null, key)}`;
+}
+
+/** So much of a message fits into a step. */
+const LONGEST_CONTENT = 64;
+
+/** `"ack" {"value":5}`. A long message is left out, unless it may be cut. */
+export function contentIn({ body }: SendEvent, mayCut = false): string {
+  if (!isExactRecord(body) || typeof body.type !== "string") return "";
+  const fields = Object.entries(body).filter(([name]) => !/^(type|msg_id|in_reply_to)$/.test(name));
+  const text = printExactJson(Object.fromEntries(fields));
+  if (fields.length === 0 || (text.length > LONGEST_CONTENT && !mayCut)) return "";
+  return `"${body.type}" ${text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT)}…` : text}`;
+}
+
+export function fateOf({ drops, deliveries }: Run, id: number): string {
+  if (deliveries.has(id)) return "";
+  return drops.has(id) ? ", but the message is lost" : ", but the message is late";
+}
+
+/** A wrong answer shows so many of the last exchanges before it, and a right one half as many. */
+const MOST_EXCHANGES = 4;
+
+/** What nodes asked services and each other while they worked on the answers of a story, about its key if it has one. */
+export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: string): readonly StoryStep[] {
+  const answers = steps.filter(({ role }) => role === "answer");
+  const wrong = answers.find(({ isWrong }) => isWrong);
+  // Without a key, the other answers are much like the wrong one.
+  const others = answers.filter((step) => step !== wrong && key !== undefined);
+  return (wrong === undefined ? [] : [wrong, ...others]).flatMap((step) => {
+    const { request = -1, reply = -1 } = run.carriers.get(step.operation ?? -1) ?? {};
+    const all = exchangesBetween(run, run.messages.get(request), run.messages.get(reply), key);
+    return all.slice(-MOST_EXCHANGES / (step === wrong ? 1 : 2)).map((one) => contentStep(run, one, key));
+  });
+}
+
+/** The last message with content from each other node before a wrong answer. Nodes that gossip show their state in it. */
+export function lastHeard(run: Run, steps: readonly StoryStep[]): readonly StoryStep[] {
+  const { node = "", at = 0 } = steps.find(({ isWrong }) => isWrong) ?? {};
+  const heard = Journal.of(run)
+    .to(node)
+    .filter(({ message }) => isBetweenNodes(message) && (run.deliveries.get(message.id) ?? at) < at);
+  const last = new Map(heard.map(({ message }) => [`${message.src} ${typeOf(message)}`, message]));
+  const telling = [...last.values()].filter((message) => contentIn(message, true) !== "");
+  return telling.slice(-MOST_EXCHANGES / 2).map((message) => contentStep(run, message));
+}
+
+function exchangesBetween(run: Run, request?: SendEvent, reply?: SendEvent, key?: string): SendEvent[] {
+  if (request === undefined || reply === undefined) return [];
+  const journal = Journal.of(run);
+  const [from, to] = [journal.arrived(request), journal.sent(reply)];
+  return journal.sentBy(request.dest, from, to).flatMap((question) => {
+    const answer = isClient(question.dest) ? undefined : journal.replyTo(question);
+    if (answer === undefined || journal.arrived(answer) > to) return [];
+    if (isService(question.dest))
+      return !key || mayHold(said(bodyField(question, "key")), key) ? [answer] : [];
+    const isAbout = !key || [question, answer].some((one) => mentions(one, key) || mentions(one, +key));
+    if (!isAbout || question.dest === question.src) return [];
+    const inner = isClient(request.src) ? exchangesBetween(run, question, answer, key) : [];
+    return [question, ...inner, ...(contentIn(answer, true) === "" ? [] : [answer])];
+  });
+}
