@@ -100,7 +100,7 @@ describe.concurrent("a run that comes to its end", () => {
     expect(code).toBe(0);
     expect(out).toMatch(/WARNING {2}n1 printed text to stdout, which is only for messages\./);
     expect(out).toContain("stdout: got an echo");
-    expect(out).toMatch(/Maelstrom never reads a\s+node\s+again\s+after\s+that/);
+    expect(out).toMatch(/Maelstrom ignores the\s+node.s output/);
   });
 
   it("--verbose shows all of it; a store of another name has no trace of the detour", async () => {
