@@ -1,6 +1,6 @@
 /** What may be claimed in any workload, and the words for it. See claims.ts. */
 import type { DropReason } from "@gossip-glomers/history";
-import { HINDRANCES, ONLY_ONCE } from "../finding/losses.ts";
+import { HINDRANCES } from "../finding/losses.ts";
 import { listed, often } from "../finding/phrase.ts";
 import type { Terms } from "./rule.ts";
 import { RULES, type RuleName } from "./rules.ts";
@@ -54,10 +54,8 @@ export const COMMON_CLAIMS = {
   dropped: (c: Given & Kept): string => `${giftOf(c)}, but ${c.from === null ? "it" : c.node} ${deedOf(c)}.`,
   /** @param c `isRead` tells whether the node showed it to a client first, and not to another node */
   replaced: (c: Given & Of<"by"> & Record<"hasMore" | "isRead", boolean>): string => {
-    const word = c.isRead
-      ? `${c.node}'s next read has just that list`
-      : `${c.node} went on to send just that list`;
-    return `${giftOf(c)}. Then ${c.by}'s list came without it, and ${word}${c.hasMore ? ", beside what clients gave it since" : ""}.`;
+    const word = c.isRead ? `${c.node}'s next read has just that list` : `${c.node} then sent just that list`;
+    return `${giftOf(c)}. Then ${c.by}'s list came without it, and ${word}${c.hasMore ? ", plus newer values from clients" : ""}.`;
   },
   "not shown": (c: Given): string => `${giftOf(c)}, but even ${c.node}'s next read lacks it.`,
   "shown before": "{node} still showed {value} at {at}, and its next read lacks it.",
@@ -67,10 +65,13 @@ export const COMMON_CLAIMS = {
     if (!c.isSure)
       return `${c.from} sent ${c.to} a message with ${named(c)} in it${c.reason === null ? ", but it was lost" : HINDRANCES[c.reason]}.`;
     const told = `${c.from} told ${c.to} of ${named(c)}`;
-    if (c.times === 1 && c.reason !== null && c.isOver) return `${told} ${ONLY_ONCE[c.reason]}.`;
+    if (c.times === 1 && c.reason !== null && c.isOver)
+      return c.reason === "loss"
+        ? `${told} only once, and the network lost that message.`
+        : `${told} once,${HINDRANCES[c.reason]}, and never again.`;
     const how =
       c.reason === null || c.reason === "loss" ? ", but no such message arrived" : HINDRANCES[c.reason];
-    return `${c.from} tried ${often(c.times)} to tell ${c.to} of ${named(c)}${how}${c.isOver ? ", and never again" : ""}.`;
+    return `${c.from} tried ${often(c.times)} to tell ${c.to} of ${named(c)}${how}.${c.isOver ? " Then it stopped." : ""}`;
   },
   "then answered": (c: Gift & Of<"from" | "to" | "by" | "text">): string =>
     `After ${c.by}'s "${c.text}" for it, ${c.from} never told ${c.to} of ${named(c)} again.`,

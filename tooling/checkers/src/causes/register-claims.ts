@@ -34,7 +34,7 @@ export const REGISTER_CLAIMS = {
   "confirmed meanwhile":
     "While {node} still had a cas from {before} to answer, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
 
-  "answered alone": "{node} answered from its own copy.",
+  "answered alone": "{node} answered without consulting another node.",
   "compared alone": "{node} confirmed that without an answer from another node.",
   "sent nothing since": "{from} had sent {to} no copy of key {key} with {content} since.",
   "told too late for it": `{from}'s "{name}" reached it only after the client's request.`,
@@ -42,7 +42,7 @@ export const REGISTER_CLAIMS = {
   "two owners": "Nodes pass requests on to each other, but {nodes} each carried out changes of key {key}.",
 
   "did not ask the service":
-    "{from} had put {content} into {service}. {node} did not look there, and answered with what it remembered.",
+    "{from} had put {content} into {service}. {node} sent {service} no request for this read.",
   apart:
     "What {node}'s clients found fits together, all {count} times, and so does what all others found, but not both.",
   "confirmed too soon":
@@ -58,7 +58,7 @@ export const REGISTER_CLAIMS = {
     code,
     isLate,
   }: Of<"node" | "other"> & { code: number; isLate: boolean }) =>
-    `${node} ${isLate ? `gave up waiting for ${other} and ` : ""}answered error ${code}, which means that it definitely did not happen. But ${other} applied the change.`,
+    `${node} ${isLate ? `gave up waiting for ${other} and ` : ""}answered error ${code}, which promises that nothing changed. But ${other} applied the change.`,
   "was refused": "But {node} refused one with error {number}.",
   "did it once": "{node} asked {other} more than once, and {other} both did it and refused it.",
 } as const;

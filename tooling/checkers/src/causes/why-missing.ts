@@ -7,10 +7,12 @@
  *
  * What is inside a node, and what it leaves out of its messages, is explained by the same rules (rules.ts).
  */
+
 import { type Cause, cause } from "./cause.ts";
 import { whyInside } from "./inside.ts";
 import { whyLost } from "./lost.ts";
 import type { Explanation, Missing } from "./missing.ts";
+import { RULES } from "./rules.ts";
 import { whyUntold } from "./untold.ts";
 
 export function whyMissing(missing: Missing): Explanation {
@@ -29,8 +31,9 @@ export function whyMissing(missing: Missing): Explanation {
 /** Fewer values may be the last ones by chance. */
 const ENOUGH = 3;
 
-/** What the missing values have in common, if they are the greatest. */
+/** What the missing values have in common, if anything. */
 function allFrom({ knowledge, all }: Missing): Cause {
+  if (all.every(({ value }) => value % 32 === 31)) return { claims: [], advice: RULES["all but 31"].advice };
   const number = Math.min(...all.map(({ value }) => value));
   const { length: count } = knowledge.facts.all.filter(({ value }) => value >= number);
   if (count < ENOUGH || count !== all.length || number === 0) return { claims: [] };

@@ -84,6 +84,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   return cause({ kind: "is the sum of", part, nodes, number: answer }, part === "some" ? PASS_ON : "");
 }
 
+const SHARED = "Are the entries for all nodes one object in memory, as after [[0, 0]] * n or fill([0, 0])?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
 /** An add after which nothing came from its node to this one, directly or by others. */
@@ -138,6 +139,8 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
     const again = told?.message && sentAgain(journal, told.message);
     if (again) return { claims: [beyond, again], advice: "Does it count both? Give each add an id." };
+    const own = madeBy(adds.filter((add) => add.node === about && add.at < until));
+    if (items.size > 1 && number === items.size * own) return cause(beyond, SHARED);
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
     return cause(beyond, `Does it count something twice, ${guess}or read a number wrongly?`);
   }

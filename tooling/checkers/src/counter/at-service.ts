@@ -7,7 +7,7 @@
 
 import type { Operation } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import { afterRestart, oldAnswer, writtenOver } from "../causes/service.ts";
+import { afterRestart, ignoredRefusal, oldAnswer, writtenOver } from "../causes/service.ts";
 import { isBetweenNodes, isService } from "../evidence/journal.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { sumOfSome, whyKilled } from "./among-nodes.ts";
@@ -42,6 +42,7 @@ export function whyAtService(
     return (read, node, answer) =>
       restart ??
       (blind && writtenOver(blind)) ??
+      neverRetried(sums) ??
       whyMisread(sums, read, node) ??
       sumOfSome(sums, node, answer) ?? { claims: [] };
   }
@@ -50,6 +51,21 @@ export function whyAtService(
       whyMisread(sums, read, node) ?? sumOfSome(sums, node, answer) ?? { claims: [] };
   const why = whyMisstored(sums, all) ?? restart ?? whyKilled(sums, [...sums.items.keys()]) ?? { claims: [] };
   return () => why;
+}
+
+/** Nodes that send one cas for each add, whatever becomes of it. */
+function neverRetried({ run, adds, journal }: Sums): Cause | undefined {
+  const tries = storeCalls(run).filter(({ type }) => type === "cas");
+  if (tries.length !== adds.length) return undefined;
+  for (const call of tries.filter(({ isDone }) => !isDone)) {
+    const sent = journal.sent(call.request);
+    const given = adds.filter(({ node, at }) => node === call.node && at < sent);
+    const before = tries.filter(({ node, request }) => node === call.node && request.id < call.request.id);
+    // Only if all earlier adds had their cas is it known which add this one is for.
+    const [add, other] = given.slice(before.length);
+    if (add && !other && Number.isFinite(add.done)) return ignoredRefusal(call, add.delta, true);
+  }
+  return undefined;
 }
 
 /** The service holds what it should. */
@@ -69,5 +85,5 @@ function whyMisread(sums: Sums, read: Operation, node: string): Cause | undefine
   if (sent.some(({ dest }) => isService(dest)) || last === undefined) return undefined;
   const { service, heardAt: at, answer } = last;
   const named = { node, service, at, messages: [answer.id] };
-  return cause({ kind: "did not ask", ...named }, "Its cached value may be out of date: ask for each read.");
+  return cause({ kind: "did not ask", ...named }, "Does it answer from a cache? Ask for each read.");
 }

@@ -66,7 +66,7 @@ function wrongTotals(run: Run, { wrong, acceptable, indeterminate }: CounterTota
         ...stepsOf(run, claims),
         ...reads.slice(0, MOST_READS).map((read) => answerStep(run, read, { isWrong: true })),
       ],
-      brief: `${nodes.length === 0 ? count(reads.length, "last read") : [...new Set(nodes)].sort().join(", ")}: ${total}`,
+      brief: `${nodes.length === 0 ? count(reads.length, "last read") : [...new Set(nodes)].sort().join(", ")} answered ${total}`,
       at: first.time,
     });
     const messages = operations.flatMap((index) => messagesOf(run, index));

@@ -46,7 +46,7 @@ function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">):
 }
 
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
-const AS_TEXT = "Are they compared as strings? Then 10 comes before 9.";
+const AS_TEXT = "Are they compared as strings? As strings, 10 sorts before 9.";
 
 const FALLING = "Does it keep the maximum? This sum can fall, so count increments and decrements separately.";
 

@@ -5,6 +5,7 @@
  * Every finding is made here, so that each names the messages and the node of its operations, whichever checker it is
  * of: a checker of histories knows neither.
  */
+
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Claim } from "../causes/claims.ts";
 import { getOrAdd } from "../get-or-add.ts";
@@ -13,6 +14,7 @@ import type { Run } from "../run/run.ts";
 import type { StoryCase, StoryStep } from "../story.ts";
 import type { Finding } from "../verdict.ts";
 import { exchangeSteps, lastHeard } from "./content-steps.ts";
+import { restartsDuring } from "./fault-steps.ts";
 import { messagesOf } from "./phrase.ts";
 import { distinctSteps, inOrder, withArrivals } from "./steps.ts";
 
@@ -159,7 +161,8 @@ function stepsOf(run: Run, { steps = [], claims = [] }: Anomaly): readonly Story
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
   const asked = isInside ? exchangeSteps(run, steps, key) : [];
   const isBare = isInside && cause === undefined && key === undefined && asked.length === 0;
-  const all = withArrivals(inOrder(distinctSteps([...steps, ...(isBare ? lastHeard(run, steps) : asked)])));
+  const more = [...restartsDuring(run, steps), ...(isBare ? lastHeard(run, steps) : asked)];
+  const all = withArrivals(inOrder(distinctSteps([...steps, ...more])));
   // Where nothing else went wrong before it, the first wrong answer is the step to look at.
   const wrong = all.some(({ isGuilty }) => isGuilty) ? -1 : all.findIndex(({ isWrong }) => isWrong);
   return all.map((step, at) => (at === wrong ? { ...step, isGuilty: true } : step));

@@ -86,12 +86,14 @@ function exchangesBetween(run: Run, request?: SendEvent, reply?: SendEvent, key?
   if (request === undefined || reply === undefined) return [];
   const journal = Journal.of(run);
   const [from, to] = [journal.arrived(request), journal.sent(reply)];
+  // Keys of logs are strings, and the same number in a message is more likely an offset.
+  const number = key !== undefined && mentions(request, key) ? key : Number(key);
   return journal.sentBy(request.dest, from, to).flatMap((question) => {
     const answer = isClient(question.dest) ? undefined : journal.replyTo(question);
     if (answer === undefined || journal.arrived(answer) > to) return [];
     if (isService(question.dest))
       return !key || mayHold(said(bodyField(question, "key")), key) ? [answer] : [];
-    const isAbout = !key || [question, answer].some((one) => mentions(one, key) || mentions(one, +key));
+    const isAbout = !key || [question, answer].some((one) => mentions(one, key) || mentions(one, number));
     if (!isAbout || question.dest === question.src) return [];
     const inner = isClient(request.src) ? exchangesBetween(run, question, answer, key) : [];
     return [question, ...inner, ...(contentIn(answer, true) === "" ? [] : [answer])];

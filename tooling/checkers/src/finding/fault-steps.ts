@@ -20,6 +20,15 @@ export const faultsIn: (run: Run) => readonly StoryStep[] = perRun((run) =>
   faultSteps(run, 0, Number.POSITIVE_INFINITY),
 );
 
+/** The first restart of a node between two of its steps in a story. */
+export function restartsDuring(run: Run, steps: readonly StoryStep[]): readonly StoryStep[] {
+  const areBefore = ({ node, at }: StoryStep) =>
+    new Set(steps.flatMap((one) => (one.node === node ? one.at < at : [])));
+  return faultsIn(run)
+    .filter((step) => step.role === "restarted" && areBefore(step).size === 2)
+    .slice(0, 1);
+}
+
 /** Operations of the nemesis on nodes, by name. Their value says which nodes: `{"n1" :killed}`. */
 const NODE_FAULTS: { readonly [f: string]: { readonly role: StoryStep["role"]; readonly deed: string } } = {
   kill: { role: "killed", deed: "is killed" },

@@ -20,7 +20,7 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   if (fact === undefined || given === null || asked === null) return UNKNOWN;
   const { node } = asked;
   const began = journal.arrived(asked.request);
-  const early = (other: string, text: "got" | "acknowledged", ...ids: readonly number[]): Cause => {
+  const early = (other: string, text: "received" | "acknowledged", ...ids: readonly number[]): Cause => {
     if (than === undefined) return UNKNOWN;
     const messages = [...ids, asked.request.id];
     const before = { node, than, offset: entry.offset, other, text, messages };
@@ -31,14 +31,14 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   const put = putBy(logs, entry);
   if (put !== undefined)
     return journal.sent(put.answer) > began
-      ? early(put.service, "got", put.request.id, put.answer.id)
+      ? early(put.service, "received", put.request.id, put.answer.id)
       : whyLeftOut(logs, entry, poll);
   if (given.node === node && given.done > asked.done) return early(node, "acknowledged", given.request.id);
   const hearing = knowledge.firstHeardBy(node).get(fact);
   if (hearing === undefined)
     return whyUntold(logs.run, fact, given.node, node) ?? whyLeftOut(logs, entry, poll);
   const { message, at } = hearing;
-  if (at >= began) return early(node, "got", message.id);
+  if (at >= began) return early(node, "received", message.id);
   const time = journal.timeOf(began) - journal.timeOf(at);
   const known: Claim = { kind: "left out", ...named(entry), node, time };
   const { claims, advice = "" } = whyLeftOut(logs, entry, poll);
@@ -52,11 +52,11 @@ function whyLeftOut(logs: Logs, { key, offset }: Entry, poll: Operation): Cause 
   if (from === offset && count > 0)
     return cause({ kind: "begins late", count }, "A poll must include the requested offset.");
   if (typeof from !== "number" || first === undefined || offsetIn(first) <= offset) return UNKNOWN;
-  const isFull = logs.answerOf(poll, key)?.shown.length === logs.limit();
   const named = { key: shown(key), offset: offsetIn(first), than: from };
-  return isFull
-    ? cause({ kind: "shows the newest", ...named, count: logs.limit() }, "Return the oldest messages first.")
-    : cause({ kind: "begins elsewhere", ...named });
+  return cause(
+    { kind: "begins elsewhere", ...named },
+    "If there is a limit, return the oldest messages first.",
+  );
 }
 
 /** Changes after which something else came to the same place. */

@@ -34,13 +34,11 @@ export const KAFKA_CLAIMS = {
   "always empty": "Polls always got an empty list for key {key}.",
 
   "answered before":
-    "When {node} was polled, {other} had not {text} the message at offset {offset} yet, but {node} showed offset {than}.",
-  "left out": "{node} had received it {time} before, but left it out.",
+    "When {node} was polled, {other} had not yet {text} the message at offset {offset}, but {node} showed offset {than}.",
+  "left out": "{node} had received it {time} before the poll, but left it out.",
   "begins late": "All {count} non-empty lists in polls begin after the offset that was asked for.",
   "begins elsewhere":
     "The client had asked for key {key} from offset {than} on, but the answer begins at {offset}.",
-  "shows the newest":
-    "No answer has more than {count} messages of a key, and this one begins at {offset}, not at {than}.",
   "was at work": "{node} was still handling value {value} when {other} came.",
   "offset refused": "Meanwhile {service} refused {node}'s cas from {before} to {text}.",
   "each count": "{nodes} each number the messages of key {key} for themselves.",

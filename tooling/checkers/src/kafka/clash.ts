@@ -36,7 +36,11 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
           claims: [{ kind: "was at work", node: first.node, ...named(first), other: shown(second.value) }],
           advice: "Take the offset and store the message in one step, without waiting in between.",
         }
-      : UNKNOWN;
+      : {
+          claims: [],
+          advice:
+            "How does it compute the next offset? Check boundaries, such as a full segment or a restart.",
+        };
   const [nodes, key] = [[...new Set(takers.map(({ node }) => node))].sort(), shown(first.key)];
   const hasOwners = analysis.completed.some(
     ({ operation }) => operation.f === "send" && handlingOf(run, operation)?.forwards.length,

@@ -49,9 +49,6 @@ const MOST_OPERATIONS = 6;
 /** Fewer answers may begin somewhere else by chance. */
 const ENOUGH = 3;
 
-/** So many lists of one length are no accident. */
-const OFTEN = 10;
-
 /** More ranges of offsets are not named. */
 const MOST_RANGES = 4;
 
@@ -81,13 +78,6 @@ export class Logs {
     const begun = [...this.#polls().values()].filter(({ shown }) => shown.length > 0);
     const areLate = begun.every(({ offset, shown: [first] }) => offsetIn(first) === (offset ?? 0) + 1);
     return areLate && begun.length >= ENOUGH ? begun.length : 0;
-  });
-
-  /** The most messages that a poll showed of a key, if many polls showed as many; else infinity. */
-  readonly limit: () => number = lazily(() => {
-    const sizes = [...this.#polls().values()].map(({ shown }) => shown.length);
-    const most = sizes.reduce((one, other) => Math.max(one, other), 0);
-    return sizes.filter((size) => size === most).length < OFTEN ? Number.POSITIVE_INFINITY : most;
   });
 
   constructor(analysis: LogAnalysis) {

@@ -1,4 +1,4 @@
-/** One key with two values: a node that has it as the number 1 and as the text "1" shows one to its clients, and one to those of others. */
+/** One key with two values: a node that has it as the number 1 and as the string "1" shows one to its clients, and one to those of others. */
 import { type Cause, cause } from "../causes/cause.ts";
 import { identityOf } from "../datum/identity.ts";
 import { perRun } from "../run/per-run.ts";
@@ -23,7 +23,7 @@ export const whyApart: (run: Run) => readonly Cause[] = perRun((run) => {
       areRight(done.filter(({ request }) => (request?.dest === name) === isOwn)),
     ),
   );
-  const advice = 'Is each key there twice, as the number 1 and as the text "1"?';
+  const advice = 'Is each key there twice, as the number 1 and as the string "1"?';
   const count = done.filter(
     ({ request, needs, outcome }) => outcome === "ok" && request?.dest === node && needs !== undefined,
   ).length;

@@ -60,7 +60,10 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
   if (sent.some(({ dest }) => dest === service)) return null;
   const messages = [request.id, ...idsOf(deed).messages];
   const named = { node, service, from, content: shown(newer?.makes ?? null), messages };
-  return cause({ kind: "did not ask the service", ...named }, "A cached value may be out of date.");
+  return cause(
+    { kind: "did not ask the service", ...named },
+    "Does it answer from a cache, or with the reply to an earlier request?",
+  );
 }
 
 /** A change that a service refused each time, and that was confirmed all the same. */

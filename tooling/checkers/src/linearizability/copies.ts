@@ -1,7 +1,7 @@
 /**
  * Why a node answered with an old value, told by who could know what: no message needs to be understood for that.
  *
- * Whoever asks nobody answers from his own copy. Of the newer value he can know only if a message has reached him since.
+ * A node that asks nobody can know of the newer value only if a message has reached it since.
  */
 import type { SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";

@@ -2,7 +2,7 @@
 
 export const FAULT_CLAIMS = {
   "printed text": "{node} printed text to stdout, which is only for messages.",
-  "first such line": "The first such line of {node} is {text}.",
+  "first such line": "The first such line from {node} is {text}.",
   "printed an empty line": "{node} printed an empty line to stdout.",
   "printed two and a gap": "{node} printed two messages on one line, and then an empty line.",
   "printed two mixed": "{node} printed two messages mixed into one line.",

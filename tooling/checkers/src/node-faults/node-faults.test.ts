@@ -36,7 +36,7 @@ describe("a node that", () => {
     expect(valid).toBe(false);
     expect(findings.map(tell)).toEqual([
       `n0 printed text to stdout, which is only for messages.
-The first such line of n0 is "got an echo!". After that, the real Maelstrom ignores the node's output. Print everything else to stderr.
+The first such line from n0 is "got an echo!". After that, the real Maelstrom ignores the node's output. Print everything else to stderr.
 0.008 request: c1 sends n0 "init"
 0.010 answer: n0 prints "got an echo!" ✗ ←`,
     ]);
@@ -70,7 +70,7 @@ The first such line of n0 is "got an echo!". After that, the real Maelstrom igno
       "a line for a person that begins like a list",
       { fault: "not-json", line: "[n0] ready", reason: "Unexpected token 'n'" },
       "n0 printed text to stdout, which is only for messages.",
-      'The first such line of n0 is "[n0] ready". After that, the real Maelstrom ignores',
+      'The first such line from n0 is "[n0] ready". After that, the real Maelstrom ignores',
     ],
     [
       "an empty line",

@@ -36,7 +36,7 @@ function becameText(
   if (read === undefined) return undefined;
   const told = arrivals.get(node);
   const isText = told !== undefined && mentions(told, text);
-  const sentence = `${node} answers a read with "${text}", a text`;
+  const sentence = `${node} answers a read with "${text}", a string`;
   return {
     link: { kind: "inside", node },
     headline: { kind: "shows a text", node, value },

@@ -19,12 +19,12 @@ interface Position extends Of<"from" | "to" | "number" | "value"> {
 }
 
 export const SET_CLAIMS = {
-  "shows a text": `{node} answers the text "{value}" where a client gave the number {value}.`,
+  "shows a text": `{node} answers the string "{value}" where a client gave the number {value}.`,
   "shows as one": "{node} shows {text} as if it were one value.",
   "told as": (c: Of<"from" | "to" | "value"> & { readonly isText: boolean }): string =>
     c.isText
-      ? `${c.from} had told ${c.to} of "${c.value}", which is a text already.`
-      : `${c.from} had told ${c.to} the number, so ${c.to} made a text of it.`,
+      ? `${c.from} had told ${c.to} of "${c.value}", which is a string already.`
+      : `${c.from} had told ${c.to} the number, so ${c.to} turned it into a string.`,
   "asked by number": (c: Position): string =>
     `${c.from} sent ${c.to} "${c.type}" with "${c.field}" ${c.number}, ${MEANINGS[c.meaning].says}. It lacked ${c.value}, which ${c.to} knew of when that arrived.`,
 

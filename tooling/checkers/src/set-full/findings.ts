@@ -71,7 +71,7 @@ function missingValues(
   ];
 }
 
-const STALE = "Maelstrom calls a value stale, not lost, if the read that started last has it.";
+const STALE = "Maelstrom overlooks this, as it goes by the one read that started last.";
 
 function nothingToCheck(run: Run): readonly Finding[] {
   return condense(run, "nothing-to-check", "warning", [

@@ -162,7 +162,7 @@ function operationSteps(
     const reader = run.carriers.get(one.completion.index)?.node;
     const from = reader === undefined ? "" : ` from ${reader}`;
     const readers = reader === undefined ? [] : [reader];
-    const fate = one.values.includes(value) ? "only there as a text" : "missing";
+    const fate = one.values.includes(value) ? "only there as a string" : "missing";
     return answerStep(run, one.completion, {
       sentence: `${client(one.completion)} reads${from}: ${value} is ${isWrong ? fate : "there"}`,
       ...(isWrong ? { isWrong, takes: readers } : { gives: readers }),

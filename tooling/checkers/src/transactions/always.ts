@@ -10,7 +10,7 @@ const OFTEN = 10;
 const readsWithOwn = ({ transactions }: Scene) =>
   transactions.flatMap(({ status, steps }) =>
     steps.flatMap((read, place) =>
-      status === "ok" && !isWrite(read) ? { read, steps, own: lastWrite(steps.slice(0, place), read) } : [],
+      status === "ok" && !isWrite(read) ? { read, own: lastWrite(steps.slice(0, place), read) } : [],
     ),
   );
 
@@ -60,24 +60,4 @@ export function whyGrown({ transactions, isList }: Scene): Cause | undefined {
     { kind: "grown", count, size },
     `${count < size ? "Does" : "Are writes done first? Or does"} the answer hold the list itself, which then grows? Answer with a copy.`,
   );
-}
-
-/** Of several writes of one transaction to a register, reads show the first. */
-export function whyFirstStays(scene: Scene): Cause | undefined {
-  const areFirst = new Map<string, boolean>();
-  const nameOf = ({ keyIdentity, value }: MicroOperation): string => `${keyIdentity} ${value}`;
-  for (const { steps } of scene.isList ? [] : scene.transactions)
-    for (const [place, later] of steps.entries()) {
-      const first = isWrite(later) && lastWrite(steps.slice(0, place), later);
-      if (first) areFirst.set(nameOf(later), false).set(nameOf(first), areFirst.get(nameOf(first)) ?? true);
-    }
-  // What a transaction reads of its own says nothing of others.
-  const found = readsWithOwn(scene).flatMap(({ read, steps }) =>
-    steps.some((own) => isWrite(own) && nameOf(own) === nameOf(read))
-      ? []
-      : (areFirst.get(nameOf(read)) ?? []),
-  );
-  return found.length < ENOUGH || found.includes(false)
-    ? undefined
-    : cause({ kind: "first stays", count: found.length }, "Keep the last write to each key.");
 }

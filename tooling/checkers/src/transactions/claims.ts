@@ -6,9 +6,9 @@ import type { Of } from "../causes/say.ts";
 
 export const TRANSACTION_CLAIMS = {
   "answered otherwise": "{node} answered {text} with {got}.",
-  "found nothing": "{node} showed nothing in key {key} after {by} had confirmed {value} there.",
-  "read without": "{node} showed key {key} without {value}, which {by} had confirmed.",
-  "read replaced": "{node} showed {got} in key {key} after {by} had confirmed a change to {value}.",
+  "found nothing": "{node} showed nothing in key {key} after {by} had committed {value} there.",
+  "read without": "{node} showed key {key} without {value}, which {by} had committed.",
+  "read replaced": "{node} showed {got} in key {key} after {by} had committed a change to {value}.",
   half: (c: Of<"node" | "key" | "otherKey" | "otherValue"> & { readonly value: string }): string =>
     c.key === c.otherKey
       ? `${c.node} showed half a transaction: a read of key ${c.key} has ${c.otherValue}, not ${c.value}.`
@@ -41,16 +41,14 @@ export const TRANSACTION_CLAIMS = {
     "{node} told {other} of {value} in key {key}, had no answer after {time}, and then refused.",
   refused: "{by} confirmed {value} in key {key}, but {service} refused to store it.",
   refusals: "{service} refused {count} of {size} requests to store data.",
-  "stored without": "{by} stored key {key} at {node} without {value}, which was there.",
+  "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",
   "answered without": "{node} was told of {value} at {at}, but answered {other} without it.",
   "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
   "one by one": "{node} had {otherValue} from {by} before it had {value}, and {other} looked in between.",
   "half undone":
     "{client}'s refused transaction asked to write {value} and then {got} to key {key}. Afterwards the key held {value}.",
   "never its own": "None of the {count} reads that follow a write of their own transaction shows it.",
-  "first stays":
-    "Where a transaction wrote a key several times, {count} reads by others show the first value, and none a later one.",
-  grown: "Of {size} reads before a write of their own transaction, {count} show it already.",
+  grown: "{count} of {size} reads already contain what their transaction appends to that key later.",
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "two fields": '{node} put an object into {service} that has the field "{key}" twice.',

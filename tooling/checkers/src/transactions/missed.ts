@@ -12,7 +12,7 @@ import { Knowledge } from "../evidence/knowledge.ts";
 import { mayHold } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import { bodyField } from "../run/run.ts";
-import { whyFirstStays, whyGrown, whyNeverFound } from "./always.ts";
+import { whyGrown, whyNeverFound } from "./always.ts";
 import { whyFirstTry } from "./first-try.ts";
 import { type Holder, holderOf, readsFor } from "./holder.ts";
 import { whyNotKept } from "./not-kept.ts";
@@ -39,7 +39,6 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const holder = holderOf(run, read, fromStep);
   const known =
     whyGrown(scene) ??
-    whyFirstStays(scene) ??
     whyNeverFound(scene, fromStep) ??
     whyTwoFields(run, fromStep) ??
     whyNameTaken(run, from.completion.time, fromStep.value) ??

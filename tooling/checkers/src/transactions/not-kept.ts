@@ -37,7 +37,10 @@ export function whyNotKept(
     const told = { at: journal.timeOf(first.at), other: asker, messages: [first.message.id] };
     return {
       claims: [{ kind: "answered without", ...named, ...told }],
-      advice: "Did it refuse or lose that, or is its answer an old one?",
+      advice:
+        !scene.isList && first.elements.some((one) => one === got)
+          ? "Of a transaction's writes to one key, the last must win, even if they have the same version."
+          : "Did it refuse or lose that, or is its answer an old one?",
       isInside: true,
     };
   }

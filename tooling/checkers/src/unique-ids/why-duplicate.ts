@@ -66,7 +66,7 @@ function killedBetween({ run, first: { node, time }, second, isOne }: Duplicate)
     kill !== undefined &&
     cause(
       { kind: "killed between", node, at: kill.at },
-      "Put something into the id that is new at each start.",
+      "Add something to the id that differs after each restart.",
     )
   );
 }
@@ -91,7 +91,7 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
         ? "Can two requests at once read the same counter, or the same time?"
         : typeof second.id === "number" || /^-?\d+$/.test(second.text)
           ? "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
-          : "What makes each id differ from all before it?";
+          : "What makes each id differ from all earlier ones?";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }
 

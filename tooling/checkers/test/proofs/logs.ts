@@ -104,9 +104,9 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
         shown.every(([at]) => at !== offset),
     );
     const since =
-      deed === "got" && raw.nodes.includes(other)
+      deed === "received" && raw.nodes.includes(other)
         ? message.arrived
-        : (raw.replyTo(message)?.sent ?? (deed === "got" ? 0 : END));
+        : (raw.replyTo(message)?.sent ?? (deed === "received" ? 0 : END));
     return (
       raw.nodes.includes(node) &&
       (message.dest === other || !raw.nodes.includes(other)) &&
@@ -170,9 +170,6 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     ),
   "both own": ({ nodes, key }, raw) =>
     nodes.every((node) => logsOf(raw).sends.some((one) => one.key === key && mayOwn(raw, node, one))),
-  "shows the newest": ({ offset, than, count, ...claim }, raw) =>
-    logsOf(raw).polls.every(({ shown }) => shown.length <= count) &&
-    pollsOf(raw, about(claim).key).some(({ from, shown }) => from === than && shown[0]?.[0] === offset),
   "begins late": ({ count }, raw) => {
     const some = logsOf(raw).polls.filter(({ shown }) => shown.length > 0);
     return some.length === count && some.every(({ from, shown: [first] }) => Number(first?.[0]) > from);

@@ -337,19 +337,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     );
     return found.length === count && !found.includes(true);
   },
-  "first stays": ({ count }, raw) => {
-    const all = txnsIn(raw);
-    const writesOf = (steps: (typeof all)[number]["steps"], key: unknown) =>
-      steps.filter(([f, name]) => f !== "r" && name === key).map(([, , value]) => value);
-    const found = all.flatMap(({ type, steps }) =>
-      (type === "ok" ? steps : []).flatMap(([f, key, got]) => {
-        if (f !== "r" || writesOf(steps, key).includes(got)) return [];
-        const writes = all.map((one) => writesOf(one.steps, key)).find((some) => some.includes(got)) ?? [];
-        return writes.length > 1 ? writes.indexOf(got) : [];
-      }),
-    );
-    return found.length === count && found.every((place) => place === 0);
-  },
   grown: ({ count, size }, raw) => {
     const found = txnsIn(raw).flatMap(({ type, steps }) =>
       steps.flatMap(([f, key, got], place) => {

@@ -11,7 +11,7 @@ const results = (valid: boolean, crashes: number): DatumRecord => ({
 });
 
 test("operations that ended with ok succeeded only where nothing is wrong, and crashes are told apart", () => {
-  expect(operationsText(results(true, 2))).toBe("all 5 operations succeeded");
+  expect(operationsText(results(true, 2))).toBe("aside from 2 client crashes, all 5 operations succeeded");
   expect(operationsText(results(false, 0))).toBe("all 5 operations ended with ok");
   expect(operationsText(results(false, 1))).toBe("aside from 1 client crash, all 5 operations ended with ok");
 });

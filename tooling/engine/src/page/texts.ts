@@ -52,7 +52,7 @@ export function operationsText(results: DatumRecord): string {
   if (all === 0) return "there were no operations";
   const isInvalid = results["valid?"] === false && ok > 0;
   const aside =
-    isInvalid && crashes > 0 ? `aside from ${crashes} client ${crashes === 1 ? "crash" : "crashes"}, ` : "";
+    ok > 0 && crashes > 0 ? `aside from ${crashes} client ${crashes === 1 ? "crash" : "crashes"}, ` : "";
   const verb = isInvalid ? "ended with ok" : "succeeded";
   if (all === 1 && ok === 1) return `${aside}the only operation ${verb}`;
   return `${aside}${ok === all ? "all" : `${ok} of`} ${counted(all, "operation")} ${verb}`;
