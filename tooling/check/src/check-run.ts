@@ -117,7 +117,7 @@ export function checkRun(directory: string, given: CheckSettings, files: Files):
   }
   const unfinished = unfinishedOf(stored, crash);
   const valid = unfinished === null ? judged.valid : "unknown";
-  const datum = unfinished === null ? judged.datum : { ...judged.datum, "valid?": keyword("unknown") };
+  const datum = unfinished === null ? judged.datum : withoutVerdict(judged.datum);
   const { results } = stored;
   const comparison =
     results === null
@@ -161,6 +161,12 @@ export function checkRun(directory: string, given: CheckSettings, files: Files):
     latencies: () => (stored.timed ? latenciesOf(run) : null),
     nodeLogs: stored.nodeLogs,
   };
+}
+
+/** A spread would read `findings`, and so explain a run that nobody asks about. */
+function withoutVerdict(results: DatumRecord): DatumRecord {
+  const valid = { value: keyword("unknown"), enumerable: true };
+  return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(results), "valid?": valid });
 }
 
 function isBare({ trace, results, journal, arguments: argv, nodeLogs }: StoredRun): boolean {

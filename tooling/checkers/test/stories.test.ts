@@ -1,6 +1,7 @@
 /**
  * The stories of recorded runs, as a reader gets them. Each folder of `stories/` has the trace of a small run of a node with one
- * planted fault, after which it is named, and what is told of it. Each claim is held against the raw trace.
+ * planted fault, after which it is named, or of a correct one that must not be accused, and what is told of it.
+ * Each claim is held against the raw trace.
  *
  * To look at new wording: `npx -y pnpm@12 exec vitest run test/stories.test.ts -u`, then read the diff.
  */

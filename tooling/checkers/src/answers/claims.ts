@@ -44,6 +44,7 @@ export const ANSWER_CLAIMS = {
     return `${node} had first sent ${text} to ${other}${end}.`;
   },
   "was down": "{node} was down.",
+  "was paused": "The test had paused {node} at {at}.",
   "answered so": "{node} {text}.",
   "gave no reason": "{node} refused it, and did not say why.",
   "gave no answer": "{node} gave no answer.",

@@ -45,8 +45,6 @@ export const REGISTER_CLAIMS = {
     "{from} had put {content} into {service}. {node} sent {service} no request for this read.",
   apart:
     "What {node}'s clients found fits together, all {count} times, and so does what all others found, but not both.",
-  "confirmed too soon":
-    "{node} confirmed {content} before its message about it reached {other}, which had made a newer change by then.",
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 
   "confirmed too":

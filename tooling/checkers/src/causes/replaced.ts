@@ -45,9 +45,10 @@ function listBehind(
   // What came after the first one no longer changed anything.
   return heard.find(({ message, facts }, place) => {
     if (isClient(message.src) || !knowledge.isTelling(message)) return false;
+    if (!facts.every((fact) => answer.facts.has(fact))) return false;
     const given = heard.slice(place + 1).flatMap((one) => (isClient(one.message.src) ? one.facts : []));
     const left = new Set([...facts, ...given]);
-    return facts.every((fact) => answer.facts.has(fact)) && [...answer.facts].every((fact) => left.has(fact));
+    return [...answer.facts].every((fact) => left.has(fact));
   })?.message;
 }
 

@@ -36,7 +36,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     model: keeping(({ facts }) => facts.filter(({ value }) => value % 32 !== 31)),
     what: () => "none of 31, 63, 95 and so on",
     advice:
-      "Are values bits of 32-bit numbers? The highest bit makes them negative: test for `!== 0`, not `> 0`.",
+      "Does it store values in a 32-bit bitmap? The highest bit makes a word negative: test for `!== 0`, not `> 0`.",
     isOfValues: true,
     cases: 1,
   },

@@ -58,7 +58,7 @@ function notPassedOn(missing: Missing): Explanation | undefined {
       const isFull = size > 1 && others.length === 0 && told.length > 2;
       const untold = cause(
         { kind: "never told", from, to, ...namesOf(fact) },
-        isFull ? `Does it send only full lists of ${size}?` : "How does it choose what to tell?",
+        isFull ? `Does it send only full lists of ${size}?` : "How does it choose which values to send?",
       );
       const why = whyDropped(knowledge.run, part, fact);
       return [{ link: { kind: "untold", from, to }, ...(why ?? untold) }];

@@ -37,5 +37,5 @@ function allFrom({ knowledge, all }: Missing): Cause {
   const number = Math.min(...all.map(({ value }) => value));
   const { length: count } = knowledge.facts.all.filter(({ value }) => value >= number);
   if (count < ENOUGH || count !== all.length || number === 0) return { claims: [] };
-  return cause({ kind: "all from", number, count }, "Is there a limit on their size or number?");
+  return cause({ kind: "all from", number, count }, "Is there a limit, or is the end of a list cut off?");
 }

@@ -2,7 +2,6 @@
 
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import { contentOf } from "../evidence/content.ts";
 import { handlingOf } from "../evidence/handling.ts";
@@ -70,7 +69,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const found = parts.find(([part, , shareOf]) => {
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
-    if (part === "0 as 1" && areAgreed) return true;
+    if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
       const before = adds.filter((add) => add.at < at);
@@ -85,6 +84,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
 }
 
 const SHARED = "Are the entries for all nodes one object in memory, as after [[0, 0]] * n or fill([0, 0])?";
+const RESENT = "Does it count an add again when it is resent? Give each add an id.";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
 /** An add after which nothing came from its node to this one, directly or by others. */
@@ -137,8 +137,7 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
-    const again = told?.message && sentAgain(journal, told.message);
-    if (again) return { claims: [beyond, again], advice: "Does it count both? Give each add an id." };
+    if (told?.message && mayBeResent(journal, told.message)) return cause(beyond, RESENT);
     const own = madeBy(adds.filter((add) => add.node === about && add.at < until));
     if (items.size > 1 && number === items.size * own) return cause(beyond, SHARED);
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
@@ -147,13 +146,10 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
   return undefined;
 }
 
-/** A message that repeats one which had arrived, but whose answer its sender did not have yet. */
-function sentAgain(journal: Journal, message: SendEvent): Claim | undefined {
-  const { src: from, dest: to, id } = message;
-  const first = journal
-    .between(from, to)
-    .findLast((one) => one.id < id && contentOf(one) === contentOf(message));
-  const reply = first && journal.replyTo(first);
-  if (!first || !reply || journal.arrived(reply) < journal.sent(message)) return undefined;
-  return { kind: "sent again", from, to, messages: [first.id, reply.id, id] };
+/** Whether a message is like an earlier one whose answer its sender still lacked. Two adds of the same number look alike, too. */
+function mayBeResent(journal: Journal, message: SendEvent): boolean {
+  return journal.between(message.src, message.dest).some((one) => {
+    const reply = one.id < message.id && contentOf(one) === contentOf(message) && journal.replyTo(one);
+    return reply && journal.arrived(reply) > journal.sent(message);
+  });
 }

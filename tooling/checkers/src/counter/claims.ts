@@ -43,7 +43,6 @@ export const COUNTER_CLAIMS = {
       c.adds.length === 1 ? `the only add was ${c.adds[0]}` : `the only adds were ${c.adds.join(", ")}`;
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
-  "sent again": "{from} had sent {to} the same message twice, and {to} had answered the first.",
   "nothing came since":
     "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
   "counted again": (c: Of<"from" | "to" | "number" | "name" | "text">): string =>
@@ -64,7 +63,10 @@ export const COUNTER_CLAIMS = {
   "kept the wrong sum": (
     c: Of<"from" | "to" | "other" | "earlier" | "number" | "name" | "text" | "before">,
   ): string => {
-    const marks = c.text === c.before ? `Both have ${markOf(c)}.` : `They have ${markOf(c)} and ${c.before}.`;
+    const marks =
+      c.text === c.before
+        ? `Both have ${markOf(c)}.`
+        : `${c.number} came with ${markOf(c)}, and ${c.earlier} with ${c.before}.`;
     return `${c.from} told ${c.to} that the adds at ${c.other} sum to ${c.number}, but ${c.to} counted ${c.earlier}.${c.name === "" ? "" : ` ${marks}`}`;
   },
   "took the total": "{to} had {earlier} when {from} told it {number}, and adopted that value.",

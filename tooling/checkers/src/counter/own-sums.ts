@@ -42,6 +42,7 @@ export function keptAnother(sums: Sums, to: string): Cause | undefined {
 function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">): string {
   if (name === "") return "";
   if (text === before) return "Each change needs a higher version.";
+  if (Number(text) < Number(before)) return "Can the version fall, for example after a restart?";
   return Number.isNaN(Number(text)) ? AS_TEXT : "";
 }
 

@@ -91,7 +91,7 @@ export const storeCalls: (run: Run) => readonly StoreCall[] = perRun((run) => {
 });
 
 /** Many nodes store a whole database as text. */
-function unpacked(value: ExactJson | undefined): ExactJson | undefined {
+export function unpacked(value: ExactJson | undefined): ExactJson | undefined {
   if (typeof value !== "string" || !/^\s*[[{]/.test(value)) return value;
   try {
     return readExactJson(value);

@@ -156,11 +156,12 @@ function caseOf(run: Run, told: () => Anomaly): StoryCase {
 }
 
 function stepsOf(run: Run, { steps = [], claims = [] }: Anomaly): readonly StoryStep[] {
-  const [headline, cause] = claims;
+  const [headline] = claims;
   const isInside = steps.every(({ role, isGuilty }) => role === "answer" || isGuilty !== true);
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
   const asked = isInside ? exchangeSteps(run, steps, key) : [];
-  const isBare = isInside && cause === undefined && key === undefined && asked.length === 0;
+  const isBare =
+    isInside && claims.every(({ messages }) => !messages?.length) && key === undefined && asked.length === 0;
   const more = [...restartsDuring(run, steps), ...(isBare ? lastHeard(run, steps) : asked)];
   const all = withArrivals(inOrder(distinctSteps([...steps, ...more])));
   // Where nothing else went wrong before it, the first wrong answer is the step to look at.

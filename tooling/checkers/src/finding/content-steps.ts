@@ -5,7 +5,7 @@
 import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { mentions } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
-import { MISSING, mayHold } from "../evidence/store-calls.ts";
+import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { messageStep } from "./steps.ts";
@@ -26,7 +26,8 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   const { src, dest } = message;
   const request = isService(src) ? Journal.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isService(request.dest)) return null;
-  const { type, key: place, value, from, to } = request.body;
+  const { type, key: place } = request.body;
+  const [value, from, to] = ["value", "from", "to"].map((field) => unpacked(bodyField(request, field)));
   const name = typeof place === "number" ? `key ${place}` : said(place);
   const change =
     type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
@@ -35,7 +36,7 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   if (bodyField(message, "code") === MISSING) return `${src} tells ${dest} that ${name} does not exist`;
   if (typeOf(message) === "error") return `${src} refuses to set ${name} ${change} for ${dest}`;
   if (type !== "read") return `${src} sets ${name} ${change} for ${dest}`;
-  return `${src} tells ${dest} that ${name} is ${said(bodyField(message, "value"), null, key)}`;
+  return `${src} tells ${dest} that ${name} is ${said(unpacked(bodyField(message, "value")), null, key)}`;
 }
 
 /** So much of a message fits into a step. */

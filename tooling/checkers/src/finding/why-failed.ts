@@ -61,6 +61,12 @@ export function whyFailed(run: Run, completion: Operation): Reason {
     const first = end === undefined ? [] : [{ ...end, isGuilty: true }];
     return { claims: [{ kind: "was down", node }], steps: [...first, ...steps] };
   }
+  const pause = faultSteps(run, 0, completion.time).findLast((step) => step.node === node);
+  if (pause?.role === "cut")
+    return {
+      claims: [{ kind: "was paused", node, at: pause.at }],
+      steps: [{ ...pause, isGuilty: true }, ...steps],
+    };
   const errand = request === undefined ? null : vainErrand(run, request, completion.time);
   if (errand !== null) return { claims: errand.claims, steps: [...steps, ...errand.steps] };
   if (completion.type !== "info" && !isTimeout(completion))

@@ -12,7 +12,7 @@ import { type Kinds, type LogCase, shown, whoSaw } from "./cases.ts";
 import { isOddity } from "./claims.ts";
 import { backwardsStory, clashStory, duplicateStory } from "./disorder.ts";
 import { type Logs, named } from "./logs.ts";
-import { type Missed, missedMessages, missedStory } from "./missed.ts";
+import { type Missed, missedMessages, missedStory, skippedFirsts } from "./missed.ts";
 import type { Unseen } from "./unseen.ts";
 
 /** Stories are made of so many cases; of those after them only the number counts. */
@@ -27,7 +27,13 @@ export function logFindings(
 ): readonly Finding[] {
   const { run, analysis } = logs;
   const findings: Finding[] = [...hugeOffsets(logs)];
-  if (kinds.size === 0 && unseen === null) return findings;
+  if (kinds.size === 0 && unseen === null) {
+    const stories = skippedFirsts(logs).map((one) => () => missedStory(logs, one));
+    return [
+      ...findings,
+      ...condense(run, "poll-skips-first", "warning", stories, "Maelstrom does not notice."),
+    ];
+  }
   const told = new Set<Identity>();
   const say = <Case extends Pick<LogCase, "key">>(
     kind: string | undefined,

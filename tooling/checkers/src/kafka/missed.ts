@@ -1,9 +1,11 @@
 /** Messages that a poll should have shown, whichever of Maelstrom's names they come under. Read absent.ts for why one was missing. */
+
 import type { Operation } from "@gossip-glomers/history";
 import type { Anomaly } from "../finding/condense.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { whyAbsent } from "./absent.ts";
 import type { Kinds } from "./cases.ts";
+import { exchangesIn, offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named } from "./logs.ts";
 import { messagesOf } from "./messages.ts";
 import type { Unseen } from "./unseen.ts";
@@ -29,6 +31,19 @@ export function missedMessages(logs: Logs, kinds: Kinds, unseen: Unseen | null):
     for (const { value } of messages) note("unseen", key, value);
   const timeOf = ({ poll }: Missed) => poll?.time ?? Number.MAX_VALUE;
   return [...found.values()].sort((a, b) => timeOf(a) - timeOf(b) || a.send.time - b.send.time);
+}
+
+/** Acknowledged messages at the very offset that a poll asked for and left out. Maelstrom does not look at what a poll asked for. */
+export function skippedFirsts(logs: Logs): readonly Missed[] {
+  const skips = [...exchangesIn(logs.run).values()]
+    .flat()
+    .filter(({ offset, shown }) => offsetIn(shown[0]) > (offset ?? 0));
+  return skips.flatMap(({ key, offset, request }) => {
+    const [value = null] =
+      logs.analysis.orders.get(key)?.log.find((one) => one.offset === offset)?.values ?? [];
+    const entry = logs.entryOf({ key, value });
+    return entry && entry.send.time < request.at ? { ...entry, kind: "", poll: undefined } : [];
+  });
 }
 
 interface Without {

@@ -56,7 +56,7 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
   const isLeader = passedOn(run).some((one) => one.f === "read");
   const advice = isLeader
     ? news === null || news.kind === "sent nothing since"
-      ? "Do all nodes ask the same one for a key?"
+      ? "Does every request for a key go to the same node?"
       : "Confirm a change only when it is done."
     : "Send writes and reads of a key to the same node, or to a majority.";
   return { claims: news === null ? [own] : [own, news], advice };

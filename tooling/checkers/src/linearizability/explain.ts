@@ -11,7 +11,7 @@ import { consultedFor, whyOld } from "./copies.ts";
 import { type Deed, deedsIn, idsOf, refusalOf } from "./deeds.ts";
 import { admitsOrder, fewestWithoutOrder } from "./order.ts";
 import { confirmedToo, FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
-import { cameBetween, confirmedTooSoon, doneAgain } from "./repeated.ts";
+import { cameBetween, doneAgain } from "./repeated.ts";
 import { doneBy, type Explained, story, tellRefused } from "./tell.ts";
 
 /** So many of the last changes are looked at which may have put the values there that operations found. */
@@ -42,7 +42,7 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
     const reason = whyAtService(run, deed, change);
     if (reason !== null) return story(run, ofKey, told, wrong, reason);
   }
-  const again = confirmedTooSoon(run, ofKey, told) ?? doneAgain(run, ofKey, told);
+  const again = doneAgain(run, ofKey, told);
   if (again !== null) return story(run, ofKey, told, wrong, again);
   for (const old of told.toReversed()) {
     const change = replacing(all, old);
@@ -102,7 +102,11 @@ export const ZERO_IS_FALSE = "In many languages 0 counts as false: does a check 
 /** Changes that a node may confirm without a look at what is there. One that asks `if (from && from !== value)` never refuses a 0. */
 const UNSEEN: readonly (readonly [text: string, isOne: (deed: Deed) => boolean, advice: string])[] = [
   ["from 0", ({ needs }) => needs === 0, ZERO_IS_FALSE],
-  ["from a value to itself", ({ needs, wish }) => isSameDatum(needs, wish), "Does it compare those, too?"],
+  [
+    "from a value to itself",
+    ({ needs, wish }) => isSameDatum(needs, wish),
+    "Is a cas checked if its from equals its to?",
+  ],
   ["from any value", () => true, "Does it compare at all?"],
 ];
 

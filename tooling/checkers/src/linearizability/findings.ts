@@ -1,7 +1,9 @@
 /** What there is to say of the registers of lin-kv: the faults, and what Maelstrom is silent about. */
+
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { actorOf } from "../evidence/handling.ts";
+import { isService } from "../evidence/journal.ts";
 import { condense } from "../finding/condense.ts";
 import { count, seconds, sentence } from "../finding/phrase.ts";
 import { answerStep, requestStep } from "../finding/steps.ts";
@@ -130,7 +132,12 @@ function unnoticedRefusals(run: Run): readonly Finding[] {
   const anomalies = deedsIn(run).flatMap((deed) => {
     if (FOUND_OTHERWISE.includes(Number(deed.reply && bodyField(deed.reply, "code")))) return [];
     const refused = refusedYetDone(run, deed);
-    return refused === null ? [] : [tellRefused(run, refused, [])];
+    // No read confirms it here. A node that merely accepts a proposal has not applied it, but one that does the work of others has.
+    const { dest = "" } = refused?.done.request ?? {};
+    const isSure =
+      refused &&
+      (isService(dest) || deedsIn(run).some((one) => one.request?.dest !== dest && one.node === dest));
+    return isSure ? [tellRefused(run, refused, [])] : [];
   });
   return condense(run, "done-yet-refused", "warning", anomalies, "This time no client noticed.");
 }

@@ -36,7 +36,8 @@ export function refusedYetDone(run: Run, deed: Deed): RefusedYetDone | null {
   const exchanges = journal
     .sentBy(asked.dest, journal.arrived(asked), journal.sent(refusal))
     .filter(({ dest }) => !isClient(dest) && dest !== asked.dest)
-    .filter((message) => asksFor(message, deed))
+    // The numbers of a ballot may be those of the change by chance.
+    .filter((message) => asksFor(message, deed) && (isService(message.dest) || mayTell(run)(message, deed)))
     .flatMap((request) => {
       const reply = journal.replyTo(request);
       return reply === undefined ? [] : [{ request, reply, isRefused: isError(reply.body) }];

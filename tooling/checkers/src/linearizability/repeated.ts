@@ -7,7 +7,7 @@ import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { shown } from "../finding/words.ts";
 import { isClient, type Run } from "../run/run.ts";
 import { type Deed, idsOf } from "./deeds.ts";
-import { asksFor, mayTell } from "./refused.ts";
+import { asksFor } from "./refused.ts";
 
 /** A late copy came after the value had been replaced, and before somebody found it there again. */
 export function doneAgain(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause | null {
@@ -57,35 +57,4 @@ export function cameBetween(
     .flatMap(({ message }) =>
       isBetweenNodes(message) && asksFor(message, { key, wish: needs }) ? message : [],
     );
-}
-
-/** A change that was confirmed at one node, and only then reached the one that shows it, where it replaced a newer one. */
-export function confirmedTooSoon(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause | null {
-  const [wrong, other] = told.toReversed();
-  if (wrong === undefined || other?.makes === undefined || wrong.node !== other.node) return null;
-  const journal = Journal.of(run);
-  const [late, ...more] = cameBetween(run, other, wrong);
-  const change = ofKey.findLast(
-    ({ f, outcome, wish, to, asked, request }) =>
-      f !== "read" &&
-      outcome === "ok" &&
-      isSameDatum(wish, wrong.needs) &&
-      to < other.from &&
-      late?.src === request?.dest &&
-      late !== undefined &&
-      journal.sent(late) > asked,
-  );
-  if (late === undefined || more.length > 0 || change?.reply === undefined) return null;
-  // The network may have delivered it before, too.
-  if (journal.arrived(late) < other.done) return null;
-  // A cas from the value has it, too, but in another place.
-  if (!mayTell(run)(late, change)) return null;
-  const isFirst = journal
-    .sentBy(late.src, change.asked, journal.sent(late))
-    .every((message) => message === late || message.dest !== late.dest || !asksFor(message, change));
-  const messages = [change.reply.id, ...idsOf(other).messages, late.id];
-  const named = { node: late.src, other: late.dest, content: shown(change.wish), messages };
-  return isFirst
-    ? cause({ kind: "confirmed too soon", ...named }, "Confirm a change only when it is done.")
-    : null;
 }

@@ -26,7 +26,8 @@ const NEARLY_ALL = 0.8;
 
 /** Undefined if nodes do not speak so. */
 export function whyAskedForTooLittle(missing: Missing): Explanation | undefined {
-  const { knowledge, lacking } = missing;
+  const { knowledge } = missing;
+  const lacking = missing.lacking.filter((node) => !knowledge.firstHeardBy(node).has(missing.fact));
   const { value } = missing.fact;
   const passedOver = positionsIn(knowledge.run).flatMap((position) =>
     holdersOf(missing).flatMap((node) =>
@@ -37,13 +38,11 @@ export function whyAskedForTooLittle(missing: Missing): Explanation | undefined 
         const { isPassedOver, numberOf } = MEANINGS[position.meaning];
         // It may be delivered twice, and only what came before the first counts.
         const known = knownBy(knowledge, node, src, knowledge.journal.arrived(message));
+        if (!known.all.includes(value) || !isPassedOver(value, number, known)) return [];
         const isSaid =
           position.meaning === "vector" ||
           number === numberOf(knownBy(knowledge, src, dest, knowledge.journal.sent(message)));
-        const isMissed = !knownBy(knowledge, src, node).all.includes(value);
-        return isSaid && isMissed && known.all.includes(value) && isPassedOver(value, number, known)
-          ? [{ position, message, number, count: known.given.indexOf(value) + 1 }]
-          : [];
+        return isSaid ? [{ position, message, number, count: known.given.indexOf(value) + 1 }] : [];
       }),
     ),
   );

@@ -71,7 +71,7 @@ function missingValues(
   ];
 }
 
-const STALE = "Maelstrom overlooks this, as it goes by the one read that started last.";
+const STALE = "Maelstrom misses this: it checks the last read overall, not that of each node.";
 
 function nothingToCheck(run: Run): readonly Finding[] {
   return condense(run, "nothing-to-check", "warning", [

@@ -32,7 +32,7 @@ export function whyNeverOwn(scene: Scene): Cause | undefined {
     ? undefined
     : cause(
         { kind: "never its own", count: length },
-        "A read must see what its own transaction wrote before it, stored or not.",
+        "A read must see what its own transaction wrote before it, even if that is not committed yet.",
       );
 }
 

@@ -51,7 +51,6 @@ export const TRANSACTION_CLAIMS = {
   grown: "{count} of {size} reads already contain what their transaction appends to that key later.",
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
-  "two fields": '{node} put an object into {service} that has the field "{key}" twice.',
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
   "only reads unchecked":
     "No update was lost, although transactions read a key and then wrote it {count} times.",

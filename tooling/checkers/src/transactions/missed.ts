@@ -15,10 +15,10 @@ import { bodyField } from "../run/run.ts";
 import { whyGrown, whyNeverFound } from "./always.ts";
 import { whyFirstTry } from "./first-try.ts";
 import { type Holder, holderOf, readsFor } from "./holder.ts";
+import { whyNameTaken } from "./name-taken.ts";
 import { whyNotKept } from "./not-kept.ts";
 import type { Missed } from "./offence.ts";
 import type { Scene } from "./scene.ts";
-import { whyNameTaken, whyTwoFields } from "./stored-forms.ts";
 import { askedInVain, TELL_ALL } from "./told.ts";
 import { isBefore, lastWrite, listOf, type MicroOperation, type Transaction } from "./transaction.ts";
 import { elementsFor, isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
@@ -40,7 +40,6 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const known =
     whyGrown(scene) ??
     whyNeverFound(scene, fromStep) ??
-    whyTwoFields(run, fromStep) ??
     whyNameTaken(run, from.completion.time, fromStep.value) ??
     whyFirstTry(scene, missed, read) ??
     didNotWait(scene, from) ??
@@ -156,7 +155,7 @@ function whyGivenOtherwise(
   const named = { node, service, key: shown(key), value, got: shown(got), messages: [answer.id] };
   return {
     claims: [{ kind: "given otherwise", ...named }],
-    advice: "Answer with what was read last. Does something stay from an earlier transaction or try?",
+    advice: `Does it look for ${key} instead of "${key}", or keep something from an earlier try?`,
     isInside: true,
   };
 }

@@ -8,9 +8,9 @@ import { listed } from "../finding/phrase.ts";
 import { shown } from "../finding/words.ts";
 import { showsOwn, whyGrown, whyNeverFound, whyNeverOwn } from "./always.ts";
 import { whyMissed } from "./missed.ts";
+import { whyNameTaken } from "./name-taken.ts";
 import type { Missed, Offence, OffenceOf } from "./offence.ts";
 import type { Entry, Scene } from "./scene.ts";
-import { whyNameTaken } from "./stored-forms.ts";
 import { askedInVain } from "./told.ts";
 import {
   isBefore,
@@ -22,7 +22,7 @@ import {
   shows,
   type Transaction,
 } from "./transaction.ts";
-import { isShared, versionsAtNode, versionsAtServices } from "./versions.ts";
+import { isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
 /** An offence, as far as it differs from others. */
 export interface Plot {
@@ -198,9 +198,16 @@ function whyKept(
     ...versionsAtServices(run, step.key),
     ...versionsAtNode(run, step.key, scene.who(reader)),
   ];
+  const handling = handlingOf(run, writer.completion);
+  // What left the node after the refusal was kept there first.
+  const isInTime = ({ message }: Version) => Journal.of(run).sent(message) < (handling?.to ?? 0);
   const withValue = (sought: Datum | undefined) =>
     versions.find(
-      (one) => one.by === by && one.message.dest !== by && one.elements.some((element) => element === sought),
+      (one) =>
+        one.by === by &&
+        one.message.dest !== by &&
+        isInTime(one) &&
+        one.elements.some((element) => element === sought),
     );
   const given = withValue(value);
   const it = { key: shown(step.key), value: shown(value) };
@@ -209,10 +216,9 @@ function whyKept(
   if (last !== undefined && isWhole && isHalfUndone(scene, writer, { ...step, value }))
     return cause(
       { kind: "half undone", client: scene.clientOf(writer), ...it, got: shown(last.value) },
-      "Undo the writes in reverse order.",
+      scene.isList ? "Undo every append." : "Undo the writes in reverse order.",
     );
   if (given === undefined) return undefined;
-  const handling = handlingOf(run, writer.completion);
   const isAsked = Journal.of(run).replyTo(given.message) !== undefined;
   const way = handling && isAsked && askedInVain(run, handling, (message) => message === given.message);
   const { dest, id } = given.message;

@@ -159,8 +159,8 @@ export function stepsOfOne(
     .filter((step) => isMeant(step) && !isWrite(step))
     .map(({ key, value }) => `key ${shown(key)} is ${shown(value) === "nothing" ? "empty" : shown(value)}`);
   const client = scene.clientOf(transaction);
-  const wishes = askedSteps.map((step) => (isMeant(step) ? wish(step) : "…"));
-  const sentence = `${client} ${wishes.filter((one, at) => one !== "…" || one !== wishes[at - 1]).join(", ")}`;
+  const more = askedSteps.every(isMeant) ? "" : ", and uses other keys";
+  const sentence = `${client} ${askedSteps.filter(isMeant).map(wish).join(", ")}${more}`;
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });

@@ -19,8 +19,17 @@ export const ID_CLAIMS = {
 
   "all are one": "So are all {count} ids of this run.",
   "are floats": "Near this id, 64-bit floats lie {number} apart, so different ids become the same.",
-  "hold the time": (ids: { readonly count: number; readonly text: string; readonly time: number }): string =>
-    `All ${ids.count} ids contain the time in ${ids.text}${ids.time > EXACT ? `, give or take ${duration(ids.time)}` : ""}.`,
+  // Seconds may have been multiplied, so a finer unit is named only if the ids are that exact.
+  "hold the time": ({
+    count,
+    text,
+    time,
+  }: {
+    readonly count: number;
+    readonly text: string;
+    readonly time: number;
+  }): string =>
+    `All ${count} ids contain the time${text === "seconds" || time < 5e8 ? ` in ${text}` : ""}${time > EXACT ? `, give or take ${duration(time)}` : ""}.`,
   "are drawn": "The numbers in all {count} ids lie between {earlier} and {number}, in no order.",
 
   "go by msg_id": "{node} gave the same id to all requests with the same msg_id, whichever client sent them.",

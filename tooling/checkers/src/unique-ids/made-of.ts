@@ -5,16 +5,18 @@ import { bodyField } from "../run/run.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
 
 /** Above 2^53, about every second id of a node that does not round is no 64-bit float, nor what JavaScript prints for one. */
-export const areFloats: Why = ({ first: { id }, all }) => {
-  const size = typeof id === "bigint" || typeof id === "number" ? Math.abs(Number(id)) : 0;
-  const isFloat = ({ id: one }: Given) =>
-    typeof one !== "bigint" || BigInt(Number(one)) === one || `${Number(one)}` === `${one}`;
+export const areFloats: Why = ({ first, all }) => {
+  const size = /^-?\d+$/.test(first.text) || typeof first.id === "number" ? Math.abs(Number(first.text)) : 0;
+  const isFloat = ({ id, text }: Given) =>
+    typeof id === "number" ||
+    `${Number(text)}` === text ||
+    (/^-?\d{1,99}$/.test(text) && BigInt(Number(text)) === BigInt(text));
   return (
     size > 2 ** 53 &&
     all.every(isFloat) &&
     cause(
       { kind: "are floats", number: 2 ** (Math.floor(Math.log2(size)) - 52) },
-      "JavaScript's numbers are such floats, and so are those that Go decodes into a map[string]any. Build the id as an exact integer, such as a BigInt, and send it as a string.",
+      "Use exact integers, such as BigInt or int64, in every step, and send the id as a string.",
     )
   );
 };

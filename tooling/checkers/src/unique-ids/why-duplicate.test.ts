@@ -75,7 +75,7 @@ test("the time from another year on, or with letters", () => {
 
 test("the time with chance in it", () => {
   expect(reason([10, "n0", 1798033475900], [5010, "n0", 1798033475900], [5020, "n0", 1798033475901])).toBe(
-    "All 3 ids contain the time in milliseconds, give or take 5.0 s. Add a counter to the id.",
+    "All 3 ids contain the time, give or take 5.0 s. Add a counter to the id.",
   );
 });
 

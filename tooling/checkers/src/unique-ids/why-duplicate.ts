@@ -120,17 +120,12 @@ function shareIds({ all, givers, ones, others, first, second }: Duplicate): Caus
   const falls = ones.filter(({ text }, turn) => text < (ones[turn - 1]?.text ?? ""));
   const isSeeded = before === text && first.text.length > LONGEST && falls.length > ones.length / 4;
   const shared = { kind: "share ids", nodes: [...new Set(givers.flat())], count: givers.length } as const;
-  return {
-    claims: [...(isShown ? [rows] : []), ...(isOnce ? [shared] : [])],
-    advice:
-      /null|None|undefined|NaN|nil|^[-_:.]\d+$/.test(first.text) && typeof first.id === "string"
-        ? "Should the node's name be in it? A node learns its name only from init."
-        : areCounted
-          ? question
-          : isOnce
-            ? isSeeded
-              ? "Do all nodes start from the same seed or number?"
-              : "What keeps two nodes from making the same id?"
-            : "What makes each id differ from all others?",
-  };
+  const seen = isShown ? [rows] : [];
+  if (typeof first.id === "string" && /null|None|undefined|NaN|nil|^[-_:.]\d+$/.test(first.text))
+    return { claims: seen, advice: "Should the node's name be in it? It is known only after init." };
+  const guess = isSeeded
+    ? "Do all nodes start from the same seed or number?"
+    : "What keeps two nodes from making the same id?";
+  const advice = areCounted ? question : isOnce ? guess : "What makes each id differ from all others?";
+  return { claims: [...seen, ...(isOnce ? [shared] : [])], advice };
 }

@@ -142,6 +142,15 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     raw.events.some(
       (event) => event.kind === "drop" && event.reason === "down" && byId(raw, event.id)?.dest === node,
     ),
+  "was paused": ({ node, at }, raw) =>
+    raw.events.some(
+      (event) =>
+        event.kind === "op" &&
+        event.op.f === "pause" &&
+        event.at === at &&
+        event.op.value instanceof Map &&
+        event.op.value.has(node),
+    ),
   "answered so": ({ node, text }, raw) =>
     isEnded(raw, node, (event, reply) => {
       const said = /"(.*?)(…|"$)/.exec(text)?.[1] ?? /\d+/.exec(text)?.[0] ?? "";

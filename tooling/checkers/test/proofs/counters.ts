@@ -122,16 +122,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     sum(addsAt(raw, node).flatMap(({ arrived, body }) => (raw.timeOf(arrived) < at ? body.delta : []))) ===
       made,
 
-  "sent again": (claim, raw) => {
-    const [first, reply, second] = [raw.message(claim, 0), raw.message(claim, 1), raw.message(claim, 2)];
-    const said = ({ src, dest, body }: RawMessage) => text([src, dest, { ...body, msg_id: 0 }]);
-    return (
-      [first.src, first.dest, reply.src, reply.dest].join() ===
-        [claim.from, claim.to, claim.to, claim.from].join() &&
-      said(first) === said(second) &&
-      first.arrived < reply.sent
-    );
-  },
   "did not ask": ({ node, service, at }, raw) => {
     const { asked = 0, time = 0 } = lastAnswer(raw, node) ?? {};
     const all = between(raw, node, service).filter(({ sent }) => sent > asked && raw.timeOf(sent) < time);

@@ -185,20 +185,6 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       return found === null || isMade;
     });
   },
-  "confirmed too soon": (claim, raw) => {
-    const [reply, newer, late] = [0, 1, 2].map((place) => raw.message(claim, place));
-    const [change] = operations({ messages: [newer?.id ?? -1] }, raw);
-    if (reply === undefined || newer === undefined || late === undefined || change === undefined)
-      return false;
-    return (
-      [reply.src, late.src, late.dest].join() === [claim.node, claim.node, claim.other].join() &&
-      holds(contentOf(late), claim.content) &&
-      change.op.f !== "read" &&
-      change.op.type === "ok" &&
-      newer.sent > reply.arrived &&
-      late.arrived > window(raw, change)[0]
-    );
-  },
   "sent it again": (claim, raw) => {
     const [asked, late] = [raw.message(claim, 0), raw.message(claim, -1)];
     const copies = between(raw, claim.node, claim.other).filter(

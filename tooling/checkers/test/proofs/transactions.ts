@@ -374,16 +374,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       text(stored(first)) !== text(stored(last))
     );
   },
-  "two fields": (claim, raw) => {
-    const { id, src, dest } = raw.message(claim, 0);
-    const sent = raw.events.find((event) => event.kind === "send" && event.id === id);
-    return (
-      [src, dest].join() === [claim.node, claim.service].join() &&
-      text(sent)
-        .split(`{`)
-        .some((part) => part.split(`\\"${claim.key}\\":`).length > 2)
-    );
-  },
   "never found": ({ count }, raw) => {
     const found = txnsIn(raw).flatMap(({ type, steps }) =>
       steps.flatMap(([f, key, got], place) =>
@@ -450,7 +440,11 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       message.src === claim.by &&
       message.dest === claim.node &&
       tells(message, key, claim.value) &&
-      some(raw, claim.by, (txn) => txn.type === "fail" && wrote(txn, key, claim.value)) &&
+      some(
+        raw,
+        claim.by,
+        (txn) => txn.type === "fail" && wrote(txn, key, claim.value) && message.sent < txn.answered,
+      ) &&
       txnsIn(raw).some((reader) => shows(reader, key, claim.value) && message.sent < reader.answered)
     );
   },

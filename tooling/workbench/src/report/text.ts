@@ -6,7 +6,7 @@ import wrapAnsi from "wrap-ansi";
 export type Colours = ReturnType<typeof picocolors.createColors>;
 
 /** Characters that each take one column. */
-const PLAIN = /^[ -~\u00a0]*$/;
+const PLAIN = /^[ -~\u00a0…]*$/;
 
 /**
  * Text in lines that a terminal does not break: at least one; a word that is too long alone is cut. wrap-ansi stays at version 8: later

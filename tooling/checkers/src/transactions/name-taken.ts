@@ -1,10 +1,10 @@
-/** Mistakes that show in the form of what nodes store at a service: two lists under one name, or one key under two fields. */
+/** Two lists that nodes stored at a service under one name. */
 import { type Datum, isExactList, type Nanoseconds } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { bodyField, type Run } from "../run/run.ts";
-import { listOf, type MicroOperation } from "./transaction.ts";
+import type { Run } from "../run/run.ts";
+import { listOf } from "./transaction.ts";
 import { elementsIn, namesIn, namesOf } from "./versions.ts";
 
 const updatesIn = (run: Run): readonly StoreCall[] =>
@@ -52,25 +52,5 @@ export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datu
   return cause(
     { kind: "name taken", node, service, name, by: previous.node, messages },
     "Give each list a name of its own.",
-  );
-}
-
-/** Who does so does it from the beginning. */
-const ENOUGH = 300;
-
-/** In some languages, an object can have both 9 and "9" as keys. JSON makes "9" of both, and only one of them is read again. */
-export function whyTwoFields(run: Run, { key }: MicroOperation): Cause | undefined {
-  const field = new RegExp(`"${key}"\\s*:`, "g");
-  const first = updatesIn(run).slice(0, ENOUGH);
-  const twice = first.find(({ type, request }) => {
-    const text = bodyField(request, type === "cas" ? "to" : "value");
-    const isFlat = typeof text === "string" && /^\s*\{[^{}]*\}\s*$/.test(text);
-    return isFlat && (text.match(field)?.length ?? 0) > 1;
-  });
-  if (twice === undefined) return undefined;
-  const { node, service, request } = twice;
-  return cause(
-    { kind: "two fields", node, service, key: String(key), messages: [request.id] },
-    `JSON turns all keys into strings. Does your code have both ${key} and "${key}" as keys?`,
   );
 }
