@@ -62,7 +62,7 @@ export function tellSilences(run: Run): readonly Finding[] {
 /** So many ids of unanswered requests are told. */
 const MOST_IDS = 5;
 
-const UNKNOWN = "Is this the right challenge? If so, does it write each answer at once?";
+const UNKNOWN = "Does it flush stdout after each answer, and is this the right workload?";
 const BUFFERED = "Does it wait for something, or do its answers stay in a buffer? Flush after each one.";
 
 function tellSilence(run: Run, { node, since, requests }: Silence): readonly Finding[] {

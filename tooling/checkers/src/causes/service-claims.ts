@@ -20,7 +20,7 @@ interface Overwriting extends Change {
 }
 
 /** `4 over n2's 6` */
-export const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
+const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
   `${said(value, lost)} over ${by === node ? "its own" : `${by}'s`} ${said(lost, value)}`;
 
 export const SERVICE_CLAIMS = {

@@ -17,6 +17,7 @@ import { exchangeSteps, lastHeard } from "./content-steps.ts";
 import { restartsDuring } from "./fault-steps.ts";
 import { messagesOf } from "./phrase.ts";
 import { distinctSteps, inOrder, withArrivals } from "./steps.ts";
+import { atMost40Words } from "./words.ts";
 
 /** One anomaly; its sentence should stand alone. */
 export interface Anomaly {
@@ -94,7 +95,7 @@ export function condense(
       summary: join(sentence, because, more, advice),
       story: {
         headline: sentence,
-        because: join(because, advice),
+        because: atMost40Words(join(because, advice)) || because,
         steps: stepsOf(run, first),
         ...(quotes.length === 0 ? {} : { quotes }),
         others: cases.slice(1).map((told) => caseOf(run, told)),

@@ -3,7 +3,7 @@
  * sees what a node asked and was told before its wrong answer often finds the mistake unaided.
  */
 import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { mentions } from "../evidence/content.ts";
+import { isError, mentions } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
@@ -68,6 +68,8 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
   return (wrong === undefined ? [] : [wrong, ...others]).flatMap((step) => {
     const { request = -1, reply = -1 } = run.carriers.get(step.operation ?? -1) ?? {};
     const all = exchangesBetween(run, run.messages.get(request), run.messages.get(reply), key);
+    // Of many, errors say most.
+    all.sort((one, other) => Number(isError(one.body)) - Number(isError(other.body)));
     return all.slice(-MOST_EXCHANGES / (step === wrong ? 1 : 2)).map((one) => contentStep(run, one, key));
   });
 }

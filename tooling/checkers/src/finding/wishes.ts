@@ -21,7 +21,7 @@ export function wishOf({ f, value }: Pick<Operation, "f" | "value">): string {
     if (name === "send") return `send ${said(isVector(message) ? message[1] : message)} to key ${said(key)}`;
     return isVector(value) ? value.slice(0, MOST_STEPS).map(stepOf).join(", ") : f;
   }
-  return value === null ? f : `${f} ${inBrief(value, LONGEST_VALUE)}`;
+  return value === null ? f.replace(/^generate$/, "generate an id") : `${f} ${inBrief(value, LONGEST_VALUE)}`;
 }
 
 const MOST_STEPS = 4;

@@ -92,7 +92,7 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
   }
   const advice =
     from === to
-      ? `Is the offset that ${to} answers the place where it stores the message?`
+      ? `Does ${to} store the message at the offset that it returns?`
       : `Can what comes late, or twice, move messages at ${to}? Store each at the offset that it got.`;
   return logs.tell(headline, entry, [entry.send, poll], { claims: [], advice }, { brief });
 }

@@ -3,7 +3,7 @@
  * fact as any other (../evidence/knowledge.ts); what logs have beside that is its offset.
  */
 
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, printExactJson } from "@gossip-glomers/history";
 import type { Cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { stepFor } from "../causes/story.ts";
@@ -127,7 +127,10 @@ export class Logs {
       const isAbout = isBetweenNodes(question) && mentions(question, `${it.key}`);
       const reply = isAbout ? journal.replyTo(question) : undefined;
       if (reply === undefined || journal.arrived(reply) > done) return [];
-      const isSource = offset === undefined || (mentions(reply, offset) && !mentions(question, offset));
+      // A node that tells only how long a log is does not serve the poll.
+      const hasList = printExactJson(reply.body).includes("[");
+      const isSource =
+        offset === undefined ? hasList : mentions(reply, offset) && !mentions(question, offset);
       return isSource
         ? [{ ...handling, request: question, node: question.dest, done: journal.sent(reply) }]
         : [];

@@ -37,7 +37,7 @@ test("a crash is told with the error and the first request that was left open, n
   expect(tell(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
 It had not answered an echo by c2 yet. Maelstrom gives no verdict if a node exits.
 0.020 request: c2 sends n0 "echo"
-0.100 killed: n0 ends ←`);
+0.100 killed: n0 exits ←`);
 });
 
 test("of news, which nobody answers, the last before the end is named", () => {

@@ -23,7 +23,7 @@ export function tellExit(run: Run, node: string, exit: Exit, at: number): Told {
     advice: "Maelstrom gives no verdict if a node exits.",
     steps: [
       ...(message === undefined ? [] : [messageStep(run, message)]),
-      { role: "killed", sentence: `${node} ends`, at, node, isGuilty: true },
+      { role: "killed", sentence: `${node} exits`, at, node, isGuilty: true },
     ],
     details: [
       ...stdout.slice(-LAST_OF_STDOUT).map((line) => `stdout: ${line}`),

@@ -51,6 +51,6 @@ export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datu
   const messages = [previous.request.id, request.id];
   return cause(
     { kind: "name taken", node, service, name, by: previous.node, messages },
-    "Give each list a name of its own.",
+    "Give each list a unique name.",
   );
 }

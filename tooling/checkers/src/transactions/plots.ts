@@ -216,7 +216,7 @@ function whyKept(
   if (last !== undefined && isWhole && isHalfUndone(scene, writer, { ...step, value }))
     return cause(
       { kind: "half undone", client: scene.clientOf(writer), ...it, got: shown(last.value) },
-      scene.isList ? "Undo every append." : "Undo the writes in reverse order.",
+      scene.isList ? "Undo every append, the last one first." : "Undo the writes in reverse order.",
     );
   if (given === undefined) return undefined;
   const isAsked = Journal.of(run).replyTo(given.message) !== undefined;
