@@ -16,8 +16,8 @@ export const preset: ViteUserConfig = {
     // A worker for each file would take a third of a second of its own, and no test here leaves anything behind for the next one.
     isolate: false,
     server: { deps: { external: readOnce } },
-    // Only hangs are cut off: on a busy machine five seconds are soon over, and no test is about time.
-    testTimeout: 60_000,
+    // Only hangs are cut off: on a busy machine the longest test takes over a minute, and no test is about time.
+    testTimeout: 180_000,
     hookTimeout: 60_000,
     restoreMocks: true,
     passWithNoTests: false,

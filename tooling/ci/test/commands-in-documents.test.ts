@@ -16,12 +16,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { examplesIn } from "../src/examples.ts";
 import { documents, root } from "./documents.ts";
-
-// A page is a dozen processes, and pages run side by side: on a busy machine that takes a while.
-vi.setConfig({ testTimeout: 180_000 });
 
 const place = mkdtempSync(join(tmpdir(), "glomers-pages-"));
 afterAll(() => rmSync(place, { recursive: true, force: true }));
