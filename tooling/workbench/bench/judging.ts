@@ -1,18 +1,21 @@
 /**
  * How long `glomers check` takes beside another build of it, such as the last release:
  *
- *     node bench/judging.ts OTHER/dist/bin.js STORED_RUN...
+ *     node bench/judging.ts OTHER/dist/bin.js RUN_OR_FOLDER_OF_RUNS...
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { findRuns } from "@gossip-glomers/history/store";
 
 const ROUNDS = 5;
 const [other, ...runs] = process.argv.slice(2);
 const own = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 
 function secondsOf(bin: string, run: string): number {
+  // The table for a folder has only verdicts, and explanations should count.
+  const options = findRuns(run).length > 1 ? ["--json"] : [];
   const start = performance.now();
-  spawnSync(process.execPath, [bin, "check", run], { stdio: "ignore" });
+  spawnSync(process.execPath, [bin, "check", ...options, run], { stdio: "ignore" });
   return (performance.now() - start) / 1000;
 }
 

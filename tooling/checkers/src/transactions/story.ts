@@ -91,10 +91,11 @@ function ofRefused(scene: Scene, transactions: readonly Transaction[]): Plot | u
       const tries = calls.filter((call) => hasFor(call, key, value));
       const last = tries.at(-1);
       if (last === undefined || tries.some(({ isDone }) => isDone)) continue;
-      const { service, answer } = last;
+      // A slot of a log may have the number of the key, and hold another transaction.
+      if (last.node !== scene.who(one) || last.request.at < one.invocation.time) continue;
+      const [service, messages] = [last.service, [last.answer.id]];
       const ofService = calls.filter((call) => call.service === service);
       const [count, size] = [ofService.filter(({ isDone }) => !isDone).length, ofService.length];
-      const messages = [answer.id];
       const named = { by: scene.who(one), key: shown(key), value: shown(value), service, messages };
       return {
         headline: { kind: "refused", ...named },

@@ -27,13 +27,13 @@ export interface Version {
   readonly call?: StoreCall;
 }
 
-/** What a value says of where lists are: `"list-17"` for `{"4":"list-17"}`, `4 9` for `{"4":9}`. */
-export const namesIn = ({ value }: StoreCall): readonly string[] =>
-  isExactRecord(value)
-    ? Object.entries(value).flatMap(([key, one]) =>
-        typeof one === "string" ? printExactJson(one) : typeof one === "number" ? `${key} ${one}` : [],
-      )
-    : [];
+/** What a value says of where lists are: `"list-17"` for `{"4":"list-17"}` or `[[4,"list-17"]]`, `4 9` for `{"4":9}`. */
+export function namesIn({ value }: Pick<StoreCall, "value">): readonly string[] {
+  if (typeof value === "string") return [printExactJson(value)];
+  return Object.entries(isExactRecord(value) || isExactList(value) ? value : {}).flatMap(([key, one]) =>
+    typeof one !== "number" ? namesIn({ value: one }) : isExactRecord(value) ? `${key} ${one}` : [],
+  );
+}
 
 /** How others may name the place of a list: `4@9` may be version 9 of key 4. */
 export const namesOf = (place: string): readonly string[] => [place, (place.match(/\d+/g) ?? []).join(" ")];

@@ -30,26 +30,25 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
     path.push(vertex);
     open.push(vertex);
   };
-  const reach = (vertex: number, earliest = 0): void => {
-    low[vertex] = Math.min(low[vertex] ?? 0, earliest);
-  };
 
   for (const root of graph.keys()) {
     if (visit[root] === 0) enter(root);
-    for (let vertex = path.at(-1); vertex !== undefined; vertex = path.at(-1)) {
-      const place = nextEdge[vertex] ?? 0;
-      nextEdge[vertex] = place + 1;
-      const edge = graph[vertex]?.[place];
-      if (edge !== undefined) {
+    walk: while (path.length > 0) {
+      const vertex = path[path.length - 1] ?? 0;
+      const edges = graph[vertex] ?? [];
+      for (let place = nextEdge[vertex] ?? 0; place < edges.length; place++) {
+        const edge = edges[place] ?? 0;
         const other = targetOf(edge);
-        if ((relationsOf(edge) & relations) === 0) continue;
-        if (visit[other] === 0) enter(other);
-        else if (component[other] === -1) reach(vertex, visit[other]);
-        continue;
+        if ((relationsOf(edge) & relations) === 0 || component[other] !== -1) continue;
+        if (visit[other] === 0) {
+          // The same edge is looked at again when its target is done.
+          nextEdge[vertex] = place;
+          enter(other);
+          continue walk;
+        }
+        low[vertex] = Math.min(low[vertex] ?? 0, low[other] ?? 0);
       }
       path.pop();
-      const parent = path.at(-1);
-      if (parent !== undefined) reach(parent, low[vertex]);
       // Nothing reachable from here was visited earlier: all that is open since belongs together.
       if (low[vertex] !== visit[vertex]) continue;
       for (const member of open.splice(open.lastIndexOf(vertex))) component[member] = count;
