@@ -31,6 +31,14 @@ describe("the picture of a story", () => {
     expect(plan([given, told]).tears).toEqual([]);
   });
 
+  it("has room for a sentence whose long words leave lines half empty", () => {
+    const heightOf = (sentence: string): number =>
+      planOf([{ ...given, sentence }], { nodes, cuts: [] }, 366, ({ length }) => length * 10).height;
+    const word = "x".repeat(16);
+    expect(heightOf(`${word} ${word} ${word}`)).toBe(heightOf("x".repeat(90)));
+    expect(heightOf("x".repeat(90))).toBeGreaterThan(heightOf("x".repeat(60)));
+  });
+
   it("fits on a telephone", () => {
     const { columns, width } = plan([given, lost, told, read], [cut], 350);
     expect(width).toBe(350);

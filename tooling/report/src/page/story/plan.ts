@@ -61,11 +61,11 @@ export function planOf(
   steps: readonly StoryStep[],
   { nodes, cuts }: Pick<PageData, "nodes" | "cuts">,
   room: number,
-  widthOf: (step: StoryStep) => number,
+  widthOf: (text: string, step: StoryStep) => number,
 ): Plan {
   const isNarrow = room < NARROW;
   const cut = cutIn(steps, cuts);
-  const longest = Math.max(...steps.map(widthOf));
+  const longest = Math.max(...steps.map((step) => widthOf(step.sentence, step)));
   const left = room - LEFT - GAP;
   // Best with the pane beside the sentences. A long sentence wraps before the columns are squeezed.
   const beforeText = left - Math.min(longest, SENTENCES);
@@ -96,7 +96,7 @@ export function planOf(
       bottom += TEAR;
     }
     const top = bottom;
-    const lines = Math.max(1, Math.ceil(widthOf(step) / textWidth));
+    const lines = linesOf(step.sentence, (text) => widthOf(text, step) / textWidth);
     bottom += height + (lines - 1 + Number(isNarrow)) * LINE;
     const y = isNarrow ? bottom - height / 2 : top + height / 2;
     const time = seconds(step.at);
@@ -115,6 +115,16 @@ export function planOf(
     height: bottom,
     isNarrow,
   };
+}
+
+/** Text wraps between words, so a long word can leave half a line empty. `fill` is 1 for a full line. */
+function linesOf(sentence: string, fill: (text: string) => number): number {
+  const lines: string[] = [];
+  for (const word of sentence.split(" ")) {
+    const fits = lines.length > 0 && fill(`${lines.at(-1)} ${word}`) <= 1;
+    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  }
+  return lines.reduce((sum, line) => sum + Math.ceil(fill(line)), 0);
 }
 
 /**

@@ -65,10 +65,10 @@ export function Story(props: Props): JSX.Element {
 
 const ruler = document.createElement("canvas").getContext("2d");
 
-function widthOf({ sentence, isGuilty }: StoryStep): number {
-  if (ruler === null) return sentence.length * 7;
+function widthOf(text: string, { isGuilty }: StoryStep): number {
+  if (ruler === null) return text.length * 7;
   ruler.font = `${isGuilty === true ? 600 : 400} 14px Inter, system-ui, sans-serif`;
-  return Math.ceil(ruler.measureText(sentence).width) + 2;
+  return Math.ceil(ruler.measureText(text).width) + 2;
 }
 
 /** What happened within a few milliseconds of a step, with something on both sides. */
