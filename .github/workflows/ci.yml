@@ -74,13 +74,13 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # Newer than the one that npm has, which is what developers get; the checksum database of Go's modules vouches for it.
+      # The checksum database of Go's modules vouches for it.
       - name: actionlint
         run: |
           go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
           echo "$(go env GOPATH)/bin" >>"$GITHUB_PATH"
       - run: npx -y pnpm@12 install --frozen-lockfile
-      - run: npx -y pnpm@12 run check:workflows --need-shellcheck
+      - run: npx -y pnpm@12 run check:workflows --need-tools
 
   bins:
     # The toolchain brings a Node of its own, so the bins are run here, without it, on each line that
