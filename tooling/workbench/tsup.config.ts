@@ -1,7 +1,23 @@
 import { copyFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { bin } from "@gossip-glomers/config/tsup";
-import { defineConfig } from "tsup";
+import { defineConfig, type Options } from "tsup";
+
+/**
+ * Importing a built-in module reads all its exports, and so loads what they stand for: all streams for `fs`, a MIME parser for `util`.
+ * `require` loads only what is used.
+ */
+const requireBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
+  name: "require-builtins",
+  setup(build) {
+    build.onResolve({ filter: /^(node:)?(fs|util|buffer|zlib|readline|crypto)$/ }, ({ path, kind }) =>
+      kind === "import-statement" ? { path, namespace: "required" } : undefined,
+    );
+    build.onLoad({ filter: /./, namespace: "required" }, ({ path }) => ({
+      contents: `module.exports = require("${path}");`,
+    }));
+  },
+};
 
 export default defineConfig({
   // The command line and what tests import share their code.
@@ -10,6 +26,7 @@ export default defineConfig({
     "simulate/simulate": "src/simulate/simulate.ts",
   }),
   splitting: true,
+  esbuildPlugins: [requireBuiltins],
   onSuccess: async () =>
     copyFileSync(
       fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),

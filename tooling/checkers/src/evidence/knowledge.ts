@@ -6,11 +6,12 @@
  */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { getOrAdd } from "../get-or-add.ts";
+import { lazily } from "../lazily.ts";
 import { perRun } from "../run/per-run.ts";
 import { isClient, type Run } from "../run/run.ts";
 import { type Fact, Facts } from "./facts.ts";
 import { type Arrival, isBetweenNodes, Journal, type Moment, typeOf } from "./journal.ts";
-import { type Meaning, meaningOf, type Role } from "./meaning.ts";
+import { meaningOf, type Role } from "./meaning.ts";
 import { Sightings } from "./sightings.ts";
 
 /** A message that reached a node, and the facts that it told. */
@@ -49,8 +50,9 @@ export class Knowledge {
   readonly facts: Facts;
   /** Every node that a client has spoken to. */
   readonly nodes: readonly string[];
-  readonly #sightings: Sightings;
-  readonly #meaning: Meaning;
+  /** Lazy: nodes that talk only to services never need them. */
+  readonly #sightings = lazily(() => new Sightings(this.run));
+  readonly #meaning = lazily(() => meaningOf(this.#sightings()));
   readonly #told = new Map<number, readonly Fact[]>();
   readonly #heard = new Map<string, readonly Hearing[]>();
   readonly #first = new Map<string, ReadonlyMap<Fact, Hearing>>();
@@ -62,13 +64,11 @@ export class Knowledge {
     this.journal = Journal.of(run);
     this.facts = Facts.of(run);
     this.nodes = [...new Set([...run.carriers.values()].flatMap(({ node }) => node ?? []))];
-    this.#sightings = new Sightings(run);
-    this.#meaning = meaningOf(this.#sightings);
   }
 
   /** Whether it is known which messages tell facts, and no fact came in another way. Only then is it certain who told whom nothing. */
   get isUnderstood(): boolean {
-    return this.#meaning.isComplete && this.#meaning.isUsed;
+    return this.#meaning().isComplete && this.#meaning().isUsed;
   }
 
   /** The facts that a client gives, or that one node tells another, in the order in which they stand in the message. */
@@ -86,8 +86,8 @@ export class Knowledge {
   #factsIn(message: SendEvent, roles: readonly Role[]): readonly Fact[] {
     if (!isBetweenNodes(message)) return [];
     const found = new Set<Fact>();
-    this.#sightings.places.look(message, (number, place, key) => {
-      const fact = roles.includes(this.#meaning.roleOf(place)) ? this.facts.find(number, key) : undefined;
+    this.#sightings().places.look(message, (number, place, key) => {
+      const fact = roles.includes(this.#meaning().roleOf(place)) ? this.facts.find(number, key) : undefined;
       if (fact !== undefined) found.add(fact);
     });
     return [...found];
@@ -152,11 +152,11 @@ export class Knowledge {
   spreadsOf(facts: Iterable<Fact>): (fact: Fact) => Spread {
     const seen = new Map([...facts].map((fact): [Fact, Map<SendEvent, boolean>] => [fact, new Map()]));
     for (const message of this.run.messages.values())
-      if (this.#sightings.isBetweenNodes(message))
-        this.#sightings.places.look(message, (number, place, key) => {
+      if (this.#sightings().isBetweenNodes(message))
+        this.#sightings().places.look(message, (number, place, key) => {
           const fact = this.facts.find(number, key);
           const messages = fact && seen.get(fact);
-          const role = messages === undefined ? "none" : this.#meaning.roleOf(place);
+          const role = messages === undefined ? "none" : this.#meaning().roleOf(place);
           if (messages === undefined || role === "none") return;
           messages.set(message, role === "told" || messages.get(message) === true);
         });
@@ -165,7 +165,7 @@ export class Knowledge {
 
   /** @param seen the messages that have the value, and whether they surely told it */
   #spread(fact: Fact, seen: readonly (readonly [SendEvent, boolean])[]): Spread {
-    const { isComplete, isHidden } = this.#meaning;
+    const { isComplete, isHidden } = this.#meaning();
     const telling = seen.flatMap(([message, isTold]) => (isTold ? message : []));
     const doubtful = seen.flatMap(([message, isTold]) => (isTold ? [] : message));
     // Where all that nodes came to know is in sight, a value that no message has was told to nobody.

@@ -30,8 +30,10 @@ export interface Version {
 /** What a value says of where lists are: `"list-17"` for `{"4":"list-17"}` or `[[4,"list-17"]]`, `4 9` for `{"4":9}`. */
 export function namesIn({ value }: Pick<StoreCall, "value">): readonly string[] {
   if (typeof value === "string") return [printExactJson(value)];
-  return Object.entries(isExactRecord(value) || isExactList(value) ? value : {}).flatMap(([key, one]) =>
-    typeof one !== "number" ? namesIn({ value: one }) : isExactRecord(value) ? `${key} ${one}` : [],
+  if (isExactList(value))
+    return value.filter((one) => typeof one !== "number").flatMap((value) => namesIn({ value }));
+  return Object.entries(isExactRecord(value) ? value : {}).flatMap(([key, one]) =>
+    typeof one === "number" ? `${key} ${one}` : namesIn({ value: one }),
   );
 }
 

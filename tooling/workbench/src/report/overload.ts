@@ -40,12 +40,12 @@ export function overloadLines(solved: Told, answers: Latencies | null, look: Loo
 
 /** Null if nothing came of it that a client or a challenge would notice, or if it cannot have caused the failure. */
 export function overloadText(solved: Told, answers: Latencies | null): string | null {
-  if (solved.valid === false && !isOfTime(solved)) return null;
   const row = excusedRow(solved);
   const slowness = slownessText(solved, answers);
   const machine = loadText(solved.machineLoad, row ?? NO_LIMITS);
   if (slowness === null && (machine === null || (row === null && !hasTimeouts(solved.run)))) return null;
-  return wordsOf(slowness, machine);
+  // Asked last, because it explains every case of the first finding.
+  return solved.valid === false && !isOfTime(solved) ? null : wordsOf(slowness, machine);
 }
 
 function isOfTime({ findings = [], machineLoad }: Told): boolean {
