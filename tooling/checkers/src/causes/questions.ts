@@ -59,7 +59,7 @@ export function whyNotInAnswer({ knowledge, fact, lacking, ...missing }: Missing
       return {
         link: { kind: "untold", from: to, to: from },
         claims: [{ kind: "not in the answer", ...question }],
-        advice: `Does ${from} ask for too little?`,
+        advice: `Does ${from} ask for too little, or does ${to} skip a value?`,
         guilty: id,
       };
     }

@@ -34,17 +34,12 @@ export const REGISTER_CLAIMS = {
   "confirmed meanwhile":
     "While {node} still had a cas from {before} to answer, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
 
-  "answered alone": "{node} answered without consulting another node.",
-  "compared alone": "{node} confirmed that without an answer from another node.",
-  "sent nothing since": "{from} had sent {to} no copy of key {key} with {content} since.",
+  "answered alone": "While it handled the {text}, {node} made no round trip to another node.",
+  "sent nothing since": "{from} had not told {to} that key {key} was now {content}.",
   "told too late for it": `{from}'s "{name}" reached it only after the client's request.`,
   "lost on its way to it": `{from}'s "{name}" to it was lost.`,
   "two owners": "Nodes pass requests on to each other, but {nodes} each carried out changes of key {key}.",
 
-  "did not ask the service":
-    "{from} had put {content} into {service}. {node} sent {service} no request for this read.",
-  apart:
-    "What {node}'s clients found fits together, all {count} times, and so does what all others found, but not both.",
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 
   "confirmed too":

@@ -41,6 +41,11 @@ export const SERVICE_CLAIMS = {
   "old answer": (c: Overwriting & Of<"time"> & { readonly key: string | undefined }): string =>
     `${c.service} answered ${c.node}'s read with ${said(c.value, c.lost, c.key)}, although ${c.by} had stored ${said(c.lost, c.value, c.key)} there ${before(c.time)}.`,
 
+  "never retried":
+    "Nodes confirmed {number} updates, but {service} refused {count} of their {size} cas requests.",
+  "did not ask":
+    "{node} sent {service} no request during this read. It had last heard from {service} at {at}.",
+
   /** @param c `from` is what a cas expected, `found` what was there, and `gift` what a client had given */
   "ignored a refusal": (
     c: Change & {
@@ -55,4 +60,4 @@ export const SERVICE_CLAIMS = {
     const why = c.type === "cas" ? `, as the value was ${said(c.found, c.from)}` : "";
     return `${c.node} acknowledged ${c.isAdd ? "an add of " : ""}${c.gift}, but ${c.service} refused its ${change} ${said(c.value, c.from)}${why}.`;
   },
-};
+} as const;

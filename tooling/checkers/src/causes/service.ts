@@ -4,15 +4,17 @@
  * A node that loses an update has read a value, and by the time it writes there is another one. What it had read, and what became of
  * that, tells why.
  */
+import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { isSameDatum } from "../datum/identity.ts";
 import { mentions } from "../evidence/content.ts";
 import type { Fact } from "../evidence/facts.ts";
+import { isService, Journal } from "../evidence/journal.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import type { Run } from "../run/run.ts";
+import { isClient, type Run } from "../run/run.ts";
 import { type Cause, cause } from "./cause.ts";
+import type { Claim } from "./claims.ts";
 import type { Explanation, Missing } from "./missing.ts";
-import { overwriting } from "./overwriting.ts";
 
 type Lost = Pick<Missing, "knowledge" | "fact" | "origin" | "lacking" | "answers">;
 
@@ -45,6 +47,21 @@ function takenAway(calls: readonly StoreCall[], { fact, origin }: Lost): Explana
   );
   const why = over && writtenOver(over);
   return why && { link: { kind: "untold", from: origin, to: over.service }, guilty: over.request.id, ...why };
+}
+
+/** A call that stored something over what another one had put there. */
+export function overwriting(call: StoreCall): Claim | undefined {
+  const { node, service, value = null, previous, seen, request } = call;
+  if (previous === undefined) return undefined;
+  const over = { node, service, value, lost: previous.value ?? null, by: previous.node };
+  // What was asked for later may be done sooner.
+  if (previous.request.id > request.id)
+    return { kind: "overtaken", ...over, messages: [previous.request.id, request.id] };
+  const isBlind = seen === undefined;
+  const messages = [previous.request.id, ...(isBlind ? [] : [seen.answer.id]), request.id];
+  // If nothing had changed since it read, it knew what it wrote over.
+  if (isBlind || seen.previous === previous) return { kind: "wrote over", ...over, isBlind, messages };
+  return { kind: "wrote over newer", ...over, read: seen.value ?? null, messages };
 }
 
 /** A change that was built on something else than what was there. */
@@ -80,6 +97,19 @@ export function ignoredRefusal(call: StoreCall, gift: number, isAdd: boolean): C
   );
 }
 
+/** About one cas per update, or per request, and so many refusals that they cannot have been retried. */
+export function neverRetried(run: Run, number: number, requests: number = number): Cause | undefined {
+  const tries = storeCalls(run).filter(({ type }) => type === "cas");
+  const refused = tries.filter(({ isDone }) => !isDone);
+  const [first, count, size] = [refused[0], refused.length, tries.length];
+  const isOneEach = [number, requests].some((asked) => count > 3 * Math.abs(size - asked));
+  if (first === undefined || !isOneEach || size - count >= number) return undefined;
+  return cause(
+    { kind: "never retried", service: first.service, count, size, number, messages: [first.answer.id] },
+    "Confirm only after the cas has succeeded, and start over if it fails.",
+  );
+}
+
 /** A read that a service answered from an old state. */
 export function oldAnswer(call: StoreCall, key?: string): Cause | undefined {
   const { type, node, service, value = null, previous, answer } = call;
@@ -90,6 +120,22 @@ export function oldAnswer(call: StoreCall, key?: string): Cause | undefined {
     { kind: "old answer", node, service, key, value, ...newer, messages: [previous.request.id, answer.id] },
     `${service} may return old values. ${remedy} or use lin-kv.`,
   );
+}
+
+/** A node that uses a service, but sent it nothing between a read and its answer. */
+export function didNotAsk(run: Run, read: Operation, ...missed: SendEvent[]): Cause | undefined {
+  const journal = Journal.of(run);
+  const { request, reply } = run.carriers.get(read.index) ?? {};
+  const [asked, answered] = [request, reply].map((id) => run.messages.get(id ?? -1));
+  if (asked === undefined || answered === undefined) return undefined;
+  const [node, until] = [asked.dest, journal.sent(answered)];
+  const last = journal.to(node).findLast(({ message, at }) => at < until && isService(message.src));
+  // It may have passed the read on, or asked in vain and answered what it remembered.
+  const sent = journal.sentBy(node, journal.arrived(asked), until);
+  if (last === undefined || sent.some(({ dest }) => !isClient(dest))) return undefined;
+  const messages = [last.message, ...missed].map(({ id }) => id);
+  const named = { node, service: last.message.src, at: journal.timeOf(last.at), messages };
+  return cause({ kind: "did not ask", ...named }, "Does it answer from a cache, or reuse an earlier reply?");
 }
 
 /** A change by which a node replaced what it had stored before it was killed. */

@@ -6,7 +6,7 @@ import { beginning } from "../finding/phrase.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { errorIn } from "../node-faults/exit.ts";
 import { perRun } from "../run/per-run.ts";
-import { type ToldBox, toldBox } from "./box.ts";
+import { type Box, type BoxEvent, type ToldBox, toldBox } from "./box.ts";
 import { cause } from "./cause.ts";
 import { whyDropped } from "./dropped.ts";
 import { alwaysEmpty } from "./empty.ts";
@@ -58,7 +58,7 @@ function notPassedOn(missing: Missing): Explanation | undefined {
       const isFull = size > 1 && others.length === 0 && told.length > 2;
       const untold = cause(
         { kind: "never told", from, to, ...namesOf(fact) },
-        isFull ? `Does it send only full lists of ${size}?` : "How does it choose which values to send?",
+        isFull ? `Does it send only full lists of ${size}?` : guessFrom(knowledge, part),
       );
       const why = whyDropped(knowledge.run, part, fact);
       return [{ link: { kind: "untold", from, to }, ...(why ?? untold) }];
@@ -68,6 +68,22 @@ function notPassedOn(missing: Missing): Explanation | undefined {
   return certain ?? whyNotInAnswer(missing) ?? reasons[0];
 }
 
+/** Asks about what came next on the link, if that was the same for nearly all facts that were left out. */
+function guessFrom({ run }: Knowledge, { entered, out, events, to }: Box): string {
+  const onLink = events.filter(
+    ({ kind, message, doesTell }) => kind === "told" || (message?.src === to && !doesTell),
+  );
+  const next = [...entered].flatMap(([fact, { at }]) =>
+    out.has(fact) ? [] : (onLink.find((one) => one.at > at) ?? []),
+  );
+  const isUsual = (is: (event: BoxEvent) => boolean) => next.filter(is).length > 0.8 * next.length;
+  if (isUsual(({ kind }) => kind === "in"))
+    return `Does an acknowledgement from ${to} clear values that were queued after the message it answers?`;
+  return isUsual(({ message }) => run.drops.has(message?.id ?? -1))
+    ? `Does it drop values while it cannot reach ${to}, for example when a queue is full?`
+    : "How does it choose which values to send?";
+}
+
 /** Whoever was given the fact told nobody, or only nodes that told nobody else. */
 function silent(missing: Missing): Explanation {
   const { knowledge, fact, lacking, origin, request, spreadOf } = missing;
@@ -75,7 +91,7 @@ function silent(missing: Missing): Explanation {
   const told = spreadOf(fact).messages.find(({ src }) => src === origin);
   if (told !== undefined) {
     const reached = { kind: "none told", holders: holdersOf(missing), lacking, ...namesOf(fact) } as const;
-    return { link, ...cause(reached, "Whom does each node tell, and what?") };
+    return { link, ...cause(reached, "Does every node send to all its neighbours?") };
   }
   const empty = alwaysEmpty(knowledge.run, origin, request);
   const guilty = empty?.claims[0]?.messages?.[0];

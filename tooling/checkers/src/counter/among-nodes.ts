@@ -85,6 +85,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
 
 const SHARED = "Are the entries for all nodes one object in memory, as after [[0, 0]] * n or fill([0, 0])?";
 const RESENT = "Does it count an add again when it is resent? Give each add an id.";
+const UNSIGNED = "Is a negative number read as unsigned? In 32 bits, -1 becomes 4294967295.";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
 /** An add after which nothing came from its node to this one, directly or by others. */
@@ -137,6 +138,7 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
+    if (Math.abs(number) >= 2 ** 31) return cause(beyond, UNSIGNED);
     if (told?.message && mayBeResent(journal, told.message)) return cause(beyond, RESENT);
     const own = madeBy(adds.filter((add) => add.node === about && add.at < until));
     if (items.size > 1 && number === items.size * own) return cause(beyond, SHARED);

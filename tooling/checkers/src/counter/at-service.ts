@@ -6,9 +6,9 @@
  */
 
 import type { Operation } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import { afterRestart, ignoredRefusal, oldAnswer, writtenOver } from "../causes/service.ts";
-import { isBetweenNodes, isService } from "../evidence/journal.ts";
+import type { Cause } from "../causes/cause.ts";
+import { afterRestart, didNotAsk, neverRetried, oldAnswer, writtenOver } from "../causes/service.ts";
+import { isBetweenNodes } from "../evidence/journal.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { sumOfSome, whyKilled } from "./among-nodes.ts";
 import { type Sums, sumOf } from "./heard.ts";
@@ -42,7 +42,7 @@ export function whyAtService(
     return (read, node, answer) =>
       restart ??
       (blind && writtenOver(blind)) ??
-      neverRetried(sums) ??
+      neverRetried(sums.run, sums.adds.filter(({ done }) => Number.isFinite(done)).length) ??
       whyMisread(sums, read, node) ??
       sumOfSome(sums, node, answer) ?? { claims: [] };
   }
@@ -53,37 +53,13 @@ export function whyAtService(
   return () => why;
 }
 
-/** Nodes that send one cas for each add, whatever becomes of it. */
-function neverRetried({ run, adds, journal }: Sums): Cause | undefined {
-  const tries = storeCalls(run).filter(({ type }) => type === "cas");
-  if (tries.length !== adds.length) return undefined;
-  for (const call of tries.filter(({ isDone }) => !isDone)) {
-    const sent = journal.sent(call.request);
-    const given = adds.filter(({ node, at }) => node === call.node && at < sent);
-    const before = tries.filter(({ node, request }) => node === call.node && request.id < call.request.id);
-    // Only if all earlier adds had their cas is it known which add this one is for.
-    const [add, other] = given.slice(before.length);
-    if (add && !other && Number.isFinite(add.done)) return ignoredRefusal(call, add.delta, true);
-  }
-  return undefined;
-}
-
 /** The service holds what it should. */
 function whyMisread(sums: Sums, read: Operation, node: string): Cause | undefined {
   const { run, journal } = sums;
   const since = run.messages.get(run.carriers.get(read.index)?.request ?? -1);
   const from = since === undefined ? 0 : journal.timeOf(journal.arrived(since));
-  const own = storeCalls(run).filter((call) => call.node === node && call.heardAt <= read.time);
-  const asked = own.filter((call) => call.type === "read" && call.request.at >= from);
-  const [old] = asked.flatMap((call) => oldAnswer(call) ?? []);
-  if (old !== undefined) return old;
-  // It may have asked in vain, and answered what it remembered.
-  const reply = run.messages.get(run.carriers.get(read.index)?.reply ?? -1);
-  const until = reply === undefined ? journal.momentAt(read.time) : journal.sent(reply);
-  const sent = journal.sentBy(node, journal.momentAt(from), until);
-  const last = own.toSorted((one, other) => one.heardAt - other.heardAt).at(-1);
-  if (sent.some(({ dest }) => isService(dest)) || last === undefined) return undefined;
-  const { service, heardAt: at, answer } = last;
-  const named = { node, service, at, messages: [answer.id] };
-  return cause({ kind: "did not ask", ...named }, "Does it answer from a cache? Ask for each read.");
+  const asked = storeCalls(run).filter(
+    (call) => call.node === node && call.heardAt <= read.time && call.request.at >= from,
+  );
+  return asked.flatMap((call) => oldAnswer(call) ?? [])[0] ?? didNotAsk(run, read);
 }

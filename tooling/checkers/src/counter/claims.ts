@@ -47,12 +47,10 @@ export const COUNTER_CLAIMS = {
     "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
   "counted again": (c: Of<"from" | "to" | "number" | "name" | "text">): string =>
     `${c.from} told ${c.to} more than once of an add of ${c.number}, always with ${markOf(c)}, and ${c.to} counted it each time.`,
-  "taken for the same": (c: Of<"node" | "earlier" | "number" | "name" | "text" | "before">): string => {
-    const first = markOf({ ...c, text: c.before });
-    return c.text === c.before
-      ? `${c.node} heard of an add of ${c.earlier} and of one of ${c.number}, both with ${first}, and counted only the first.`
-      : `${c.node} heard of an add of ${c.earlier} with ${first}, and then of one of ${c.number} with ${c.text}, which it did not count.`;
-  },
+  "taken for the same": (c: Of<"node" | "earlier" | "number" | "name" | "text" | "before">): string =>
+    c.text === c.before
+      ? `${c.node} heard of an add of ${c.earlier} and of one of ${c.number}, both with ${markOf(c)}, and counted only the first.`
+      : `${c.node} heard of an add of ${c.earlier}, numbered ${c.before}, and then did not count an add of ${c.number} with ${markOf(c)}.`,
   "sums added": (c: Of<"from" | "to" | "earlier" | "number">): string =>
     c.earlier === c.number
       ? `${c.from} told ${c.to} of ${c.number} more than once, and ${c.to} added it each time.`
@@ -79,7 +77,6 @@ export const COUNTER_CLAIMS = {
   "killed with adds":
     "{node} was killed at {at}, and lost what was in its memory. Its adds until then summed to {sum}.",
 
-  "did not ask": "{node} did not ask {service} for this read. It had last heard from it at {at}.",
   "stored more":
     "By {at}, {node}'s clients had asked it to add {sum}, but {node} had added {number} to what {service} has.",
   "stored otherwise": "For an add of {number}, {node} changed {service} from {earlier} to {sum}.",

@@ -60,7 +60,9 @@ export function play(node: string, items: readonly Item[], counting: Counting): 
   /** The number for which a node takes another one, so that it does not count. */
   function remember(item: Item, mark: number | string | undefined): Item | undefined {
     if (isGreatest && (item.kind === "own" || typeof mark !== "number")) return undefined;
-    const key = `${isPerSender ? item.message?.src : ""} ${isGreatest ? "" : mark}`;
+    // A node may make "req-7" of a client's msg_id 7.
+    const id = isGreatest ? "" : String(mark).replace(/^\D+(?=\d+$)/, "");
+    const key = `${isPerSender ? item.message?.src : ""} ${id}`;
     const before = known.get(key);
     const isNewer = isGreatest && before !== undefined && Number(mark) > Number(markOf(before, name));
     if (before === undefined || isNewer) known.set(key, item);

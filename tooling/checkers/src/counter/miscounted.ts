@@ -47,10 +47,12 @@ function takenForTheSame(sums: Sums, counting: Counting, to: string): Cause | un
   const isNew = ({ item }: Step) =>
     right.some((one) => one.item === item && one.takenFor === undefined) &&
     steps.find((one) => isSameAdd(one.item, item, name))?.item === item;
-  const taken = steps.find(
+  const all = steps.filter(
     (step) =>
       step.takenFor && step.item.number !== 0 && step.item.number !== step.takenFor.number && isNew(step),
   );
+  // A client's request has no such field.
+  const taken = all.find(({ item }) => item.kind === "told") ?? all[0];
   if (taken?.takenFor === undefined) return undefined;
   const { item, takenFor } = taken;
   const [text = "", before = ""] = [item, takenFor].map((one) => String(markOf(one, name)));
@@ -59,7 +61,7 @@ function takenForTheSame(sums: Sums, counting: Counting, to: string): Cause | un
     { kind: "taken for the same", ...told, messages: [idOf(takenFor), idOf(item)] },
     isGreatest
       ? "Messages may overtake each other: remember every number, not only the greatest."
-      : "Every client and every node counts from 1, so the name of an add needs theirs, too.",
+      : "Every client and every node counts from 1, so the id of an add must include their names.",
   );
 }
 

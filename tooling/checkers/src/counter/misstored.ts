@@ -37,6 +37,11 @@ function isLossy(sums: Sums, { node, previous, seen, value, request }: StoreCall
   if (previous.node !== node) return true;
   // What was overtaken on its way is older, but the next change may put that right.
   if (previous.request.id > request.id) return false;
+  // Another handler of the node stored something after this one had read.
+  const isBuiltOnRead = ({ delta, at, done, ...add }: Add) =>
+    add.node === node && at < sent && sent < done && Number(value) === numberIn(seen) + delta;
+  const sent = sums.journal.sent(request);
+  if (seen !== undefined && seen.previous !== previous && sums.adds.some(isBuiltOnRead)) return true;
   // Its own sum can only fall if somebody subtracts.
   return Number(value) < numberIn(previous) && sums.adds.every(({ delta }) => delta >= 0);
 }

@@ -1,17 +1,12 @@
 /** Whose text an echo is, if it is not what its own client had sent, and how the node may have come to it. */
-import {
-  type Datum,
-  isRecord,
-  type Operation,
-  printExactJson,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { type Datum, isRecord, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
+import { shown } from "../finding/words.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
-import { bodyField, type Run } from "../run/run.ts";
+import { bodyField, isClient, type Run } from "../run/run.ts";
 
 export interface Answered {
   readonly invocation: Operation;
@@ -46,8 +41,6 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
   const { dest: node } = request;
   if (isSameDatum(bodyField(reply, "echo"), request.body))
     return cause({ kind: "is the whole request", node }, 'Send back only what its field "echo" holds.');
-  if (bodyField(reply, "echo") === printExactJson(bodyField(request, "echo") ?? null))
-    return cause({ kind: "is JSON of it", node }, "Encode only the whole message as JSON.");
   const sameText = requestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
   const known = sameText.filter((one) => journal.arrived(one) < journal.sent(reply));
   // A node that takes one request after the other may know only of those before it, and has answered them.
@@ -57,7 +50,7 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
     return one.dest === node && (isLeft || journal.arrived(one) > journal.arrived(request));
   };
   const other = known.findLast(isOpen) ?? known.at(-1);
-  if (other === undefined) return { claims: [] };
+  if (other === undefined) return leftOver(journal, request, reply);
   const [client, messages, number] = [other.src, [other.id], bodyField(request, "msg_id")];
   const isAlike = other.dest === node && client !== request.src && bodyField(other, "msg_id") === number;
   if (areMany && isAlike && typeof number === "number" && isKnownByNumber(run, node))
@@ -71,6 +64,20 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
         { kind: "was sent before", client, other: other.dest, messages },
         "What does a node keep from one request to the next?",
       );
+}
+
+/** A text that was written over a longer one. */
+function leftOver(journal: Journal, request: SendEvent, reply: SendEvent): Cause {
+  const textOf = (message: SendEvent) => String(bodyField(message, "echo"));
+  const [node, own, got] = [request.dest, textOf(request), textOf(reply)];
+  const longer = journal
+    .to(node)
+    .findLast(
+      ({ message, at }) => at < journal.sent(reply) && got === own + textOf(message).slice(own.length),
+    );
+  if (longer === undefined || got === own || !isClient(longer.message.src)) return { claims: [] };
+  const named = { node, text: shown(textOf(longer.message)), messages: [longer.message.id] };
+  return cause({ kind: "ends like the last", ...named }, "Does it reuse a buffer without clearing it?");
 }
 
 /** Whether a node gives one answer to all requests with the same msg_id, whoever sent them, and others to others. */

@@ -49,7 +49,7 @@ describe("checkExceptions", () => {
     script.operation(10, 0, "n0", "echo", "a", { at: 15, type: "info", exception, reply: answer });
     const [finding] = checkExceptions(runOfEvents(script.events)).findings;
     expect(finding?.story.because).toMatch(
-      /^That is the answer to c9, who had asked n0 with msg_id 1, too\. /,
+      /^That is the answer to c9, whose request to n0 also had msg_id 1\. /,
     );
   });
 

@@ -161,9 +161,8 @@ function stepsOf(run: Run, { steps = [], claims = [] }: Anomaly): readonly Story
   const isInside = steps.every(({ role, isGuilty }) => role === "answer" || isGuilty !== true);
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
   const asked = isInside ? exchangeSteps(run, steps, key) : [];
-  const isBare =
-    isInside && claims.every(({ messages }) => !messages?.length) && key === undefined && asked.length === 0;
-  const more = [...restartsDuring(run, steps), ...(isBare ? lastHeard(run, steps) : asked)];
+  const isBare = isInside && asked.length === 0 && steps.every(({ to }) => to === undefined);
+  const more = [...restartsDuring(run, steps), ...(isBare ? lastHeard(run, steps, key) : asked)];
   const all = withArrivals(inOrder(distinctSteps([...steps, ...more])));
   // Where nothing else went wrong before it, the first wrong answer is the step to look at.
   const wrong = all.some(({ isGuilty }) => isGuilty) ? -1 : all.findIndex(({ isWrong }) => isWrong);

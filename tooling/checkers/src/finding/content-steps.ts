@@ -75,13 +75,16 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
 }
 
 /** The last message with content from each other node before a wrong answer. Nodes that gossip show their state in it. */
-export function lastHeard(run: Run, steps: readonly StoryStep[]): readonly StoryStep[] {
+export function lastHeard(run: Run, steps: readonly StoryStep[], key?: string): readonly StoryStep[] {
+  const journal = Journal.of(run);
   const { node = "", at = 0 } = steps.find(({ isWrong }) => isWrong) ?? {};
-  const heard = Journal.of(run)
+  const heard = journal
     .to(node)
     .filter(({ message }) => isBetweenNodes(message) && (run.deliveries.get(message.id) ?? at) < at);
   const last = new Map(heard.map(({ message }) => [`${message.src} ${typeOf(message)}`, message]));
-  const telling = [...last.values()].filter((message) => contentIn(message, true) !== "");
+  // Most requests about a key are for other clients, but an old reply may have been used for this one.
+  const isAbout = (one: SendEvent) => !key || (journal.requestOf(one) && mentions(one, Number(key)));
+  const telling = [...last.values()].filter((one) => contentIn(one, true) !== "" && isAbout(one));
   return telling.slice(-MOST_EXCHANGES / 2).map((message) => contentStep(run, message));
 }
 

@@ -1,7 +1,7 @@
 /** Why two messages got the same offset: the second time somebody did not know that it was taken. */
 
 import { type Cause, cause } from "../causes/cause.ts";
-import { overwriting } from "../causes/overwriting.ts";
+import { overwriting } from "../causes/service.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes, type Moment } from "../evidence/journal.ts";

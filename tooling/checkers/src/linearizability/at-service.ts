@@ -4,14 +4,12 @@
  */
 import { isExactRecord } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import { overwriting } from "../causes/overwriting.ts";
-import { ignoredRefusal, oldAnswer } from "../causes/service.ts";
+import { didNotAsk, ignoredRefusal, oldAnswer, overwriting } from "../causes/service.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { shown } from "../finding/words.ts";
 import type { Run } from "../run/run.ts";
-import { type Deed, held, idsOf } from "./deeds.ts";
+import { type Deed, held } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
 function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCall[] {
@@ -32,7 +30,7 @@ function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCal
  */
 export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cause | null {
   if (deed.outcome !== "ok" || deed.handling === null) return null;
-  const { f, key, needs, node, asked, done } = deed;
+  const { f, key, needs, asked } = deed;
   const calls = callsFor(run, deed);
   if (f === "cas") {
     const last = calls.findLast((call) => call.isDone && isPut(call, deed));
@@ -55,15 +53,7 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
       ? callsFor(run, newer).find((call) => call.isDone && isPut(call, newer))
       : undefined;
   if (f !== "read" || put === undefined || isSameDatum(needs, newer?.makes)) return null;
-  const { service, node: from, request } = put;
-  const sent = Journal.of(run).sentBy(node, asked, done);
-  if (sent.some(({ dest }) => dest === service)) return null;
-  const messages = [request.id, ...idsOf(deed).messages];
-  const named = { node, service, from, content: shown(newer?.makes ?? null), messages };
-  return cause(
-    { kind: "did not ask the service", ...named },
-    "Does it answer from a cache, or with the reply to an earlier request?",
-  );
+  return didNotAsk(run, deed.end, put.request, deed.handling.request) ?? null;
 }
 
 /** A change that a service refused each time, and that was confirmed all the same. */

@@ -13,7 +13,6 @@ import { storeCalls } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import { perRun } from "../run/per-run.ts";
 import { isClient, type Run } from "../run/run.ts";
-import { whyApart } from "./apart.ts";
 import { type Deed, deedsIn, idsOf } from "./deeds.ts";
 import { asksFor, mayTell } from "./refused.ts";
 
@@ -49,10 +48,8 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
   const owners = twoOwners(run, old, newer);
   if (owners !== null) return owners;
   const news = node === newer.node ? null : newsOf(run, old, newer);
-  const [apart] = news === null ? whyApart(run) : [];
-  if (apart !== undefined) return apart;
   if (node === newer.node || (news === null && f !== "read")) return null;
-  const own: Claim = { kind: f === "read" ? "answered alone" : "compared alone", node, ...idsOf(old) };
+  const own: Claim = { kind: "answered alone", text: f, node, ...idsOf(old) };
   const isLeader = passedOn(run).some((one) => one.f === "read");
   const advice = isLeader
     ? news === null || news.kind === "sent nothing since"

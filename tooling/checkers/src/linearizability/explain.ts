@@ -188,7 +188,7 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
     cameBetween(run, other, wrong).length === 0;
   return isAlone
     ? {
-        claims: [never, { kind: "answered alone", node: wrong.node, ...idsOf(wrong) }],
+        claims: [never, { kind: "answered alone", text: "read", node: wrong.node, ...idsOf(wrong) }],
         advice: "Do reads and changes use the same copy?",
       }
     : { claims: [never] };

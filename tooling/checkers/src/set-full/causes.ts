@@ -1,9 +1,10 @@
 /** Why nodes lack a value of a set: what only sets have comes before what may go wrong with any fact (../causes/why-missing.ts). */
 import type { Claim } from "../causes/claims.ts";
 import type { Explanation, Missing } from "../causes/missing.ts";
-import { whyLostAtService } from "../causes/service.ts";
+import { didNotAsk, has, whyLostAtService } from "../causes/service.ts";
 import { whyMissing } from "../causes/why-missing.ts";
 import { mentions } from "../evidence/content.ts";
+import { storeCalls } from "../evidence/store-calls.ts";
 import { answerStep } from "../finding/steps.ts";
 import { shown } from "../finding/words.ts";
 import { whyAskedForTooLittle } from "./asked.ts";
@@ -19,9 +20,21 @@ export function whyLacking(missing: Missing, reads: NodeReads): SetExplanation {
     becameText(missing, reads) ??
     becamePart(missing, reads) ??
     whyLostAtService(missing) ??
+    whyCached(missing, reads) ??
     whyAskedForTooLittle(missing) ??
     whyMissing(missing)
   );
+}
+
+/** A service holds the value, and a node that reads from there did not ask again. */
+function whyCached({ knowledge: { run }, fact, lacking: [node = ""] }: Missing, reads: NodeReads) {
+  const last = storeCalls(run).findLast((call) => call.node === node && call.type === "read");
+  const stored = storeCalls(run).findLast(
+    ({ key, type, isDone }) => key === last?.key && type !== "read" && isDone,
+  );
+  const read = reads.of(node).at(-1)?.completion;
+  const why = read && has(stored, fact) && !has(last, fact) ? didNotAsk(run, read) : undefined;
+  return why && { link: { kind: "inside", node } as const, ...why };
 }
 
 /** A node shows the text "5" for the number 5: in JSON the names of an object's fields are always texts. */

@@ -39,8 +39,6 @@ export const TRANSACTION_CLAIMS = {
     "{node} asked {other}, had no answer after {time}, and then answered {client} by itself.",
   "refused unheard":
     "{node} told {other} of {value} in key {key}, had no answer after {time}, and then refused.",
-  refused: "{by} confirmed {value} in key {key}, but {service} refused to store it.",
-  refusals: "{service} refused {count} of {size} requests to store data.",
   "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",
   "answered without": "{node} was told of {value} at {at}, but answered {other} without it.",
   "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
@@ -54,7 +52,7 @@ export const TRANSACTION_CLAIMS = {
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
   "only reads unchecked":
     "No update was lost, although transactions read a key and then wrote it {count} times.",
-  "got both at once": "{node} had got both transactions before it answered either.",
+  "got both at once": "{node} received both transactions before it answered either.",
   "wrote meanwhile": "Meanwhile {node} carried out {client}'s transaction, which wrote {value}.",
   "told and lost": "{from} told {to} of {value} in key {key} {times}, but no such message arrived.",
   "told others": "{from} told other nodes of {value} in key {key}, but never {to}.",

@@ -6,7 +6,7 @@
 import { printExactJson } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
-import { oldAnswer } from "../causes/service.ts";
+import { neverRetried, oldAnswer } from "../causes/service.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { mayHold } from "../evidence/store-calls.ts";
@@ -20,7 +20,14 @@ import { whyNotKept } from "./not-kept.ts";
 import type { Missed } from "./offence.ts";
 import type { Scene } from "./scene.ts";
 import { askedInVain, TELL_ALL } from "./told.ts";
-import { isBefore, lastWrite, listOf, type MicroOperation, type Transaction } from "./transaction.ts";
+import {
+  isBefore,
+  isWrite,
+  lastWrite,
+  listOf,
+  type MicroOperation,
+  type Transaction,
+} from "./transaction.ts";
 import { elementsFor, isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
 const AT_ONCE = "Each must see what the one before it wrote: finish that first, or lock what it uses.";
@@ -37,9 +44,11 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   if (!read || !write || journal.arrived(write.request) > read.done) return undefined;
   const [{ key }, { value }] = [fromStep, toStep];
   const holder = holderOf(run, read, fromStep);
+  const confirmed = scene.transactions.filter(({ status }) => status === "ok");
   const known =
     whyGrown(scene) ??
     whyNeverFound(scene, fromStep) ??
+    neverRetried(run, confirmed.filter(({ steps }) => steps.some(isWrite)).length, confirmed.length) ??
     whyNameTaken(run, from.completion.time, fromStep.value) ??
     whyFirstTry(scene, missed, read) ??
     didNotWait(scene, from) ??
@@ -150,6 +159,8 @@ function whyGivenOtherwise(
   const hasOwn = lastWrite(steps.slice(0, steps.indexOf(fromStep)), fromStep) !== undefined;
   const isFound = readsFor(scene.run, handling).every(({ value }) => value !== undefined);
   if (!call || hasOwn || !isFound || `${found}` === `${listOf(got)}`) return undefined;
+  // What no client wrote to the key may be a pointer to it, or a version.
+  if (!found.every((element) => scene.writeOf(fromStep, element))) return undefined;
   const { node, service, answer } = call;
   const value = shown(scene.isList ? [...found] : (found[0] ?? null));
   const named = { node, service, key: shown(key), value, got: shown(got), messages: [answer.id] };

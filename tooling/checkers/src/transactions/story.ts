@@ -1,7 +1,7 @@
 /** An offence as a story: what a client suffered, why, and the steps that show it. */
 
 import type { SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
+import type { Cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { tell as tellClaims } from "../causes/tell.ts";
 import type { Identity } from "../datum/identity.ts";
@@ -19,7 +19,6 @@ import type { Offence } from "./offence.ts";
 import { ofRead, type Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
 import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
-import { dataCalls, hasFor } from "./versions.ts";
 
 /** What is said of several mistakes, or of the same as another claim. */
 const MISTAKES: { readonly [kind: string]: string | null } = {
@@ -41,7 +40,6 @@ export function tell(scene: Scene, offence: Offence): Told {
     advice,
     witness,
   } = ofChanged(scene, [reader, ...othersIn(offence)]) ??
-  ofRefused(scene, [reader, ...othersIn(offence)]) ??
   (offence.kind === "circle" ? ofCircle(scene, offence.links) : ofRead(scene, offence));
   // Whatever went wrong, an old answer of a service may have led to it.
   const why = known ?? whyStale(scene, witness ?? reader, offence.step);
@@ -79,31 +77,6 @@ function ofChanged(scene: Scene, transactions: readonly Transaction[]): Plot | u
           advice: "The answer repeats the steps as they were asked. Only reads get a value.",
           witness: one,
         };
-    }
-  return undefined;
-}
-
-/** Writes that a service refused and that were confirmed all the same: nobody can read them. */
-function ofRefused(scene: Scene, transactions: readonly Transaction[]): Plot | undefined {
-  const calls = dataCalls(scene.run).filter(({ type }) => type !== "read");
-  for (const one of transactions)
-    for (const { key, value } of one.status === "ok" ? one.askedSteps.filter(isWrite) : []) {
-      const tries = calls.filter((call) => hasFor(call, key, value));
-      const last = tries.at(-1);
-      if (last === undefined || tries.some(({ isDone }) => isDone)) continue;
-      // A slot of a log may have the number of the key, and hold another transaction.
-      if (last.node !== scene.who(one) || last.request.at < one.invocation.time) continue;
-      const [service, messages] = [last.service, [last.answer.id]];
-      const ofService = calls.filter((call) => call.service === service);
-      const [count, size] = [ofService.filter(({ isDone }) => !isDone).length, ofService.length];
-      const named = { by: scene.who(one), key: shown(key), value: shown(value), service, messages };
-      return {
-        headline: { kind: "refused", ...named },
-        why: cause({ kind: "refusals", service, count, size, messages }),
-        advice:
-          "Does your code wait for the answer, and check whether it is an error? Then read again, and work out the change anew.",
-        witness: one,
-      };
     }
   return undefined;
 }
@@ -158,7 +131,8 @@ export function stepsOfOne(
   const isMeant = ({ keyIdentity }: MicroOperation): boolean => keys.has(keyIdentity);
   const reads = steps
     .filter((step) => isMeant(step) && !isWrite(step))
-    .map(({ key, value }) => `key ${shown(key)} is ${shown(value) === "nothing" ? "empty" : shown(value)}`);
+    .map(({ key, value }) => `key ${shown(key)} is ${shown(value) === "nothing" ? "empty" : shown(value)}`)
+    .filter((text, at, all) => text !== all[at - 1]);
   const client = scene.clientOf(transaction);
   const more = askedSteps.every(isMeant) ? "" : ", and uses other keys";
   const sentence = `${client} ${askedSteps.filter(isMeant).map(wish).join(", ")}${more}`;

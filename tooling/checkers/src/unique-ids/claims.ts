@@ -36,7 +36,7 @@ export const ID_CLAIMS = {
 
   "killed between": "{node} was killed at {at}, and lost what was in its memory.",
   "refused and used":
-    "{service} refused {node}'s cas from {before} to {text}. {node} gave out the id all the same.",
+    "{service} refused {node}'s cas from {before} to {text}. {node} gave out the id anyway.",
 
   /** What two nodes gave out, one id after the other, where the same came. */
   "gave around": (ids: {

@@ -1,6 +1,6 @@
 /** Why an id was given twice: what all ids are made of, how the nodes came by them, or else what they gave out besides. */
 import { type Cause, cause } from "../causes/cause.ts";
-import { overwriting } from "../causes/overwriting.ts";
+import { overwriting } from "../causes/service.ts";
 import { storeCalls } from "../evidence/store-calls.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import { beginning } from "../finding/phrase.ts";
@@ -121,7 +121,7 @@ function shareIds({ all, givers, ones, others, first, second }: Duplicate): Caus
   const isSeeded = before === text && first.text.length > LONGEST && falls.length > ones.length / 4;
   const shared = { kind: "share ids", nodes: [...new Set(givers.flat())], count: givers.length } as const;
   const seen = isShown ? [rows] : [];
-  if (typeof first.id === "string" && /null|None|undefined|NaN|nil|^[-_:.]\d+$/.test(first.text))
+  if (typeof first.id === "string" && /null|None|undefined|NaN|nil|(^|[-_:.])[-_:.]\d+$/.test(first.text))
     return { claims: seen, advice: "Should the node's name be in it? It is known only after init." };
   const guess = isSeeded
     ? "Do all nodes start from the same seed or number?"

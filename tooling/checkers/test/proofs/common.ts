@@ -309,6 +309,37 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
       (lastSeen(raw, change) === undefined) === claim.isBlind
     );
   },
+  "never retried": ({ service, count, size, number }, raw) => {
+    const answers = raw.messages.flatMap((one) =>
+      one.body.type === "cas" && one.dest === service ? (raw.replyTo(one) ?? []) : [],
+    );
+    const updates = raw.messages.filter(
+      (one) =>
+        isClient(one.src) &&
+        (one.body.type === "add" || /"(w|append)"/.test(JSON.stringify(one.body.txn ?? []))) &&
+        raw.replyTo(one)?.body.type === `${one.body.type}_ok`,
+    );
+    return (
+      answers.length === size &&
+      answers.filter(({ body }) => body.type === "error").length === count &&
+      updates.length === number
+    );
+  },
+  "did not ask": ({ node, service, at }, raw) =>
+    raw.messages.some((read) => {
+      const answered = read.dest === node && read.body.type === "read" ? raw.replyTo(read)?.sent : undefined;
+      if (answered === undefined) return false;
+      const own = raw.messages.filter(
+        ({ src, sent }) => src === node && sent > read.arrived && sent < answered,
+      );
+      const heard = raw.messages.filter(
+        (one) => one.src === service && one.dest === node && one.arrived < answered,
+      );
+      return (
+        own.every(({ dest }) => dest !== service) &&
+        Math.max(...heard.map(({ arrived }) => raw.timeOf(arrived))) === at
+      );
+    }),
   "wrote over newer": (claim, raw) => {
     const change = raw.message(claim, -1);
     const lost = before(raw, change);

@@ -122,13 +122,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     sum(addsAt(raw, node).flatMap(({ arrived, body }) => (raw.timeOf(arrived) < at ? body.delta : []))) ===
       made,
 
-  "did not ask": ({ node, service, at }, raw) => {
-    const { asked = 0, time = 0 } = lastAnswer(raw, node) ?? {};
-    const all = between(raw, node, service).filter(({ sent }) => sent > asked && raw.timeOf(sent) < time);
-    const heard = between(raw, service, node).filter(({ arrived }) => raw.timeOf(arrived) < time);
-    return all.length === 0 && Math.max(...heard.map(({ arrived }) => raw.timeOf(arrived))) === at;
-  },
-
   "is the sum of": ({ nodes, number, part }, raw) => {
     const some = sum(nodes.flatMap((node) => deltas(raw, node)));
     const made = {

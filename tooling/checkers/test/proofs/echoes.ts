@@ -44,10 +44,6 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
     answered(raw).some(
       ({ request, reply }) => request.dest === node && isDeepStrictEqual(reply?.body.echo, request.body),
     ),
-  "is JSON of it": ({ node }, raw) =>
-    answered(raw).some(
-      ({ request, reply }) => request.dest === node && reply?.body.echo === JSON.stringify(request.body.echo),
-    ),
   "has the same number": (claim, raw) => {
     const other = raw.message(claim, 0);
     const isAlike = ({ request }: { readonly request: RawMessage }) => request.body.msg_id === claim.number;
@@ -67,6 +63,18 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
           // It had read both and not answered either, or passed over the first.
           (endOf(raw, other) > (reply?.sent ?? 0) || other.arrived > request.arrived),
       )
+    );
+  },
+  "ends like the last": (claim, raw) => {
+    const other = raw.message(claim, 0);
+    return (
+      other.dest === claim.node &&
+      begins(claim.text, other.body.echo) &&
+      answered(raw).some(({ request, reply }) => {
+        const own = String(request.body.echo);
+        const rest = String(other.body.echo).slice(own.length);
+        return rest !== "" && reply?.body.echo === own + rest && other.arrived < reply.sent;
+      })
     );
   },
   "was sent before": (claim, raw) => {

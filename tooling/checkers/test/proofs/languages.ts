@@ -18,7 +18,7 @@ export function languageOf(workload: string, events: readonly TraceEvent[]): Val
 
 /** Fields that have values. */
 const VALUES =
-  /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part)$/;
+  /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part|event)$/;
 
 /** What repeats values, and tells nobody of them; of others that end so it depends on whether they have a list. */
 const ACKNOWLEDGEMENT =
@@ -35,7 +35,7 @@ export function valuesIn({ body }: SendEvent): readonly number[] {
     },
   );
   const type = String(body.type);
-  if (ACKNOWLEDGEMENT.test(type) || (/(ok|ack)$/.test(type) && !parts.some(isExactList))) return [];
+  if (ACKNOWLEDGEMENT.test(type) || (/(^|[_-])(ok|ack)$/.test(type) && !parts.some(isExactList))) return [];
   return parts.flatMap(numbersIn);
 }
 

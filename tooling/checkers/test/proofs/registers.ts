@@ -172,19 +172,6 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
     const isRefused = ({ op }: OperationEvent) => /precondition-failed/.test(text(op.error));
     return !alike.some(isRefused) && alike.filter(({ op }) => op.type === "ok").length === count;
   },
-  apart: ({ node, count }, raw) => {
-    const all = raw.events.flatMap((event) => (event.kind === "op" && event.op.type === "ok" ? [event] : []));
-    const isCounted = (event: OperationEvent) => event.node === node && effectOf(event)[0] !== null;
-    if (all.filter(isCounted).length !== count) return false;
-    return all.every((event) => {
-      const [found] = effectOf(event);
-      const isOwn = (one: OperationEvent) => (one.node === node) === (event.node === node);
-      const isMade = raw.events.some(
-        (one) => one.kind === "op" && isOwn(one) && keyOf(one) === keyOf(event) && effectOf(one)[1] === found,
-      );
-      return found === null || isMade;
-    });
-  },
   "sent it again": (claim, raw) => {
     const [asked, late] = [raw.message(claim, 0), raw.message(claim, -1)];
     const copies = between(raw, claim.node, claim.other).filter(
@@ -216,8 +203,7 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       dealtWith(raw, other, claim.other)
     );
   },
-  "answered alone": (claim, raw) => isAlone(raw, operations(claim, raw)[0], claim.node, "read"),
-  "compared alone": (claim, raw) => isAlone(raw, operations(claim, raw)[0], claim.node, "cas"),
+  "answered alone": (claim, raw) => isAlone(raw, operations(claim, raw)[0], claim.node, claim.text),
   "sent nothing since": (claim, raw) => {
     const [newer, old] = operations(claim, raw);
     if (newer === undefined || old === undefined) return false;
@@ -273,20 +259,6 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
         event.op.type === "ok" &&
         dealtWith(raw, event, claim.nodes[place] ?? ""),
     ),
-  "did not ask the service": (claim, raw) => {
-    const [put, request] = [raw.message(claim, 0), raw.message(claim, 1)];
-    const event = operations(claim, raw).at(-1);
-    if (event === undefined || event.request !== request.id) return false;
-    const [from, to] = window(raw, event);
-    return (
-      put.src === claim.from &&
-      put.dest === claim.service &&
-      holds(stored(put), claim.content) &&
-      (raw.replyTo(put)?.sent ?? Number.POSITIVE_INFINITY) < from &&
-      dealtWith(raw, event, claim.node) &&
-      !between(raw, claim.node, claim.service).some(({ sent }) => sent > from && sent < to)
-    );
-  },
   "confirmed too": (claim, raw) => {
     const [asked, refusal, answer] = [0, 1, 2].map((place) => raw.message(claim, place));
     return (

@@ -234,19 +234,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       (txn) =>
         txn.type === "fail" && wrote(txn, about(claim).key, claim.value) && didNotWait(raw, txn, claim),
     ),
-  refused: (claim, raw) => {
-    const { service, by, key, value } = claim;
-    const answer = raw.message(claim, -1);
-    const tries = raw.messages.filter(
-      (one) => one.src === by && isUpdate(one) && holds(partOf(stored(one), key), value) && isAbout(one, key),
-    );
-    return (
-      [answer.src, answer.dest, answer.body.type].join() === [service, by, "error"].join() &&
-      tries.length > 0 &&
-      !tries.some((one) => didStore(raw, one)) &&
-      some(raw, by, (txn) => txn.type === "ok" && wrote(txn, key, value))
-    );
-  },
   "stored without": (claim, raw) => {
     const { node, by, key, value } = claim;
     const change = raw.message(claim, -1);
@@ -297,12 +284,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       last.sent > first.arrived &&
       !holds(partOf(last.body.value, key), value)
     );
-  },
-  refusals: ({ service, count, size }, raw) => {
-    const answered = raw.messages.filter(
-      (one) => one.dest === service && isUpdate(one) && raw.replyTo(one) !== undefined,
-    );
-    return answered.length === size && answered.filter((one) => !didStore(raw, one)).length === count;
   },
   "one by one": (claim, raw) => {
     const { node, by, other, value, otherValue } = claim;
@@ -633,7 +614,7 @@ function isFoundBy({ body }: RawMessage, txn: RawTxn, key: unknown, got: unknown
 }
 const didRead = ({ steps }: RawTxn, key: unknown, got: unknown): boolean =>
   steps.some(([f, name, one]) => f === "r" && String(name) === String(key) && textOf(one) === String(got));
-const isAbout = ({ body }: RawMessage, key: unknown): boolean =>
+const _isAbout = ({ body }: RawMessage, key: unknown): boolean =>
   typeof stored({ body } as RawMessage) === "object" || holds(body.key, key);
 const tells = (message: RawMessage, key: unknown, value: unknown): boolean =>
   isNode(message.dest)

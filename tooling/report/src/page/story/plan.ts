@@ -104,17 +104,8 @@ export function planOf(
   }
   const text = { x: textX, width: textWidth };
   const width = isNarrow ? room : textX + textWidth;
-  return {
-    columns,
-    walls,
-    wall: wallOf(rows, cut, bottom),
-    rows,
-    tears,
-    text,
-    width,
-    height: bottom,
-    isNarrow,
-  };
+  const wall = wallOf(rows, cut, bottom);
+  return { columns, walls, wall, rows, tears, text, width, height: bottom, isNarrow };
 }
 
 /** Text wraps between words, so a long word can leave half a line empty. `fill` is 1 for a full line. */
