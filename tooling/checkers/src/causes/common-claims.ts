@@ -83,7 +83,10 @@ export const COMMON_CLAIMS = {
   "told nobody": "{node} had {value}, but told no other node.",
   "fell silent": "{node} sent other nodes nothing after {at}, and got {value} only later.",
   logged: "{node} logged: {text}.",
-  "all from": "Each of the {count} values from {number} up is missing on some node.",
+  "only its own": "{node}'s last read contains only values from its own clients.",
+  "lacks a range": ({ node, earlier, number }: Of<"node" | "earlier" | "number">): string =>
+    `${node}'s last read lacks only ${earlier === number ? number : `values from ${earlier} to ${number}`}.`,
+  "all fell silent": "No node sent another node anything after {at}.",
   "overtaken on its way": "A later message from {from} had overtaken it.",
   "never told": "{from} knew of {value} and told {to} of other values, but never of this one.",
   "not in the answer": ({ from, to, text, ...gift }: Gift & Of<"from" | "to" | "text">): string =>

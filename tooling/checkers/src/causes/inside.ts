@@ -1,10 +1,12 @@
 /** Why a node that had a fact does not show it: the rule by which it keeps what it does, if one fits. */
 import type { SendEvent } from "@gossip-glomers/history";
+import type { Fact } from "../evidence/facts.ts";
 import type { Moment } from "../evidence/journal.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { isClient } from "../run/run.ts";
 import { type Box, shownBox } from "./box.ts";
+import { type Cause, cause } from "./cause.ts";
 import type { Claim } from "./claims.ts";
 import { whyDropped } from "./dropped.ts";
 import { triesIn } from "./lost.ts";
@@ -59,9 +61,39 @@ export function whyInside(missing: Missing): Explanation | undefined {
     const order: Claim = { kind: "overtaken on its way", from, messages: [...messages, ahead.id] };
     return { link, claims: [claim, order], advice: "Does it drop what arrives out of order?" };
   }
+  const pattern = patternAt(missing, node);
   const advice =
     shown === undefined
       ? "Does it drop the value, leave it out of reads, or answer from an old copy?"
       : "Was it overwritten, or only left out of the answer?";
-  return { link, claims: [claim], advice };
+  return { link, claims: [claim, ...(pattern?.claims ?? [])], advice: pattern?.advice ?? advice };
+}
+
+/** Fewer values may form a pattern by chance. */
+const ENOUGH = 3;
+const SIGN_BIT = "Is bit 31 of a 32-bit word lost? It makes the word negative: test `!== 0`, not `> 0`.";
+
+/** What the values in a node's last read, or those that it lacks, have in common. No message needs to be understood for that. */
+export function patternAt({ knowledge, answers, all }: Missing, node: string): Cause | undefined {
+  const shown = answers.get(node)?.at(-1)?.facts ?? new Set();
+  const given = new Set(
+    knowledge.journal.to(node).flatMap(({ message }) => knowledge.facts.inRequest(message.id)),
+  );
+  const values = knowledge.facts.all.flatMap((fact) => (shown.has(fact) ? [] : fact.value));
+  if (values.length >= ENOUGH && shown.size >= ENOUGH && [...shown].every((fact) => given.has(fact)))
+    return cause({ kind: "only its own", node }, "Does it keep what other nodes send it?");
+  if (all.every(({ value }) => value % 32 === 31)) return { claims: [], advice: SIGN_BIT };
+  const [earlier, number] = [Math.min(...values), Math.max(...values)];
+  // A node may keep what its own clients gave it, and lose only what it hears.
+  const isOutside = (fact: Fact) => given.has(fact) || fact.value < earlier || fact.value > number;
+  const isRange = [...shown].every(isOutside) && [...shown].some(({ value }) => value < earlier - ENOUGH);
+  const isEnd = [...shown].every((fact) => given.has(fact) || fact.value < earlier);
+  if (!isRange || (values.length < ENOUGH && !(isEnd && all.some((fact) => given.has(fact)))))
+    return undefined;
+  return cause(
+    { kind: "lacks a range", node, earlier, number },
+    isEnd
+      ? "Are the largest values cut off by a limit, or by a loop that stops too early?"
+      : "Does an index or a bit position wrap around?",
+  );
 }

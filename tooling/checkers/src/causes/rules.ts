@@ -10,7 +10,7 @@ import { keeping, type Rule, type Terms } from "./rule.ts";
 export type RuleName =
   | "all but 0"
   | "only from clients"
-  | "all but 31"
+  | "only longer lists"
   | "after a place in order"
   | "since it was killed"
   | "cleared by an answer";
@@ -32,12 +32,13 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     cases: 1,
   },
 
-  "all but 31": {
-    model: keeping(({ facts }) => facts.filter(({ value }) => value % 32 !== 31)),
-    what: () => "none of 31, 63, 95 and so on",
-    advice:
-      "Does it store values in a 32-bit bitmap? The highest bit makes a word negative: test for `!== 0`, not `> 0`.",
-    isOfValues: true,
+  "only longer lists": {
+    model:
+      () =>
+      ({ facts, isOwn }, have) =>
+        isOwn || facts.length > have.size ? facts : [],
+    what: () => "nothing from a list that is no longer than its own",
+    advice: "Sets of the same size can differ: always merge.",
     cases: 1,
   },
 

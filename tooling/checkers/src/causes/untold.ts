@@ -84,11 +84,19 @@ function guessFrom({ run }: Knowledge, { entered, out, events, to }: Box): strin
     : "How does it choose which values to send?";
 }
 
+const ONCE = "Does a timer fire only once, does a loop end, or is an iterator over the peers used up?";
+
 /** Whoever was given the fact told nobody, or only nodes that told nobody else. */
 function silent(missing: Missing): Explanation {
   const { knowledge, fact, lacking, origin, request, spreadOf } = missing;
   const link = { kind: "untold", from: origin, to: lacking[0] ?? "" } as const;
   const told = spreadOf(fact).messages.find(({ src }) => src === origin);
+  const all = [...knowledge.run.messages.values()];
+  const { id = 0, at = 0 } = all.findLast(isBetweenNodes) ?? {};
+  // Most values were given after the last message between nodes.
+  const later = all.filter((one) => one.id > id && knowledge.facts.inRequest(one.id).length > 0);
+  if (later.length > knowledge.facts.all.length / 2)
+    return { link, ...cause({ kind: "all fell silent", at, messages: [id] }, ONCE) };
   if (told !== undefined) {
     const reached = { kind: "none told", holders: holdersOf(missing), lacking, ...namesOf(fact) } as const;
     return { link, ...cause(reached, "Does every node send to all its neighbours?") };
@@ -99,8 +107,7 @@ function silent(missing: Missing): Explanation {
   const last = knowledge.journal.from(origin).findLast(isBetweenNodes);
   if (last !== undefined && request !== undefined && last.id < request.id) {
     const quiet = { kind: "fell silent", node: origin, at: last.at, ...namesOf(fact) } as const;
-    const advice = "Does its timer fire only once, or did its loop end?";
-    return { link, ...cause({ ...quiet, messages: [last.id] }, advice) };
+    return { link, ...cause({ ...quiet, messages: [last.id] }, ONCE) };
   }
   const alone = { kind: "told nobody", node: origin, ...namesOf(fact) } as const;
   return { link, ...cause(alone, "Whom does it tell, and when?") };

@@ -8,11 +8,9 @@
  * What is inside a node, and what it leaves out of its messages, is explained by the same rules (rules.ts).
  */
 
-import { type Cause, cause } from "./cause.ts";
-import { whyInside } from "./inside.ts";
+import { patternAt, whyInside } from "./inside.ts";
 import { whyLost } from "./lost.ts";
 import type { Explanation, Missing } from "./missing.ts";
-import { RULES } from "./rules.ts";
 import { whyUntold } from "./untold.ts";
 
 export function whyMissing(missing: Missing): Explanation {
@@ -23,19 +21,7 @@ export function whyMissing(missing: Missing): Explanation {
     whyUntold(missing) ?? {
       // Where messages cannot be understood, the steps show at least which of them have the value in them.
       link: { kind: "lost", from: origin, to: lacking[0] ?? origin },
-      ...allFrom(missing),
+      ...(patternAt(missing, lacking[0] ?? origin) ?? { claims: [] }),
     }
   );
-}
-
-/** Fewer values may be the last ones by chance. */
-const ENOUGH = 3;
-
-/** What the missing values have in common, if anything. */
-function allFrom({ knowledge, all }: Missing): Cause {
-  if (all.every(({ value }) => value % 32 === 31)) return { claims: [], advice: RULES["all but 31"].advice };
-  const number = Math.min(...all.map(({ value }) => value));
-  const { length: count } = knowledge.facts.all.filter(({ value }) => value >= number);
-  if (count < ENOUGH || count !== all.length || number === 0) return { claims: [] };
-  return cause({ kind: "all from", number, count }, "Is there a limit, or is the end of a list cut off?");
 }

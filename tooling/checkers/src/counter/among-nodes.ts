@@ -1,6 +1,6 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
 
-import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { type ExactJson, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import { contentOf } from "../evidence/content.ts";
@@ -30,6 +30,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
     return (
       (nodes.length > 1 ? neverTalk(sums.run, node, "Every node must hear of every add.") : undefined) ??
       whyKilled(sums, alike) ??
+      sameRows(sums) ??
       lostOwn(sums, answer) ??
       keptAnother(sums, counter) ??
       alike.flatMap((one) => tookTotal(sums, one) ?? [])[0] ??
@@ -41,7 +42,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
       )[0] ??
       sumOfSome(sums, counter, answer) ??
       neverReached(sums, counter) ??
-      beyondAll(sums) ?? { claims: [] }
+      beyondAll(sums) ?? { claims: [], advice: new Set(finals.values()).size > 1 ? DIFFER : AGREE }
     );
   };
 }
@@ -60,6 +61,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     ["above 0", [], ({ delta }) => Math.max(delta, 0)],
     ["without signs", [], ({ delta }) => Math.abs(delta)],
     ["0 as 1", [], ({ delta }) => delta || 1],
+    ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
     some(node),
     ...names.map((name) => others(name)),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
@@ -70,6 +72,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
     if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
+    if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
       const before = adds.filter((add) => add.at < at);
@@ -83,10 +86,25 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   return cause({ kind: "is the sum of", part, nodes, number: answer }, part === "some" ? PASS_ON : "");
 }
 
-const SHARED = "Are the entries for all nodes one object in memory, as after [[0, 0]] * n or fill([0, 0])?";
+const SHARED = "Are they one object in memory, as after [[0, 0]] * n, dict.fromkeys or fill([0, 0])?";
+const DIFFER = "Check how nodes encode, resend and merge what they tell each other.";
+const AGREE = "Check how an add is recorded, and how a read computes the sum.";
 const RESENT = "Does it count an add again when it is resent? Give each add an id.";
-const UNSIGNED = "Is a negative number read as unsigned? In 32 bits, -1 becomes 4294967295.";
+const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
+
+/** Tables in which all nodes have the same row, as they do if the rows are one object. */
+function sameRows({ run }: Sums): Cause | undefined {
+  const tables = [...run.messages.values()].filter(isBetweenNodes).flatMap((message) => {
+    const table = Object.values(message.body ?? {}).find((part) => typeof part === "object");
+    const rows = Object.values<ExactJson>(table ?? {}).filter((row) => typeof row === "object");
+    return rows.length < 2 ? [] : { message, rows: new Set(rows.map((row) => printExactJson(row))) };
+  });
+  const first = tables.find(({ rows }) => /[:[,]-?[1-9]/.test([...rows].join()));
+  if (first === undefined || tables.length < ENOUGH || tables.some(({ rows }) => rows.size > 1))
+    return undefined;
+  return cause({ kind: "same rows", count: tables.length, messages: [first.message.id] }, SHARED);
+}
 
 /** An add after which nothing came from its node to this one, directly or by others. */
 function neverReached({ run, journal, adds, items }: Sums, to: string): Cause | undefined {
@@ -138,10 +156,8 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
-    if (Math.abs(number) >= 2 ** 31) return cause(beyond, UNSIGNED);
+    if (Math.abs(number) >= 2 ** 24) return cause(beyond, UNSIGNED);
     if (told?.message && mayBeResent(journal, told.message)) return cause(beyond, RESENT);
-    const own = madeBy(adds.filter((add) => add.node === about && add.at < until));
-    if (items.size > 1 && number === items.size * own) return cause(beyond, SHARED);
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
     return cause(beyond, `Does it count something twice, ${guess}or read a number wrongly?`);
   }

@@ -18,6 +18,7 @@ const PARTS = {
   "above 0": "the adds above 0",
   "without signs": "all adds without their signs",
   "0 as 1": "all adds if each 0 counts as 1",
+  "not below 0": "all adds if a node's negative balance counts as 0",
   some: "the adds at {nodes}",
   others: "all adds but those at {nodes}",
 } as const;
@@ -45,6 +46,9 @@ export const COUNTER_CLAIMS = {
   },
   "nothing came since":
     "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
+  "same rows": "Within each of the {count} tables that nodes sent, all entries are identical.",
+  "told too often": (c: Of<"to" | "number" | "count" | "size">): string =>
+    `Other nodes got ${count(c.size, "add")} of ${c.number}, but ${c.to} received and counted ${c.count}.`,
   "counted again": (c: Of<"from" | "to" | "number" | "name" | "text">): string =>
     `${c.from} told ${c.to} more than once of an add of ${c.number}, always with ${markOf(c)}, and ${c.to} counted it each time.`,
   "taken for the same": (c: Of<"node" | "earlier" | "number" | "name" | "text" | "before">): string =>

@@ -43,6 +43,7 @@ export function mergedBy(sums: Sums, node: string, field: string): ReadonlyMap<s
     ({ number }, had) => number > (had?.number ?? 0),
     ({ number }, had) => had === undefined || number > had.number,
     () => true,
+    (_, had) => had === undefined,
     ({ number }, had) => had === undefined || `${number}` > `${had.number}`,
     ...marksAt(sums, field).map((name): Merge => {
       return ({ marks }, had) => had === undefined || isGreater(marks[name] ?? 0, had.marks[name] ?? 0);

@@ -8,7 +8,12 @@ import { type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 
 export function whyMiscounted(sums: Sums, counting: Counting, to: string): Cause | undefined {
   if (counting.name !== undefined) return takenForTheSame(sums, counting, to);
-  return countedAgain(sums, counting, to) ?? sumsAdded(sums, counting, to) ?? lost(sums, counting, to);
+  return (
+    countedAgain(sums, counting, to) ??
+    sumsAdded(sums, counting, to) ??
+    toldTooOften(sums, counting, to) ??
+    lost(sums, counting, to)
+  );
 }
 
 /** What a model makes of all numbers; nothing if its sum is not right. */
@@ -94,6 +99,28 @@ function sumsAdded({ adds, items, journal }: Sums, { field }: Counting, to: stri
       { kind: "sums added", from, to, ...numbers, messages: [idOf(before), idOf(item)] },
       "Does it add what it has counted already?",
     );
+  }
+  return undefined;
+}
+
+/** Adds without a mark, of which one number came more often than clients added it. */
+function toldTooOften({ adds, items }: Sums, { field }: Counting, to: string): Cause | undefined {
+  const told = (items.get(to) ?? []).filter((item) => item.kind === "told" && item.field === field);
+  for (const number of new Set(told.map((item) => item.number))) {
+    const { length } = adds.filter(({ node, delta }) => node !== to && delta === number);
+    const ids = [...new Set(told.filter((item) => item.number === number).map(idOf))];
+    if (number !== 0 && length > 0 && ids.length > length)
+      return cause(
+        {
+          kind: "told too often",
+          to,
+          number,
+          size: length,
+          count: ids.length,
+          messages: ids.slice(-3),
+        },
+        "An add can arrive again when it is resent: give each an id, and count it once.",
+      );
   }
   return undefined;
 }

@@ -32,7 +32,9 @@ export function keptAnother(sums: Sums, to: string): Cause | undefined {
       const named = { from: told.message.src, to, other, name, before, text };
       const isFallen = earlier > number && adds.some(({ delta }) => delta < 0);
       const why = (item?.at ?? 0) > told.at ? OVERTAKEN : `${earlier}` > `${number}` ? AS_TEXT : "";
-      const advice = adviceForMarks(named) || (isFallen ? FALLING : why);
+      const isFirst =
+        heard.every(({ at }) => at >= (item?.at ?? Number.NaN)) && Number(text) > Number(before);
+      const advice = isFirst ? FIRST : adviceForMarks(named) || (isFallen ? FALLING : why);
       return cause({ kind: "kept the wrong sum", ...named, earlier, number, messages }, advice);
     }
   }
@@ -46,6 +48,7 @@ function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">):
   return Number.isNaN(Number(text)) ? AS_TEXT : "";
 }
 
+const FIRST = "Does it ever replace the first entry it got?";
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
 const AS_TEXT = "Are the numbers compared as strings? As strings, 10 sorts before 9.";
 

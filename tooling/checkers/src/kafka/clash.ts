@@ -1,5 +1,6 @@
 /** Why two messages got the same offset: the second time somebody did not know that it was taken. */
 
+import { isExactList } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { overwriting } from "../causes/service.ts";
 import { isSameDatum } from "../datum/identity.ts";
@@ -62,7 +63,7 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
 }
 
 /** An offset that was read from a service and counted up there, though somebody else had done the same since. */
-function whyAtService({ key, offset }: Taker, calls: readonly StoreCall[]): Cause {
+export function whyAtService({ key, offset, value: own }: Entry, calls: readonly StoreCall[]): Cause {
   const over = calls.find(
     ({ type, key: name, isDone, previous, seen }) =>
       type === "write" &&
@@ -75,9 +76,12 @@ function whyAtService({ key, offset }: Taker, calls: readonly StoreCall[]): Caus
   );
   const claim = over && overwriting(over);
   if (claim !== undefined) return cause(claim, "A cas would have noticed.");
+  // The service holds the next offset, or the whole log.
+  const isFor = ({ from, value }: StoreCall) =>
+    [from, value].includes(offset) ||
+    (isExactList(value) && value.length === offset + 1 && value.at(-1) === own);
   const refused = calls.find(
-    ({ type, key: name, isDone, from, value }) =>
-      type === "cas" && !isDone && isNameOf(`${key}`, name) && [from, value].includes(offset),
+    (call) => call.type === "cas" && !call.isDone && isNameOf(`${key}`, call.key) && isFor(call),
   );
   if (refused === undefined) return UNKNOWN;
   const { node, service, from, value, answer } = refused;

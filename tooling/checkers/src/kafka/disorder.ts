@@ -3,9 +3,9 @@
 import type { Operation } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Anomaly } from "../finding/condense.ts";
-import { toldAgain } from "../transactions/told.ts";
+import { callsFor } from "../transactions/holder.ts";
 import { type LogCase, shown } from "./cases.ts";
-import { whyTwice } from "./clash.ts";
+import { whyAtService, whyTwice } from "./clash.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, type Message, named, UNKNOWN } from "./logs.ts";
 import { messagesOf } from "./messages.ts";
@@ -57,11 +57,13 @@ export function duplicateStory(
   { key, values: [value = null], offsets: { length: times } = [], operations }: LogCase,
 ): Anomaly {
   const it = { key, value };
-  const nodes = operations.flatMap((operation) => logs.handling(operation, it)?.node ?? []);
-  const [again] = nodes.flatMap((node) => toldAgain(logs.run, key, value, node) ?? []);
+  const again = {
+    claims: [],
+    advice: "Was it resent, and appended both times? A repeat must have no effect.",
+  };
   const places = placesOf(logs, it);
   const given = logs.entryOf(it)?.offset;
-  const [first] = again !== undefined || places.some(({ offset }) => offset === given) ? [] : places;
+  const [first] = places.some(({ offset }) => offset === given) ? [] : places;
   return (
     (first && movedStory(logs, first)) ??
     logs.tell({ kind: "in the log again", ...named(it), times }, it, operations, again)
@@ -72,15 +74,14 @@ export function duplicateStory(
 function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
   const { offset, send: poll } = place;
   const entry = logs.entryOf(place);
-  const from = entry && logs.handling(entry.send, entry)?.node;
+  const sender = entry && logs.handling(entry.send, entry);
   const to = logs.handling(poll, place)?.node;
-  if (from === undefined || to === undefined || entry === undefined || entry.offset === offset)
-    return undefined;
+  if (!sender || to === undefined || entry.offset === offset) return undefined;
   // An owner may answer through another node.
   const other = logs.run.carriers.get(poll.index)?.node ?? to;
   const headline = { kind: "shown elsewhere", ...named(entry), other, offset, than: entry.offset } as const;
   const brief = `value ${headline.value} of key ${headline.key} at offset ${offset}`;
-  const twin = twinOf(logs, entry, from);
+  const twin = twinOf(logs, entry, sender.node);
   const twice = twin === undefined ? UNKNOWN : whyTwice(logs, [entry, twin]);
   if (twin !== undefined && twice !== UNKNOWN)
     return logs.tell(headline, entry, [entry.send, twin.send, poll], twice, { brief });
@@ -90,11 +91,18 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
     const why = cause({ kind: "begins elsewhere", ...begun }, "Show each message with its own offset.");
     return logs.tell(headline, entry, [entry.send, poll], why, { brief });
   }
+  const stored = whyAtService(entry, callsFor(logs.run, sender));
   const advice =
-    from === to
-      ? `Does ${to} store the message at the offset that it returns?`
-      : `Can what comes late, or twice, move messages at ${to}? Store each at the offset that it got.`;
-  return logs.tell(headline, entry, [entry.send, poll], { claims: [], advice }, { brief });
+    sender.node === to
+      ? `Does ${to} store each message at the offset that it returns, and look it up there?`
+      : `Does ${to} append copies as they arrive? Store each at its own offset.`;
+  return logs.tell(
+    headline,
+    entry,
+    [entry.send, poll],
+    stored === UNKNOWN ? { claims: [], advice } : stored,
+    { brief },
+  );
 }
 
 /** A message to which another node gave the same offset. */

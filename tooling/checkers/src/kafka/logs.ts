@@ -175,7 +175,9 @@ export class Logs {
     const polled = this.analysis.logOperationAt.get(operation.index)?.polls ?? [];
     const messages = messagesOf(polled, key) ?? [];
     const node = this.run.carriers.get(operation.index)?.node ?? "the node";
-    const sentence = `${node} answers ${this.clientOf(operation)}${this.#contentOf(messages, { key, value })}`;
+    const from = this.answerOf(operation, key)?.offset;
+    const poll = `${this.clientOf(operation)}${typeof from === "number" ? `'s poll from offset ${from}` : ""}`;
+    const sentence = `${node} answers ${poll}${this.#contentOf(messages, { key, value })}`;
     return [answerStep(this.run, operation, { sentence, ...marks })];
   }
 

@@ -16,7 +16,6 @@ export const FAULT_CLAIMS = {
   "took too long": "{node} took {time} to answer {type}.",
   "came when it had left": "{node} answered {client} when it had left.",
   "never asked": "{node} sent {client} {type}, but {client} had never asked for that.",
-  "had sent": "{client} had sent it {type}.",
   "left after": "{client} had left after {time}.",
   crashed: "{node} crashed: {text}.",
   "was ended": "{node} was ended by {name}.",

@@ -28,7 +28,6 @@ export function tellLateReply(run: Run, event: NodeFaultEvent): Told {
     const sent = own.find(({ request }) => request.src === client)?.request;
     return {
       headline: { kind: "never asked", node, client, type },
-      claims: sent ? [{ kind: "had sent", client, type: typeOf(sent), messages: [sent.id] }] : [],
       advice: SWAP,
       steps: [
         ...[sent, meant?.request].flatMap((request) => (request ? messageStep(run, request) : [])),

@@ -3,7 +3,6 @@ import type { Claim } from "../causes/claims.ts";
 import type { Explanation, Missing } from "../causes/missing.ts";
 import { didNotAsk, has, whyLostAtService } from "../causes/service.ts";
 import { whyMissing } from "../causes/why-missing.ts";
-import { mentions } from "../evidence/content.ts";
 import { storeCalls } from "../evidence/store-calls.ts";
 import { answerStep } from "../finding/steps.ts";
 import { shown } from "../finding/words.ts";
@@ -38,25 +37,17 @@ function whyCached({ knowledge: { run }, fact, lacking: [node = ""] }: Missing, 
 }
 
 /** A node shows the text "5" for the number 5: in JSON the names of an object's fields are always texts. */
-function becameText(
-  { knowledge, fact, lacking, arrivals }: Missing,
-  reads: NodeReads,
-): SetExplanation | undefined {
+function becameText({ knowledge, fact, lacking }: Missing, reads: NodeReads): SetExplanation | undefined {
   const { value } = fact;
   const text = String(value);
   const node = lacking.find((name) => reads.of(name).at(-1)?.values.includes(text) === true) ?? "";
   const read = reads.of(node).find(({ values }) => values.includes(text));
   if (read === undefined) return undefined;
-  const told = arrivals.get(node);
-  const isText = told !== undefined && mentions(told, text);
   const sentence = `${node} answers a read with "${text}", a string`;
   return {
     link: { kind: "inside", node },
     headline: { kind: "shows a text", node, value },
-    claims:
-      told === undefined
-        ? []
-        : [{ kind: "told as", from: told.src, to: node, value, isText, messages: [told.id] }],
+    claims: [],
     advice: "Object keys are always strings, in JSON and in JavaScript: convert them back to numbers.",
     steps: [answerStep(knowledge.run, read.completion, { sentence, isWrong: true, isGuilty: true })],
   };

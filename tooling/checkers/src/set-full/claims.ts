@@ -15,21 +15,14 @@ export type Oddity = keyof typeof ODDITIES;
 interface Position extends Of<"from" | "to" | "number" | "value"> {
   readonly type: string;
   readonly field: string;
-  readonly meaning: Exclude<Meaning, "vector">;
+  readonly meaning: Meaning;
 }
 
 export const SET_CLAIMS = {
   "shows a text": `{node} answers the string "{value}" where a client gave the number {value}.`,
   "shows as one": "{node} shows {text} as if it were one value.",
-  "told as": (c: Of<"from" | "to" | "value"> & { readonly isText: boolean }): string =>
-    c.isText
-      ? `${c.from} had told ${c.to} of "${c.value}", which is a string already.`
-      : `${c.from} had told ${c.to} the number, so ${c.to} turned it into a string.`,
   "asked by number": (c: Position): string =>
     `${c.from} sent ${c.to} "${c.type}" with "${c.field}" ${c.number}, ${MEANINGS[c.meaning].says}. It lacked ${c.value}, which ${c.to} knew of when that arrived.`,
-
-  skipped:
-    "{from} told {to} that it had {to}'s values up to number {number}, but it lacked {value}, number {count}.",
 
   "more are missing": ({ others }: Of<"others">): string =>
     `${count(others, "more value")} ${others === 1 ? "is" : "are"} missing on some nodes.`,

@@ -6,9 +6,9 @@ import type { Of } from "../causes/say.ts";
 
 export const TRANSACTION_CLAIMS = {
   "answered otherwise": "{node} answered {text} with {got}.",
-  "found nothing": "{node} showed nothing in key {key} after {by} had committed {value} there.",
-  "read without": "{node} showed key {key} without {value}, which {by} had committed.",
-  "read replaced": "{node} showed {got} in key {key} after {by} had committed a change to {value}.",
+  "found nothing": "{node} showed nothing in key {key} after {by} had confirmed {value} there.",
+  "read without": "{node} showed key {key} without {value}, which {by} had confirmed.",
+  "read replaced": "{node} showed {got} in key {key} after {by} had confirmed a change to {value}.",
   half: (c: Of<"node" | "key" | "otherKey" | "otherValue"> & { readonly value: string }): string =>
     c.key === c.otherKey
       ? `${c.node} showed half a transaction: a read of key ${c.key} has ${c.otherValue}, not ${c.value}.`
@@ -37,8 +37,6 @@ export const TRANSACTION_CLAIMS = {
     "{node} answered with what it had read of key {key} before {service} refused its cas. The cas that succeeded expected {got} there.",
   "answered unheard":
     "{node} asked {other}, had no answer after {time}, and then answered {client} by itself.",
-  "refused unheard":
-    "{node} told {other} of {value} in key {key}, had no answer after {time}, and then refused.",
   "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",
   "answered without": "{node} was told of {value} at {at}, but answered {other} without it.",
   "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
@@ -58,5 +56,4 @@ export const TRANSACTION_CLAIMS = {
   "told others": "{from} told other nodes of {value} in key {key}, but never {to}.",
   "told no node": "{from} told no other node of {value} in key {key}.",
   "given away": "{by} had already sent {value} to {node}.",
-  "heard again": "{node} was told {times} of {value}.",
 } as const;

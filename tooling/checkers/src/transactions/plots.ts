@@ -11,7 +11,6 @@ import { whyMissed } from "./missed.ts";
 import { whyNameTaken } from "./name-taken.ts";
 import type { Missed, Offence, OffenceOf } from "./offence.ts";
 import type { Entry, Scene } from "./scene.ts";
-import { askedInVain } from "./told.ts";
 import {
   isBefore,
   isWrite,
@@ -219,25 +218,18 @@ function whyKept(
       scene.isList ? "Undo every append, the last one first." : "Undo the writes in reverse order.",
     );
   if (given === undefined) return undefined;
-  const isAsked = Journal.of(run).replyTo(given.message) !== undefined;
-  const way = handling && isAsked && askedInVain(run, handling, (message) => message === given.message);
   const { dest, id } = given.message;
   // A value that is replaced and then stored again may have been put back by a rollback.
   const later = scene.isList
     ? []
     : versions.filter((one) => one.by === by && one.at > given.at && isInTime(one));
   const since = later.slice(0, later.findLastIndex(({ elements }) => elements.includes(value)) + 1).slice(-3);
-  return way
-    ? cause(
-        { kind: "refused unheard", ...way, ...it },
-        "It may have been done all the same: only errors such as 0 leave that open.",
-      )
-    : cause(
-        { kind: "given away", node: dest, by, ...it, messages: [id, ...since.map((one) => one.message.id)] },
-        since.length > 1
-          ? "Does its rollback undo the writes in reverse order?"
-          : "Write everything at once at the end, or roll back a refused transaction everywhere.",
-      );
+  return cause(
+    { kind: "given away", node: dest, by, ...it, messages: [id, ...since.map((one) => one.message.id)] },
+    since.length > 1
+      ? "Does its rollback undo the writes in reverse order?"
+      : "Write only at the end, or roll back everywhere. If the outcome is unknown, answer with error 0.",
+  );
 }
 
 /**

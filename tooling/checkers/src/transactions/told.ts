@@ -1,6 +1,6 @@
 /** What nodes told each other of a value in a key, be that a message in a log: too often, in vain, or never. */
 
-import type { Datum, SendEvent } from "@gossip-glomers/history";
+import type { SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import type { Of } from "../causes/say.ts";
@@ -9,22 +9,8 @@ import type { Handling } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { isClient, type Run } from "../run/run.ts";
-import { versionsAtNode } from "./versions.ts";
 
 export const TELL_ALL = "Tell all nodes, or ask the one that has it.";
-
-/** A node that other nodes told of a value more than once. */
-export function toldAgain(run: Run, key: Datum, value: Datum, node: string): Cause | undefined {
-  const { journal } = Knowledge.of(run);
-  const told = versionsAtNode(run, key, node).filter(
-    ({ message, elements }) =>
-      isBetweenNodes(message) && journal.requestOf(message) === undefined && elements.includes(value),
-  );
-  if (told.length < 2) return undefined;
-  const messages = told.slice(0, 2).map(({ message }) => message.id);
-  const again = { node, key: String(key), value: String(value), times: told.length, messages };
-  return cause({ kind: "heard again", ...again }, "A message that arrives twice must take effect only once.");
-}
 
 /** What a node had asked another one, and not heard of when it answered its client. */
 export function askedInVain(

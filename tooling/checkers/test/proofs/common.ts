@@ -214,13 +214,22 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
   logged: ({ node, text: line }, raw) =>
     raw.events.some((event) => event.kind === "log" && event.node === node && quotes(line, event.line)),
 
-  "all from": ({ number, count }, raw) => {
-    const given = raw.messages.flatMap(({ src, values }) => (isClient(src) ? values : []));
-    const greater = new Set(given.filter((value) => value >= number));
-    const isMissing = (value: number) =>
-      raw.nodes.some((node) => !lastRead(raw, node)?.values.includes(value));
-    return greater.size === count && [...greater].every(isMissing);
+  "only its own": ({ node }, raw) => {
+    const own = raw.messages.flatMap(({ src, dest, values }) =>
+      isClient(src) && dest === node ? values : [],
+    );
+    return lastRead(raw, node)?.values.every((value) => own.includes(Number(value))) === true;
   },
+
+  "lacks a range": ({ node, earlier, number }, raw) => {
+    const given = raw.messages.flatMap(({ src, values }) => (isClient(src) ? values : []));
+    const shown = lastRead(raw, node)?.values;
+    const lacking = given.filter((value) => shown?.includes(value) === false);
+    return Math.min(...lacking) === earlier && Math.max(...lacking) === number;
+  },
+
+  "all fell silent": ({ at }, raw) =>
+    raw.timeOf(raw.messages.findLast(({ src, dest }) => isNode(src) && isNode(dest))?.sent ?? END) === at,
 
   "overtaken on its way": (claim, raw) => {
     const [first, later] = [raw.message(claim, 0), raw.message(claim, 1)];

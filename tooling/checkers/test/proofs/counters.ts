@@ -128,6 +128,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       "above 0": sum(deltas(raw).filter((delta) => delta > 0)),
       "without signs": sum(deltas(raw).map(Math.abs)),
       "0 as 1": sum(deltas(raw)) + deltas(raw).filter((delta) => delta === 0).length,
+      "not below 0": sum(raw.nodes.map((node) => Math.max(sum(deltas(raw, node)), 0))),
       some,
       others: sum(deltas(raw)) - some,
     }[part];
@@ -135,21 +136,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       (event) => event.kind === "op" && event.op.final === true && Number(event.op.value) === number,
     );
     return isShown && made === number && nodes.every((node) => raw.nodes.includes(node));
-  },
-  "nothing came since": (claim, raw) => {
-    const add = raw.message(claim, 0);
-    const reached = new Map([[claim.from, add.arrived]]);
-    // As often as a message can be passed on.
-    for (const _ of raw.nodes)
-      for (const { src, dest, sent, arrived } of raw.messages.filter(
-        (one) => isNode(one.src) && isNode(one.dest),
-      ))
-        if (sent > (reached.get(src) ?? END)) reached.set(dest, Math.min(arrived, reached.get(dest) ?? END));
-    return (
-      add.dest === claim.from &&
-      add.body.delta === claim.number &&
-      (reached.get(claim.to) ?? END) > (lastRead(raw, claim.to)?.answered ?? 0)
-    );
   },
   "counted again": (claim, raw) => {
     const { from, to, number, name, text: mark } = claim;
@@ -194,6 +180,46 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       const made = sum(addsAt(raw, claim.from).flatMap((add) => (add.arrived < sent ? add.body.delta : [])));
       return src === claim.from && dest === claim.to && made === number && holds(body, number);
     }),
+  "nothing came since": (claim, raw) => {
+    const add = raw.message(claim, 0);
+    const reached = new Map([[claim.from, add.arrived]]);
+    // As often as a message can be passed on.
+    for (const _ of raw.nodes)
+      for (const { src, dest, sent, arrived } of raw.messages.filter(
+        (one) => isNode(one.src) && isNode(one.dest),
+      ))
+        if (sent > (reached.get(src) ?? END)) reached.set(dest, Math.min(arrived, reached.get(dest) ?? END));
+    return (
+      add.dest === claim.from &&
+      add.body.delta === claim.number &&
+      (reached.get(claim.to) ?? END) > (lastRead(raw, claim.to)?.answered ?? 0)
+    );
+  },
+  "same rows": ({ count }, raw) => {
+    const tables = raw.messages
+      .filter(({ src, dest }) => isNode(src) && isNode(dest))
+      .flatMap(({ body }) => Object.values(body).map((part) => Object.values(Object(part))))
+      .filter((rows) => rows.length > 1 && rows.every((row) => typeof row === "object"));
+    return (
+      tables.length === count &&
+      tables.every((rows) => new Set(rows.map((row) => JSON.stringify(row))).size === 1)
+    );
+  },
+  "told too often": (claim, raw) => {
+    const { type } = raw.message(claim, 0).body;
+    const given = raw.nodes
+      .flatMap((node) => (node === claim.to ? [] : deltas(raw, node)))
+      .filter((one) => one === claim.number);
+    const told = raw.messages.filter(
+      ({ src, dest, arrived, body }) =>
+        isNode(src) &&
+        dest === claim.to &&
+        arrived < END &&
+        body.type === type &&
+        holds({ ...body, msg_id: null }, claim.number),
+    );
+    return given.length === claim.size && told.length >= claim.count && claim.count > claim.size;
+  },
   "number lost": (claim, raw) => {
     const message = raw.message(claim, 0);
     const drop = raw.events.find((event) => event.kind === "drop" && event.id === message.id);

@@ -65,10 +65,6 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
   "never asked": ({ node, client, type }, raw) =>
     has(raw, node, "late-reply", (fault) => fault.client === client && fault.line.includes(type)) &&
     !raw.messages.some((one) => one.src === client && one.dest === node && `${one.body.type}_ok` === type),
-  "had sent": (claim, raw) => {
-    const { src, body } = raw.message(claim, 0);
-    return src === claim.client && body.type === claim.type;
-  },
   "left after": ({ client, time }, raw) =>
     endedIn(raw).some((event) => {
       const request = raw.messages.find(({ id }) => id === event.request);

@@ -1,4 +1,6 @@
 /** Checks of what is claimed of logs. */
+
+import { said } from "../../src/finding/words.ts";
 import type { KAFKA_CLAIMS } from "../../src/kafka/claims.ts";
 import { logsOf, type RawPoll, type RawSend } from "./log-trace.ts";
 import type { ProofsOf } from "./proofs.ts";
@@ -149,7 +151,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     return (
       [src, dest, body.type, answer.body.type].join() ===
         [claim.node, claim.service, "cas", "error"].join() &&
-      `${body.from ?? "nothing"} ${body.to}` === `${claim.before} ${claim.text}`
+      `${said(body.from ?? null)} ${said(body.to ?? null)}` === `${claim.before} ${claim.text}`
     );
   },
   "each count": ({ nodes, key }, raw) =>

@@ -60,9 +60,12 @@ const PROOFS: { readonly [rule in RuleName]: (kept: Kept) => boolean } = {
   "all but 0": ({ came, out }) =>
     came.every(({ values }) => values.every((value) => out.has(value) === (value !== 0))) && !out.has(0),
   "only from clients": (kept) => only(kept, ({ src }) => isClient(src)),
-  "all but 31": ({ came, out }) =>
-    came.every(({ values }) => values.every((value) => out.has(value) === (value % 32 !== 31))) &&
-    [...out].every((value) => Number(value) % 32 !== 31),
+  "only longer lists": ({ came, out }) => {
+    const have = new Set<unknown>();
+    for (const { src, values } of came)
+      if (isClient(src) || new Set(values).size > have.size) for (const value of values) have.add(value);
+    return [...out].every((value) => have.has(value));
+  },
   "cleared by an answer": (kept) => {
     const isTold =
       (queued: number) =>

@@ -1,9 +1,9 @@
 /** Checks of what is claimed of sets. */
 import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { broughtTo, had, holds, isClient, isNode, lastRead, type Raw, text, toldBy } from "./raw.ts";
+import { broughtTo, had, isNode, lastRead, type Raw, toldBy } from "./raw.ts";
 
-const END = Number.POSITIVE_INFINITY;
+const _END = Number.POSITIVE_INFINITY;
 const readsWith = (raw: Raw, node: string, value: string) =>
   raw.reads.filter((read) => read.node === node && read.values.some((one) => asEdn(one) === value));
 const asEdn = (value: unknown): string =>
@@ -26,11 +26,6 @@ export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
     lastRead(raw, node)?.values.some(
       (one) => Array.isArray(one) && text.endsWith(`${one.slice(-3).join()}]`),
     ) === true,
-  "told as": (claim, raw) => {
-    const { src, dest, body } = raw.message(claim, 0);
-    const isText = new RegExp(`"${claim.value}"`).test(JSON.stringify(body));
-    return src === claim.from && dest === claim.to && holds(body, claim.value) && isText === claim.isText;
-  },
   "asked by number": (claim, raw) => {
     const { from, to, type, field, number, meaning, value } = claim;
     const message = raw.message(claim, 0);
@@ -50,18 +45,6 @@ export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
       number === right &&
       had(raw, to, value, message.arrived) &&
       !known.includes(value)
-    );
-  },
-  skipped: (claim, raw) => {
-    const { from, to, number, value, count } = claim;
-    const { src, dest, sent, body } = raw.message(claim, 0);
-    const given = broughtTo(raw, to, END).flatMap((one) => (isClient(one.src) ? one.values : []));
-    return (
-      [src, dest].join() === [from, to].join() &&
-      text(body).includes(`"${to}":${number}`) &&
-      number >= count &&
-      given.indexOf(value) === count - 1 &&
-      !had(raw, from, value, sent)
     );
   },
   "more are missing": ({ others }, raw) => {

@@ -1,6 +1,5 @@
 /** Checks of what is claimed of transactions. A raw trace has pairs of keys and values here; see transaction-messages.ts. */
 import type { TRANSACTION_CLAIMS } from "../../src/transactions/claims.ts";
-import { logsOf } from "./log-trace.ts";
 import type { ProofsOf } from "./proofs.ts";
 import { broughtTo, holds, isClient, isNode, type Raw, type RawMessage, text } from "./raw.ts";
 import { pair } from "./transaction-messages.ts";
@@ -221,19 +220,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
   },
   "answered unheard": (claim, raw) =>
     some(raw, claim.node, (txn) => txn.client === claim.client && didNotWait(raw, txn, claim)),
-  "refused unheard": (claim, raw) =>
-    logsOf(raw).sends.some(
-      ({ key, value, request: { arrived: asked, dest }, reply }) =>
-        `${key} ${value} ${dest}` === `${about(claim).key} ${claim.value} ${claim.node}` &&
-        reply?.body.type === "error" &&
-        didNotWait(raw, { asked, answered: reply.sent }, claim),
-    ) ||
-    some(
-      raw,
-      claim.node,
-      (txn) =>
-        txn.type === "fail" && wrote(txn, about(claim).key, claim.value) && didNotWait(raw, txn, claim),
-    ),
   "stored without": (claim, raw) => {
     const { node, by, key, value } = claim;
     const change = raw.message(claim, -1);
@@ -444,10 +430,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       ({ src, dest, body }) =>
         isClient(src) && dest === from && holds(body.txn ?? [body.key, body.msg], value) && holds(body, key),
     ),
-  "heard again": ({ node, value, times, ...claim }, raw) =>
-    broughtTo(raw, node, END)
-      .filter(({ src, values }) => isNode(src) && values.includes(pair(about(claim).key, value)))
-      .flatMap(({ arrivals }) => arrivals).length === times,
 };
 
 /** What a claim is about, though its words do not say it. */
