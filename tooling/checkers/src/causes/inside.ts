@@ -93,7 +93,7 @@ export function patternAt({ knowledge, answers, all }: Missing, node: string): C
   return cause(
     { kind: "lacks a range", node, earlier, number },
     isEnd
-      ? "Are the largest values cut off by a limit, or by a loop that stops too early?"
+      ? "Is there a limit, a bit mask, or an early loop exit?"
       : "Does an index or a bit position wrap around?",
   );
 }

@@ -58,7 +58,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
       : habit === "gives up"
         ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
         : times === 1
-          ? "Send it again until it is acknowledged."
+          ? "Send it again until it is acknowledged, or make sure that a later sync notices the gap."
           : `Retry until ${to} acknowledges this very value.`;
   return {
     link: { kind: "lost", from, to },

@@ -42,8 +42,6 @@ export const REGISTER_CLAIMS = {
 
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 
-  "confirmed too":
-    "{node} answered {client}'s change to {content} with an error, and then confirmed it, too.",
   "refused yet done": "{node} refused to {text}, but the change was applied.",
   "another did it": ({
     node,

@@ -74,8 +74,13 @@ export function writtenOver(call: StoreCall): Cause | undefined {
     return cause(claim, "Finish one change before the next begins.");
   if (call.seen === undefined && call.value === 0) return cause(claim, "Store 0 only if nothing is there.");
   if (call.seen === undefined) return cause(claim, "Read first, and use a cas.");
-  if (claim.kind === "wrote over") return cause(claim, "Does it add to what it read last?");
-  return cause(claim, "A cas would have noticed.");
+  const old = oldAnswer(call.seen)?.claims ?? [];
+  if (claim.kind === "wrote over" && old.length === 0)
+    return cause(claim, "Does it add to what it read last?");
+  return {
+    claims: claim.kind === "wrote over" ? [...old, claim] : [claim],
+    advice: "A cas would have noticed.",
+  };
 }
 
 /** Every attempt to store it was refused, and a client was told that all was well. */

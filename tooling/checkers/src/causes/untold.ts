@@ -69,13 +69,14 @@ function notPassedOn(missing: Missing): Explanation | undefined {
 }
 
 /** Asks about what came next on the link, if that was the same for nearly all facts that were left out. */
-function guessFrom({ run }: Knowledge, { entered, out, events, to }: Box): string {
+function guessFrom({ run, journal }: Knowledge, { entered, out, events, to }: Box): string {
+  const timeOf = ({ kind, at, message }: BoxEvent) =>
+    kind === "in" && message ? journal.arrived(message) : at;
   const onLink = events.filter(
     ({ kind, message, doesTell }) => kind === "told" || (message?.src === to && !doesTell),
   );
-  const next = [...entered].flatMap(([fact, { at }]) =>
-    out.has(fact) ? [] : (onLink.find((one) => one.at > at) ?? []),
-  );
+  const left = [...entered].flatMap(([fact, { message }]) => (out.has(fact) ? [] : (message ?? [])));
+  const next = left.flatMap((first) => onLink.find((one) => timeOf(one) > journal.arrived(first)) ?? []);
   const isUsual = (is: (event: BoxEvent) => boolean) => next.filter(is).length > 0.8 * next.length;
   if (isUsual(({ kind }) => kind === "in"))
     return `Does an acknowledgement from ${to} clear values that were queued after the message it answers?`;

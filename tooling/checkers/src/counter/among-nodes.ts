@@ -1,11 +1,10 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
 
-import { type ExactJson, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { type ExactJson, type Operation, printExactJson } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
-import { contentOf } from "../evidence/content.ts";
 import { handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes, type Journal } from "../evidence/journal.ts";
+import { isBetweenNodes } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
@@ -89,7 +88,6 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
 const SHARED = "Are they one object in memory, as after [[0, 0]] * n, dict.fromkeys or fill([0, 0])?";
 const DIFFER = "Check how nodes encode, resend and merge what they tell each other.";
 const AGREE = "Check how an add is recorded, and how a read computes the sum.";
-const RESENT = "Does it count an add again when it is resent? Give each add an id.";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
@@ -157,17 +155,8 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
     if (Math.abs(number) >= 2 ** 24) return cause(beyond, UNSIGNED);
-    if (told?.message && mayBeResent(journal, told.message)) return cause(beyond, RESENT);
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
-    return cause(beyond, `Does it count something twice, ${guess}or read a number wrongly?`);
+    return cause(beyond, `Does it count a resent add twice, ${guess}or read a number wrongly?`);
   }
   return undefined;
-}
-
-/** Whether a message is like an earlier one whose answer its sender still lacked. Two adds of the same number look alike, too. */
-function mayBeResent(journal: Journal, message: SendEvent): boolean {
-  return journal.between(message.src, message.dest).some((one) => {
-    const reply = one.id < message.id && contentOf(one) === contentOf(message) && journal.replyTo(one);
-    return reply && journal.arrived(reply) > journal.sent(message);
-  });
 }

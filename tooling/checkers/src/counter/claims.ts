@@ -83,6 +83,7 @@ export const COUNTER_CLAIMS = {
 
   "stored more":
     "By {at}, {node}'s clients had asked it to add {sum}, but {node} had added {number} to what {service} has.",
+  "last stored": "{node} last stored {number} at {service}, but its own adds sum to {sum}.",
   "stored otherwise": "For an add of {number}, {node} changed {service} from {earlier} to {sum}.",
   "forgot meanwhile":
     "While {node} waited for {service} to confirm {earlier}, its clients added {number}. Its next successful change adds {sum}, just what came after that.",

@@ -28,7 +28,19 @@ export function whyMisstored(sums: Sums, all: readonly StoreCall[]): Cause | und
   if (last !== undefined) return afterRestart(sums.run, last) ?? writtenOver(last);
   const causes = [...sums.items.keys()].flatMap((node) => ofNode(sums, all, node) ?? []);
   const firstOf = ({ claims }: Cause): number => claims[0]?.messages?.[0] ?? 0;
-  return causes.toSorted((one, other) => firstOf(one) - firstOf(other))[0];
+  return causes.toSorted((one, other) => firstOf(one) - firstOf(other))[0] ?? lastStored(sums, changes);
+}
+
+/** Where each node has a key of its own, one that does not end as the sum of its node's adds. */
+function lastStored({ adds, items }: Sums, changes: readonly StoreCall[]): Cause | undefined {
+  const newest = [...new Map(changes.map((call) => [`${call.node} ${keyOf(call)}`, call])).values()];
+  const sumAt = (node: string) => madeBy(adds.filter((add) => add.node === node));
+  const wrong = newest.find((call) => numberIn(call) !== sumAt(call.node));
+  if (!wrong || newest.length !== items.size || new Set(newest.map(keyOf)).size !== items.size)
+    return undefined;
+  const { node, service, request } = wrong;
+  const named = { node, service, number: numberIn(wrong), sum: sumAt(node), messages: [request.id] };
+  return cause({ kind: "last stored", ...named }, "How does it compute its sum, and when does it store it?");
 }
 
 /** A write over something that its node did not know of, or had forgotten. */

@@ -49,6 +49,13 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
   if (owners !== null) return owners;
   const news = node === newer.node ? null : newsOf(run, old, newer);
   if (node === newer.node || (news === null && f !== "read")) return null;
+  // A node that passes other requests on to the reader's node should have passed on this change, too.
+  const isProxy = passedOn(run).some(({ way, dest }) => dest === node && way === `${newer.node} ${old.key}`);
+  if (isProxy && consultedFor(run, newer).length === 0)
+    return cause(
+      { kind: "answered alone", text: newer.f, node: newer.node, ...idsOf(newer) },
+      `Pass every change on to ${node}, and confirm it only after ${node} has.`,
+    );
   const own: Claim = { kind: "answered alone", text: f, node, ...idsOf(old) };
   const isLeader = passedOn(run).some((one) => one.f === "read");
   const advice = isLeader

@@ -10,7 +10,7 @@ import { whyAtService, whyRefusalIgnored } from "./at-service.ts";
 import { consultedFor, whyOld } from "./copies.ts";
 import { type Deed, deedsIn, idsOf, refusalOf } from "./deeds.ts";
 import { admitsOrder, fewestWithoutOrder } from "./order.ts";
-import { confirmedToo, FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
+import { FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
 import { cameBetween, doneAgain } from "./repeated.ts";
 import { doneBy, type Explained, story, tellRefused } from "./tell.ts";
 
@@ -26,11 +26,7 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   const told = fewestWithoutOrder(all, wrong) ?? [wrong];
   const refused = whyRefused(run, ofKey, all, told);
   if (refused !== null) return refused;
-  const before = ofKey.filter(({ f, from }) => f !== "read" && from < wrong.to);
-  const missed = before.filter(({ wish }) => told.some(({ needs = null }) => isSameDatum(needs, wish)));
-  const ignored =
-    [...missed, ...before].flatMap((deed) => confirmedToo(run, deed) ?? [])[0] ??
-    told.flatMap((deed) => whyRefusalIgnored(run, deed) ?? [])[0];
+  const [ignored] = told.flatMap((deed) => whyRefusalIgnored(run, deed) ?? []);
   if (ignored !== undefined) return story(run, ofKey, told, wrong, ignored);
   const newer = told.at(-2);
   const change = newer?.makes === undefined ? newer && makerOf(all, newer) : newer;

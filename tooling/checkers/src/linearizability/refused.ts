@@ -1,12 +1,10 @@
 /** Changes that a node refused, though another node or a service had made them for it. */
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { contentOf, isError } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { type Place, Places } from "../evidence/places.ts";
 import { isNameOf } from "../evidence/store-calls.ts";
-import { shown } from "../finding/words.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import { type Deed, deedsIn, held } from "./deeds.ts";
@@ -51,19 +49,6 @@ export function refusedYetDone(run: Run, deed: Deed): RefusedYetDone | null {
   // What a service did is certain; what another node means by its answer is not.
   const isSure = refused !== undefined || isService(done.request.dest) || !FOUND_OTHERWISE.includes(code);
   return isSure ? { deed, done, refused, code } : null;
-}
-
-/** A change that a node confirmed after it had refused it, though it was asked once. */
-export function confirmedToo(run: Run, { request, reply, outcome, wish }: Deed): Cause | null {
-  if (outcome !== "fail" || request === undefined || reply === undefined) return null;
-  const journal = Journal.of(run);
-  const { src: client, dest: node } = request;
-  const answers = journal.between(node, client).filter((message) => journal.requestOf(message) === request);
-  const second = answers.find(({ id, body }) => id > reply.id && !isError(body));
-  const asked = journal.to(node).filter(({ message }) => message === request);
-  if (second === undefined || asked.length > 1) return null;
-  const named = { node, client, content: shown(wish), messages: [request.id, reply.id, second.id] };
-  return cause({ kind: "confirmed too", ...named }, "Does it go on after the error?");
 }
 
 /** Whether the same node was then at work on the same change for another client, too. */

@@ -89,7 +89,10 @@ export function ofHalf(scene: Scene, missed: Missed, there: MicroOperation): Plo
   return {
     headline: { kind: "half", ...scene.entry(missed.to, missed.toStep), node, otherKey, otherValue },
     why: whyMissed(scene, missed, there),
-    advice: "Let one node carry out a whole transaction, or lock all its keys.",
+    advice:
+      missed.toStep.keyIdentity === there.keyIdentity && !scene.isList
+        ? "Only a transaction's last write to a key may be shown, stored or sent to other nodes."
+        : "Let one node carry out a whole transaction, or lock all its keys.",
   };
 }
 
@@ -131,7 +134,7 @@ export function ofOwn(scene: Scene, { reader, step, against }: Omit<OffenceOf<"o
   const before = readsOf(reader.steps.slice(0, at), step).at(-1);
   const since = reader.steps.slice(before && reader.steps.indexOf(before), at).filter(isOwn);
   const appended = listed(since.map(({ value }) => shown(value)));
-  const value = before === undefined ? appended : `${appended} to ${shown(before.value)}`;
+  const value = `${before === undefined ? "" : `read ${shown(before.value)}, then `}appended ${appended}`;
   return {
     headline: isWrite(against)
       ? { kind: "came between", ...named, value, got }

@@ -195,6 +195,15 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       (reached.get(claim.to) ?? END) > (lastRead(raw, claim.to)?.answered ?? 0)
     );
   },
+  "last stored": ({ node, service, number, sum: total }, raw) => {
+    const done = between(raw, node, service).filter((one) =>
+      /^(write|cas)_ok$/.test(String(raw.replyTo(one)?.body.type)),
+    );
+    const stored = done
+      .toSorted((one, other) => one.arrived - other.arrived)
+      .map(({ body }) => body.to ?? body.value);
+    return stored.findLast(Number.isInteger) === number && sum(deltas(raw, node)) === total;
+  },
   "same rows": ({ count }, raw) => {
     const tables = raw.messages
       .filter(({ src, dest }) => isNode(src) && isNode(dest))

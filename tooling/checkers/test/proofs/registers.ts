@@ -259,20 +259,6 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
         event.op.type === "ok" &&
         dealtWith(raw, event, claim.nodes[place] ?? ""),
     ),
-  "confirmed too": (claim, raw) => {
-    const [asked, refusal, answer] = [0, 1, 2].map((place) => raw.message(claim, place));
-    return (
-      [asked?.dest, asked?.src].join() === [claim.node, claim.client].join() &&
-      [refusal, answer].every(
-        (one) =>
-          one?.src === claim.node && one.dest === claim.client && one.body.in_reply_to === asked?.body.msg_id,
-      ) &&
-      said(asked && stored(asked)) === claim.content &&
-      refusal?.body.type === "error" &&
-      answer?.body.type !== "error" &&
-      asked?.arrivals.length === 1
-    );
-  },
   "refused yet done": (claim, raw) => {
     const [event] = operations(claim, raw);
     return event?.op.type === "fail" && event.node === claim.node && event.op.f !== "read";

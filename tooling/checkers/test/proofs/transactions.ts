@@ -165,8 +165,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       ),
     ),
   "came between": ({ node, key, value, got }, raw) => {
-    // `5 and 6`, or `5 and 6 to [3,4]`
-    const [appended = "", before = ""] = `${value}`.split(" to ");
+    const [, before = "", appended = ""] = /^(?:read (.*), then )?appended (.*)$/.exec(`${value}`) ?? [];
     return some(raw, node, (txn) => {
       const found = readsIn(txn, key);
       return found.some(({ read, own }, place) => {
