@@ -27,6 +27,8 @@ export default defineConfig({
   }),
   splitting: true,
   esbuildPlugins: [requireBuiltins],
+  // The plugin that removes it would resolve these modules first.
+  removeNodeProtocol: false,
   onSuccess: async () =>
     copyFileSync(
       fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),

@@ -22,7 +22,7 @@ export function checkAnswers(run: Run, { lateness = 0 }: Partial<CheckOptions> =
   );
   // Most refusals are answers, and then nothing is missing.
   const hasTimeouts = run.history.some(
-    (op) => op.process !== "nemesis" && (op.type === "info" || isTimeout(op)),
+    (op) => op.process !== "nemesis" && op.f !== "crash" && (op.type === "info" || isTimeout(op)),
   );
   const hasConsumers = run.history.some(({ f }) => f === "assign");
   return toldLater({ valid: true, result: {} }, () => [

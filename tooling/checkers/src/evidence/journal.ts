@@ -132,7 +132,7 @@ export function isBetweenNodes({ src, dest }: SendEvent): boolean {
 
 /** Maelstrom's services that keep values. Only the first of them never answers with an old one. */
 export function isService(address: string): boolean {
-  return /^(lin|seq|lww)-kv$/.test(address);
+  return address === "lin-kv" || address === "seq-kv" || address === "lww-kv";
 }
 
 /** The type of a message, as its sender wrote it. */

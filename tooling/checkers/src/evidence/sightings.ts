@@ -72,8 +72,12 @@ export class Sightings {
     if (given.length > 0) this.#give(given, to);
     if (isClient(message.src) || to === undefined) return;
     const news: Sighting[] = [];
+    let last: number | undefined;
     this.places.look(message, (number, place, key) => {
       if (from === undefined) {
+        // It is seen once with each possible key.
+        if (number === last) return;
+        last = number;
         // A service's answer does not name the key that it was asked for.
         for (const { index } of this.facts.withValue(number)) this.#learn("elsewhere", to, index);
         return;

@@ -47,24 +47,22 @@ const AFTER_WORKLOAD = 1.5;
 
 /** Leaves out what another finding explains, and puts the rest in the order in which a person should read it. */
 export function byCause(findings: readonly Finding[]): readonly Finding[] {
-  if (findings.length < 2) return findings;
-  const left = findings.map((finding) => ({
-    ...finding,
-    // Where Maelstrom's verdict is asked for, which shows in that they are warnings, nothing is heard of a node after them.
-    isEnd: finding.kind === "exited" || (MUTING.has(finding.kind) && finding.severity === "warning"),
-  }));
-  for (const symptom of [...left]) {
+  // Findings are copied only if they change: a spread would explain their further cases.
+  const left = [...findings];
+  const promoted = new Set<Finding>();
+  for (const symptom of findings) {
     const weight = vagueness(symptom);
     if (weight === 0) continue;
     const [cause] = left
       .filter((finding) => vagueness(finding) < weight && explains(finding, symptom))
       .sort((one, other) => (one.at ?? 0) - (other.at ?? 0));
     if (cause === undefined) continue;
-    if (symptom.severity === "error") Object.assign(cause, { severity: "error" });
+    if (symptom.severity === "error" || promoted.has(symptom)) promoted.add(cause);
     left.splice(left.indexOf(symptom), 1);
   }
+  const kept = left.map((one): Finding => (promoted.has(one) ? { ...one, severity: "error" } : one));
   const broken = Math.min(
-    ...left
+    ...kept
       .filter(({ kind, severity }) => severity === "error" && !OF_PROTOCOL.has(kind))
       .map(({ at = Number.POSITIVE_INFINITY }) => at),
   );
@@ -77,14 +75,12 @@ export function byCause(findings: readonly Finding[]): readonly Finding[] {
   // Among equals the order of the checkers stays.
   const earlier = (one: Finding, other: Finding): number =>
     isOfProtocol(one) && isOfProtocol(other) ? (one.at ?? 0) - (other.at ?? 0) : 0;
-  return oneForAllNodes(left)
-    .toSorted((one, other) => place(one) - place(other) || earlier(one, other))
-    .map(({ isEnd: _, ...finding }) => finding);
+  return oneForAllNodes(kept).toSorted((one, other) => place(one) - place(other) || earlier(one, other));
 }
 
 /** All nodes run one program, so that what several do wrong in the same way is one fault. */
-function oneForAllNodes<Some extends Finding>(findings: readonly Some[]): readonly Some[] {
-  const byWords = new Map<string, Some>();
+function oneForAllNodes(findings: readonly Finding[]): readonly Finding[] {
+  const byWords = new Map<string, Finding>();
   for (const finding of findings) {
     const { kind, node, story } = finding;
     // How long an answer took differs from node to node.
@@ -96,7 +92,7 @@ function oneForAllNodes<Some extends Finding>(findings: readonly Some[]): readon
   return [...byWords.values()];
 }
 
-function together<Some extends Finding>(one: Some, other: Finding): Some {
+function together(one: Finding, other: Finding): Finding {
   const { story, severity, node = "" } = other;
   const { alsoAt = [] } = one.story;
   const others: readonly StoryCase[] = [
@@ -119,8 +115,10 @@ function together<Some extends Finding>(one: Some, other: Finding): Some {
   };
 }
 
-function explains(cause: Finding & { readonly isEnd: boolean }, symptom: Finding): boolean {
+function explains(cause: Finding, symptom: Finding): boolean {
   if (!OF_PROTOCOL.has(cause.kind) && vagueness(cause) === 0) return false;
+  // Where Maelstrom's verdict is asked for, which shows in that they are warnings, nothing is heard of a node after them.
+  const isEnd = cause.kind === "exited" || (MUTING.has(cause.kind) && cause.severity === "warning");
   const isOfSameNode = symptom.node === undefined || cause.node === symptom.node;
   // A node that leaves out many a request may leave out the last ones, too, and has not fallen silent.
   if (cause.kind === "unanswered" && symptom.kind === "unresponsive")
@@ -130,6 +128,6 @@ function explains(cause: Finding & { readonly isEnd: boolean }, symptom: Finding
     cause.messages.some((id) => symptom.messages.includes(id)) ||
     // In a run of the real Maelstrom nobody knows which messages carried an operation; those of the cause may have.
     (symptom.messages.length === 0 && cause.operations.length === 0 && cause.messages.length > 0) ||
-    (cause.isEnd && isOfSameNode && (cause.at ?? 0) <= (symptom.at ?? 0))
+    (isEnd && isOfSameNode && (cause.at ?? 0) <= (symptom.at ?? 0))
   );
 }

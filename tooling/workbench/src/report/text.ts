@@ -13,8 +13,8 @@ const PLAIN = /^[ -~\u00a0…]*$/;
  * ones know more emoji, for which every start of `glomers` would take 50 ms longer.
  */
 export function wrapped(text: string, width: number): readonly string[] {
-  // A width may be infinite, and a pattern must count to it. No character takes more than two columns.
-  const room = Math.max(Math.min(width, 2 * text.length), 20);
+  // A pattern must count to the width. No character takes more than two columns.
+  const room = Math.max(Number.isFinite(width) ? width : 2 * text.length, 20);
   // The library takes its time for the first text, and few need what it knows.
   if (!PLAIN.test(text) || new RegExp(`[^ ]{${room + 1}}`).test(text))
     return wrapAnsi(text, room, { hard: true }).split("\n");
