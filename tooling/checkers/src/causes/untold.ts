@@ -33,7 +33,7 @@ export function whyUntold(missing: Missing): Explanation | undefined {
 function withError({ knowledge, origin: node }: Missing, why: Explanation): Explanation {
   const error = errorIn((knowledge.run.logs.get(node) ?? []).map(({ line }) => line));
   if (error === null) return why;
-  const logged = { kind: "logged", node, text: beginning(error.line, 9) } as const;
+  const logged = { kind: "logged", node, text: beginning(error.line.replace(/^\/\S*\//, ""), 9) } as const;
   return { ...why, claims: [...why.claims, logged], advice: "Does that stop it from sending?" };
 }
 

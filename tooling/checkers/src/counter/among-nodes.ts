@@ -6,6 +6,7 @@ import { neverTalk } from "../causes/never-talk.ts";
 import { handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
+import { bodyField } from "../run/run.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
 import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
@@ -61,6 +62,11 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     ["without signs", [], ({ delta }) => Math.abs(delta)],
     ["0 as 1", [], ({ delta }) => delta || 1],
     ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
+    [
+      "one per msg_id",
+      [],
+      (add) => (adds.find((one) => nameOf(one) === nameOf(add)) === add ? add.delta : 0),
+    ],
     some(node),
     ...names.map((name) => others(name)),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
@@ -71,6 +77,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
     if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
+    if (part === "one per msg_id") return areAgreed;
     if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
@@ -85,17 +92,23 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   return cause({ kind: "is the sum of", part, nodes, number: answer }, part === "some" ? PASS_ON : "");
 }
 
-const SHARED = "Are they one object in memory, as after [[0, 0]] * n, dict.fromkeys or fill([0, 0])?";
+const SHARED =
+  "Are they one object in memory, as with [[0, 0]] * n, dict.fromkeys, fill or a class attribute?";
 const DIFFER = "Check how nodes encode, resend and merge what they tell each other.";
 const AGREE = "Check how an add is recorded, and how a read computes the sum.";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
+const nameOf = ({ node, request }: Add): string => `${node} ${bodyField(request, "msg_id")}`;
+
+const objectsIn = (part?: ExactJson): ExactJson[] =>
+  Object.values(part ?? {}).filter((one) => typeof one === "object");
+
 /** Tables in which all nodes have the same row, as they do if the rows are one object. */
 function sameRows({ run }: Sums): Cause | undefined {
   const tables = [...run.messages.values()].filter(isBetweenNodes).flatMap((message) => {
-    const table = Object.values(message.body ?? {}).find((part) => typeof part === "object");
-    const rows = Object.values<ExactJson>(table ?? {}).filter((row) => typeof row === "object");
+    const [table, ...others] = objectsIn(message.body);
+    const rows = objectsIn(others.length > 0 ? message.body : table);
     return rows.length < 2 ? [] : { message, rows: new Set(rows.map((row) => printExactJson(row))) };
   });
   const first = tables.find(({ rows }) => /[:[,]-?[1-9]/.test([...rows].join()));
@@ -156,7 +169,7 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
     if (Math.abs(number) >= 2 ** 24) return cause(beyond, UNSIGNED);
     const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
-    return cause(beyond, `Does it count a resent add twice, ${guess}or read a number wrongly?`);
+    return cause(beyond, `Does it count its own or resent adds twice, ${guess}or read a number wrongly?`);
   }
   return undefined;
 }

@@ -19,6 +19,7 @@ const PARTS = {
   "without signs": "all adds without their signs",
   "0 as 1": "all adds if each 0 counts as 1",
   "not below 0": "all adds if a node's negative balance counts as 0",
+  "one per msg_id": "the adds if a node skips each msg_id that it has seen before, even from another client",
   some: "the adds at {nodes}",
   others: "all adds but those at {nodes}",
 } as const;

@@ -50,7 +50,7 @@ function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">):
 
 const FIRST = "Does it ever replace the first entry it got?";
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
-const AS_TEXT = "Are the numbers compared as strings? As strings, 10 sorts before 9.";
+const AS_TEXT = "Keep the newer sum. Are numbers compared at all, or as strings, where 10 sorts before 9?";
 
 const FALLING = "Does it keep the maximum? This sum can fall, so count increments and decrements separately.";
 

@@ -26,7 +26,7 @@ export const KAFKA_CLAIMS = {
   },
   "in the log again": "Value {value} of key {key} is in the log {times}.",
   "shown elsewhere": "Value {value} of key {key} got offset {than}, but {other} shows it at offset {offset}.",
-  "got after": "{client} got value {value} of key {key} after {other}, which follows it.",
+  "got after": "{client} got value {value} of key {key} after the later value {other}.",
   "got twice": "{client} got value {value} of key {key} twice in a row.",
   "sent by nobody": "{node} showed value {value} of key {key}, which nobody sent.",
   "shows refused send": "{node} showed value {value} of key {key}, though its send had been refused.",

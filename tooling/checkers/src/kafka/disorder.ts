@@ -142,6 +142,6 @@ function whyOutOfOrder(logs: Logs, it: Message, poll: Operation): Cause {
     { kind: isText ? "sorted as text" : "in the wrong order", node, offset, than },
     isText
       ? "Sort offsets as numbers."
-      : "Show messages in the order of their offsets, and none after a gap.",
+      : "Show messages in the order of their offsets. Are segments sorted as strings, or copies kept as they arrive?",
   );
 }

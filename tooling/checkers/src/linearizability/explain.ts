@@ -93,7 +93,7 @@ function makerOf(all: readonly Deed[], { needs, to }: Deed): Deed | undefined {
 /** So often a change of one kind must have been confirmed. */
 const OFTEN = 5;
 
-export const ZERO_IS_FALSE = "In many languages 0 counts as false: does a check take it for no value?";
+export const ZERO_IS_FALSE = "In many languages 0 counts as false: does a check treat it as missing?";
 
 /** Changes that a node may confirm without a look at what is there. One that asks `if (from && from !== value)` never refuses a 0. */
 const UNSEEN: readonly (readonly [text: string, isOne: (deed: Deed) => boolean, advice: string])[] = [
@@ -164,7 +164,9 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
     ({ end, wish, from, to }) =>
       end !== wrong.end && isSameDatum(wish, needs) && from < wrong.to && to > other.from,
   );
-  if (again.some(({ outcome }) => outcome === "ok")) return { claims: [] };
+  const advice =
+    wrong.node === other.node ? `Does ${wrong.node} store every change, and find the newest?` : "";
+  if (again.some(({ outcome }) => outcome === "ok")) return { claims: [], advice };
   const content = shown(needs);
   const never: Claim = { kind: "nobody wrote it again", content, ...idsOf(other, wrong) };
   for (const deed of again) {
@@ -174,7 +176,7 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
     if (code === null || isRight || deed.done < other.from) continue;
     const messages = [deed.request, deed.reply].flatMap((message) => message?.id ?? []);
     const refused: Claim = { kind: "was refused", node: deed.node, number: code, messages };
-    return { claims: [never, refused], advice: "Was it made all the same, there or at another node?" };
+    return { claims: [never, refused], advice: "Was it applied anyway, there or at another node?" };
   }
   const isOwn = wrong.f === "read" && other.f !== "read" && wrong.node === other.node;
   const isAlone =
@@ -187,7 +189,7 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
         claims: [never, { kind: "answered alone", text: "read", node: wrong.node, ...idsOf(wrong) }],
         advice: "Do reads and changes use the same copy?",
       }
-    : { claims: [never] };
+    : { claims: [never], advice };
 }
 
 /** Whether the contradiction is gone if a change was made that had been refused. */

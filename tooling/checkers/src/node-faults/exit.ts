@@ -55,7 +55,7 @@ function headlineOf(node: string, { code, signal, stderr }: Exit): Claim {
 
 /** How the last line of an error begins in the languages in which nodes are written. */
 const ERROR =
-  /^(Uncaught |Caused by: )?[\w.:]*(Error|Exception)\b|^panic: |^fatal error: |^Exception in thread |^thread '.*' panicked |\((\w|::)*Error\)$/;
+  /^(Uncaught |Caused by: )?[\w.:]*(Error|Exception)\b|^panic: |^fatal error: |^Exception in thread |^thread '.*' panicked |\((\w|::)*Error\)$|was never awaited$/;
 
 /** The line that names the error, and those around it that say where. */
 export function errorIn(stderr: readonly string[]): { line: string; around: readonly string[] } | null {

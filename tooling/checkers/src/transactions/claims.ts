@@ -44,7 +44,8 @@ export const TRANSACTION_CLAIMS = {
   "half undone":
     "{client}'s refused transaction asked to write {value} and then {got} to key {key}. Afterwards the key held {value}.",
   "never its own": "None of the {count} reads that follow a write of their own transaction shows it.",
-  grown: "{count} of {size} reads already contain what their transaction appends to that key later.",
+  grown:
+    "Of {size} reads that precede their own transaction's append to the key, {count} already contain it.",
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",

@@ -9,7 +9,7 @@ import { neverTalk } from "../causes/never-talk.ts";
 import { neverRetried, oldAnswer } from "../causes/service.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
-import { mayHold } from "../evidence/store-calls.ts";
+import { mayHold, storeCalls } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
 import { bodyField } from "../run/run.ts";
 import { whyGrown, whyNeverFound } from "./always.ts";
@@ -31,6 +31,8 @@ import {
 import { elementsFor, isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
 const AT_ONCE = "Each must see what the one before it wrote: finish that first, or lock what it uses.";
+const REDO =
+  "After a refused cas, does it redo every step, including the reads? Or finish one transaction first.";
 const ONE_ORDER = "Nodes with copies must agree on one order, or ask one of them.";
 const STORED = "Store it before it is confirmed.";
 
@@ -66,8 +68,9 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   // What a service had comes of that, too, if half of a transaction was there, or if nobody else stores the key.
   const worker = call === undefined ? node : there || !isShared(run, key) ? read.node : undefined;
   const both = { client: scene.clientOf(from), other: scene.clientOf(to) };
+  const isRetried = storeCalls(run).some(({ type, isDone }) => type === "cas" && !isDone);
   if (worker !== undefined && areTogether && write.node === worker && from !== to)
-    return cause({ kind: "got both at once", node: worker, ...both }, AT_ONCE);
+    return cause({ kind: "got both at once", node: worker, ...both }, isRetried ? REDO : AT_ONCE);
   if (first === undefined) return neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;

@@ -9,9 +9,10 @@ import { getOrAdd } from "../get-or-add.ts";
 import type { Finding, Validity } from "../verdict.ts";
 import type { Analysis } from "./analysis.ts";
 import type { Anomalies } from "./offence.ts";
+import type { Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
-import { stepsOfOne, tell } from "./story.ts";
-import { isWrite, type MicroOperation } from "./transaction.ts";
+import { ofChanged, stepsOfOne, tell } from "./story.ts";
+import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
 
 /** Anomalies that nobody builds on purpose, even where the consistency model allows them. */
 const NEVER_MEANT = ["internal", "G1a", "G1b"];
@@ -29,6 +30,12 @@ export function silentFindings(
   const { run } = scene;
   const unwritten = condense(run, "unwritten-value", "warning", scene.isList ? [] : valuesFromNowhere(scene));
   if (valid !== true || unwritten.length > 0) return unwritten;
+  const changed = scene.transactions.flatMap((one) => {
+    const plot = ofChanged(scene, [one]);
+    return plot ? () => anomalyOf(scene, one, one.askedSteps, plot) : [];
+  });
+  if (changed.length > 0)
+    return condense(run, "changed-answer", "warning", changed, "Maelstrom does not notice.");
   if (Knowledge.of(run).nodes.length > 1 && neverTalk(run, "", "") !== undefined)
     return condense(run, "not-replicated", "warning", [
       {
@@ -59,13 +66,15 @@ function valuesFromNowhere(scene: Scene): readonly (() => Anomaly)[] {
   return scene.transactions.flatMap((transaction) =>
     (transaction.status === "ok" ? transaction.steps.filter(isFromNowhere) : []).map(
       (step) => () =>
-        tellClaims({
+        anomalyOf(scene, transaction, [step], {
           headline: { kind: "shows nobody's", ...scene.entry(transaction, step) },
-          advice:
-            "Answer a read with the last value that was written to the key, or with null if there is none.",
-          at: transaction.completion.time,
-          steps: stepsOfOne(scene, transaction, new Set([step.keyIdentity]), true),
+          advice: "Answer a read with the last value written to the key, or with null if there is none.",
         }),
     ),
   );
+}
+
+function anomalyOf(scene: Scene, one: Transaction, about: readonly MicroOperation[], plot: Plot): Anomaly {
+  const steps = stepsOfOne(scene, one, new Set(about.map(({ keyIdentity }) => keyIdentity)), true);
+  return tellClaims({ headline: plot.headline, advice: plot.advice, at: one.completion.time, steps });
 }

@@ -62,7 +62,7 @@ export function tell(scene: Scene, offence: Offence): Told {
 }
 
 /** Answers that have other writes than were asked for: all that follows from them is no use. */
-function ofChanged(scene: Scene, transactions: readonly Transaction[]): Plot | undefined {
+export function ofChanged(scene: Scene, transactions: readonly Transaction[]): Plot | undefined {
   const textOf = ({ kind, key, value }: MicroOperation): string => {
     const name = kind === "read" ? "r" : scene.isList ? "append" : "w";
     return `["${name}", ${shown(key)}, ${value === null ? value : shown(value)}]`;
@@ -71,10 +71,11 @@ function ofChanged(scene: Scene, transactions: readonly Transaction[]): Plot | u
     for (const [place, asked] of one.status === "ok" ? one.askedSteps.entries() : []) {
       const step = one.steps[place];
       const [text, got] = [textOf(asked), step ? textOf(step) : "nothing"];
-      if (isWrite(asked) && text !== got)
+      if ((isWrite(asked) || step === undefined) && text !== got)
         return {
           headline: { kind: "answered otherwise", node: scene.who(one), text, got },
-          advice: "The answer repeats the steps as they were asked. Only reads get a value.",
+          advice:
+            "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
           witness: one,
         };
     }

@@ -32,8 +32,6 @@ export const ID_CLAIMS = {
     `All ${count} ids contain the time${text === "seconds" || time < 5e8 ? ` in ${text}` : ""}${time > EXACT ? `, give or take ${duration(time)}` : ""}.`,
   "are drawn": "The numbers in all {count} ids lie between {earlier} and {number}, in no order.",
 
-  "go by msg_id": "{node} gave the same id to all requests with the same msg_id, whichever client sent them.",
-
   "killed between": "{node} was killed at {at}, and lost what was in its memory.",
   "refused and used":
     "{service} refused {node}'s cas from {before} to {text}. {node} gave out the id anyway.",

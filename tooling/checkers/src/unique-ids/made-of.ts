@@ -1,7 +1,5 @@
 /** Ids that are the same because of what all of them are made of: rounded numbers, the time, or chance. */
 import { cause } from "../causes/cause.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { bodyField } from "../run/run.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
 
 /** Above 2^53, about every second id of a node that does not round is no 64-bit float, nor what JavaScript prints for one. */
@@ -91,29 +89,6 @@ export const areDrawn: Why = ({ all }) => {
     cause(
       { kind: "are drawn", earlier, number, count: draws.length },
       "Random numbers from a small range soon repeat. Use a far larger range, or a counter with the node's name.",
-    )
-  );
-};
-
-/** Fewer ids may be like that by chance. */
-const MANY = 8;
-
-/** Ids that are made of the request's msg_id, or answers that are remembered by it. */
-export const goByNumber: Why = ({ ones, isOne, first: { node } }) => {
-  const ids = new Map<string, string>();
-  const isSame = ones.every(({ reply, text }) => {
-    const number = reply && bodyField(reply, "in_reply_to");
-    return typeof number === "number" && getOrAdd(ids, String(number), () => text) === text;
-  });
-  return (
-    isOne &&
-    isSame &&
-    ones.length >= MANY &&
-    new Set(ids.values()).size === ids.size &&
-    ids.size > 1 &&
-    cause(
-      { kind: "go by msg_id", node },
-      "Each client numbers its own requests, so a msg_id is unique only together with the client's name.",
     )
   );
 };

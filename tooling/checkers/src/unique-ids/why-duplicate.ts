@@ -7,10 +7,10 @@ import { beginning } from "../finding/phrase.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import type { Run } from "../run/run.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
-import { areDrawn, areFloats, goByNumber, holdTime } from "./made-of.ts";
+import { areDrawn, areFloats, holdTime } from "./made-of.ts";
 
 /** The first that has something to say is told. */
-const CAUSES: readonly Why[] = [areFloats, takenTwice, holdTime, goByNumber, areDrawn, killedBetween];
+const CAUSES: readonly Why[] = [areFloats, takenTwice, holdTime, areDrawn, killedBetween];
 
 /** What holds for all ids is found out once, as there may be a hundred duplicates to explain. */
 export function whyDuplicates(run: Run, all: readonly Given[]): (first?: Given, second?: Given) => Cause {
@@ -91,7 +91,7 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
         ? "Can two requests at once read the same counter, or the same time?"
         : typeof second.id === "number" || /^-?\d+$/.test(second.text)
           ? "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
-          : "What makes each id differ from all earlier ones?";
+          : "What makes each id new? A msg_id does not: each client numbers its own requests.";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }
 

@@ -129,6 +129,12 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       "without signs": sum(deltas(raw).map(Math.abs)),
       "0 as 1": sum(deltas(raw)) + deltas(raw).filter((delta) => delta === 0).length,
       "not below 0": sum(raw.nodes.map((node) => Math.max(sum(deltas(raw, node)), 0))),
+      "one per msg_id": sum(
+        raw.nodes.flatMap((node) => {
+          const latestFirst = addsAt(raw, node).toSorted((one, other) => other.arrived - one.arrived);
+          return [...new Map(latestFirst.map(({ body }) => [body.msg_id, Number(body.delta)])).values()];
+        }),
+      ),
       some,
       others: sum(deltas(raw)) - some,
     }[part];
@@ -207,7 +213,8 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "same rows": ({ count }, raw) => {
     const tables = raw.messages
       .filter(({ src, dest }) => isNode(src) && isNode(dest))
-      .flatMap(({ body }) => Object.values(body).map((part) => Object.values(Object(part))))
+      .map(({ body }) => Object.values(body).filter((part) => typeof part === "object"))
+      .map((parts) => (parts.length > 1 ? parts : Object.values(parts[0] ?? {})))
       .filter((rows) => rows.length > 1 && rows.every((row) => typeof row === "object"));
     return (
       tables.length === count &&

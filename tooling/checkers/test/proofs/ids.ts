@@ -68,18 +68,6 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     Math.min(...numbersIn(raw)) === earlier &&
     Math.max(...numbersIn(raw)) === number,
 
-  "go by msg_id": ({ node }, raw) => {
-    const all = idsIn(raw, node);
-    return (
-      all.length > 0 &&
-      all.every((one) =>
-        all.every(
-          (other) => (one.request?.body.msg_id === other.request?.body.msg_id) === (one.text === other.text),
-        ),
-      )
-    );
-  },
-
   "killed between": ({ node, at }, raw) =>
     twice(raw, node).some(({ first, second }) => first.at < at && second.at > at) &&
     raw.events.some((event) => event.at === at),

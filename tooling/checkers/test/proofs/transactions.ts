@@ -76,7 +76,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
             type === "ok" &&
             nodes[0] === node &&
             isSo(asked, text) &&
-            isSo(steps[place], got) &&
+            (got === "nothing" ? steps[place] === undefined : isSo(steps[place], got)) &&
             JSON.stringify(asked) !== JSON.stringify(steps[place]),
         ),
     );
