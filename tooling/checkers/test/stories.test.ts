@@ -69,6 +69,16 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 });
 
+test("a story says if the messages that it quotes may belong to other requests", () => {
+  const quotesOf = (text: string) => stories.find(({ headline }) => headline.includes(text))?.quotes ?? [];
+  expect(quotesOf("No write ever succeeded, of 45")).toEqual([
+    expect.stringContaining("n0 was also handling"),
+  ]);
+  expect(quotesOf("n1 answered 36, but the adds sum to 63")).toEqual([
+    expect.stringMatching(/^acknowledged/),
+  ]);
+});
+
 test("no id or value is an object that cannot be printed", () => {
   const ids = stories.flatMap(({ steps }) =>
     steps.flatMap(({ message, operation }) => [message ?? 0, operation ?? 0]),

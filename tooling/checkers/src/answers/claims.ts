@@ -19,7 +19,6 @@ export const ANSWER_CLAIMS = {
   "sent nothing after": "{node} sent nothing at all after that.",
   "still told others": ({ node, times }: Of<"node" | "times">): string =>
     `${node} still sent ${count(times, "message")} to other nodes.`,
-  "answered again": "Meanwhile, {node} answered one request by {client} more than once.",
   "wrote then": "Just then {node} wrote to stderr: {text}.",
   "wrote nothing then": "{node} wrote nothing to stderr then.",
 

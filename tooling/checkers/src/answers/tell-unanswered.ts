@@ -1,5 +1,5 @@
 /** What is said of requests without an answer. Read first `unanswered.ts` for which those are. */
-import type { LogEvent, SendEvent } from "@gossip-glomers/history";
+import type { LogEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { tell } from "../causes/tell.ts";
@@ -8,8 +8,7 @@ import { condense, condenseByNode } from "../finding/condense.ts";
 import { excerpt, lastStderrLines, quoted, seconds } from "../finding/phrase.ts";
 import { messageStep } from "../finding/steps.ts";
 import { vainErrand } from "../finding/why-failed.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { bodyField, isClient, type Run } from "../run/run.ts";
+import { isClient, type Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
 import { type Asked, isRetrying, leftOut, type Silence, silencesIn } from "./unanswered.ts";
 
@@ -20,8 +19,7 @@ export function tellUnanswered(run: Run): readonly Finding[] {
     const { node, request, at, until } = one;
     const client = request.src;
     const logs = logsAfter(run, one);
-    const { claims, advice }: Cause =
-      answeredAgain(run, one) ?? vainErrand(run, request, until) ?? whatItWrote(node, logs);
+    const { claims, advice }: Cause = vainErrand(run, request, until) ?? whatItWrote(node, logs);
     const sentence = `${client} gives up: it had no answer`;
     return tell({
       headline: { kind: "left one out", node, type: typeOf(request), client, messages: [request.id] },
@@ -37,21 +35,6 @@ export function tellUnanswered(run: Run): readonly Finding[] {
       ),
     });
   });
-}
-
-/** Another request that the node answered again meanwhile, as one does that keeps only the last in a variable. */
-function answeredAgain(run: Run, { node, at, until }: Asked): Cause | undefined {
-  const answers = new Map<string, SendEvent>();
-  for (const answer of Journal.of(run).sentWithin(node, at, until)) {
-    const [client, number] = [answer.dest, bodyField(answer, "in_reply_to")];
-    const first = getOrAdd(answers, `${client} ${number}`, () => answer);
-    if (!isClient(client) || first === answer || number === undefined) continue;
-    return cause(
-      { kind: "answered again", node, client, messages: [first.id, answer.id] },
-      "Do both requests share one variable?",
-    );
-  }
-  return undefined;
 }
 
 /** A warning for each node that fell silent, unless the network is to blame. */

@@ -80,16 +80,6 @@ describe("a request that a living node never answers", () => {
     expect(headlines(script)).toEqual([]);
   });
 
-  test("is told with another that the node answered twice meanwhile", () => {
-    const script = echoes(new Script());
-    const again = { type: "echo_ok", echo: "200", in_reply_to: 3 };
-    script.message(202, "n0", "c0", again);
-    script.message(203, "n0", "c0", again);
-    const [finding] = checkAnswers(runOfEvents(script.events)).findings;
-    expect(finding?.story.headline).toBe(TOLD);
-    expect(finding?.story.because).toMatch(/^Meanwhile, n0 answered one request by c0 more than once\. /);
-  });
-
   test("is not told with answers of which nobody knows what they are to", () => {
     const script = echoes(new Script());
     for (const at of [202, 203]) script.message(at, "n0", "c0", { type: "echo_ok", echo: "200" });

@@ -42,16 +42,12 @@ export const REGISTER_CLAIMS = {
 
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 
-  "refused yet done": "{node} refused to {text}, but the change was applied.",
-  "another did it": ({
-    node,
-    other,
-    code,
-    isLate,
-  }: Of<"node" | "other"> & { code: number; isLate: boolean }) =>
-    `${node} ${isLate ? `gave up waiting for ${other} and ` : ""}answered error ${code}, which promises that nothing changed. But ${other} applied the change.`,
+  "refused yet done": (c: Of<"node" | "text"> & { readonly isSeen: boolean }): string =>
+    `${c.node} refused to ${c.text}, but ${c.isSeen ? "that value appeared" : "the change was accepted"}.`,
+  "another did it":
+    "Its error {number} promises that nothing changed, but {node} had already sent the change to {other}.",
   "was refused": "But {node} refused one with error {number}.",
-  "did it once": "{node} asked {other} more than once, and {other} both did it and refused it.",
+  "did it once": "{node} asked {other} more than once, and got both an error and a reply without one.",
 } as const;
 
 /** Who confirms a change need not have made it. */

@@ -107,8 +107,9 @@ export function neverRetried(run: Run, number: number, requests: number = number
   const tries = storeCalls(run).filter(({ type }) => type === "cas");
   const refused = tries.filter(({ isDone }) => !isDone);
   const [first, count, size] = [refused[0], refused.length, tries.length];
-  const isOneEach = [number, requests].some((asked) => count > 3 * Math.abs(size - asked));
-  if (first === undefined || !isOneEach || size - count >= number) return undefined;
+  // Nodes that also send a cas for a mere read store what is there already.
+  const asked = tries.some(({ from, value }) => isSameDatum(from, value)) ? [number, requests] : [number];
+  if (first === undefined || !asked.some((one) => count > 3 * Math.abs(size - one))) return undefined;
   return cause(
     { kind: "never retried", service: first.service, count, size, number, messages: [first.answer.id] },
     "Confirm only after the cas has succeeded, and start over if it fails.",

@@ -13,7 +13,7 @@ import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryCase, StoryStep } from "../story.ts";
 import type { Finding } from "../verdict.ts";
-import { exchangeSteps, lastHeard } from "./content-steps.ts";
+import { exchangeSteps, lastHeard, overlapNote } from "./content-steps.ts";
 import { restartsDuring } from "./fault-steps.ts";
 import { messagesOf } from "./phrase.ts";
 import { distinctSteps, inOrder, withArrivals } from "./steps.ts";
@@ -86,7 +86,12 @@ export function condense(
       ? ""
       : `There ${others === 1 ? "is 1 more finding" : `are ${others} more findings`}.`;
   const node = nodeIn(run, first);
-  const { sentence, because = "", details = [], quotes = details } = first;
+  const { sentence, because = "", details = [], quotes: own = details } = first;
+  const steps = stepsOf(run, first);
+  const isGuessed = steps.some(
+    ({ role, message }) => role === "told" && !first.steps?.some((one) => one.message === message),
+  );
+  const quotes = [...(isGuessed ? overlapNote(run, steps) : []), ...own];
   const join = (...parts: readonly string[]) => parts.filter((part) => part !== "").join(" ");
   return [
     {
@@ -96,7 +101,7 @@ export function condense(
       story: {
         headline: sentence,
         because: atMost40Words(join(because, advice)) || because,
-        steps: stepsOf(run, first),
+        steps,
         ...(quotes.length === 0 ? {} : { quotes }),
         others: cases.slice(1).map((told) => caseOf(run, told)),
         count: others + 1,

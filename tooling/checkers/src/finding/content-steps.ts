@@ -2,7 +2,7 @@
  * Steps that quote messages. They need no understanding of a node's protocol, so they also serve where no cause is known: a reader who
  * sees what a node asked and was told before its wrong answer often finds the mistake unaided.
  */
-import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { isExactRecord, type OperationEvent, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isError, mentions } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
@@ -72,6 +72,18 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
     all.sort((one, other) => Number(isError(one.body)) - Number(isError(other.body)));
     return all.slice(-MOST_EXCHANGES / (step === wrong ? 1 : 2)).map((one) => contentStep(run, one, key));
   });
+}
+
+/** Nothing in a message says for which request it was sent. So a reader is told if the node was handling several. */
+export function overlapNote({ carriers, messages }: Run, steps: readonly StoryStep[]): readonly string[] {
+  const own = carriers.get(steps.find(({ isWrong }) => isWrong)?.operation ?? -1);
+  const began = (one: OperationEvent) => messages.get(one.request ?? -1)?.at ?? Number.NaN;
+  const isOpen = (one: OperationEvent) => own && one !== own && one.at > began(own) && began(one) < own.at;
+  return [...carriers.values()].some(
+    (one) => one.node === own?.node && one.op.type !== "invoke" && isOpen(one),
+  )
+    ? [`${own?.node} was also handling other requests, so some of these messages may belong to them.`]
+    : [];
 }
 
 /** The last message with content from each other node before a wrong answer. Nodes that gossip show their state in it. */

@@ -8,7 +8,7 @@ import { didNotAsk, ignoredRefusal, oldAnswer, overwriting } from "../causes/ser
 import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import type { Run } from "../run/run.ts";
+import { bodyField, type Run } from "../run/run.ts";
 import { type Deed, held } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
@@ -35,6 +35,8 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
   if (f === "cas") {
     const last = calls.findLast((call) => call.isDone && isPut(call, deed));
     const { type, previous, seen } = last ?? {};
+    if (last && !previous && bodyField(last.request, "create_if_not_exists") === true)
+      return { claims: [], advice: "Does it pass create_if_not_exists? A cas of a missing key must fail." };
     // What it had read already is no news, but was not compared.
     const isNews =
       previous !== undefined &&

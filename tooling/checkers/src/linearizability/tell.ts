@@ -3,7 +3,6 @@ import type { Claim } from "../causes/claims.ts";
 import type { Done } from "../causes/register-claims.ts";
 import { tell } from "../causes/tell.ts";
 import { isSameDatum } from "../datum/identity.ts";
-import { Journal } from "../evidence/journal.ts";
 import type { Anomaly } from "../finding/condense.ts";
 import { contentStep } from "../finding/content-steps.ts";
 import { answerStep, type Marks, messageStep, requestStep } from "../finding/steps.ts";
@@ -23,14 +22,12 @@ export interface Explained extends Anomaly {
 export function tellRefused(run: Run, refused: RefusedYetDone, seen: readonly Deed[]): Explained {
   const { deed, done, code } = refused;
   const { src: node, dest: other } = done.request;
-  const journal = Journal.of(run);
-  const isLate = deed.reply !== undefined && journal.arrived(done.reply) > journal.sent(deed.reply);
   const exchanges = [done, refused.refused ?? []].flat().sort((one, two) => one.request.id - two.request.id);
   const isRepeated = exchanges.length > 1;
   const messages = [...idsOf(deed).messages, done.request.id, done.reply.id];
   const claim: Claim = isRepeated
     ? { kind: "did it once", node, other, messages: exchanges.map(({ request }) => request.id) }
-    : { kind: "another did it", node, other, code, isLate, messages };
+    : { kind: "another did it", node, other, number: code, messages };
   const advice = isRepeated
     ? "Carry out a repeated request only once, and answer it as before."
     : "If the outcome is unknown, answer with error 0, or not at all.";
@@ -44,7 +41,7 @@ export function tellRefused(run: Run, refused: RefusedYetDone, seen: readonly De
   ];
   const { key, f, needs = null, wish } = deed;
   const text = wishOf({ f, value: [key, f === "cas" ? [needs, wish] : wish] });
-  const headline: Claim = { kind: "refused yet done", node, text, ...idsOf(deed) };
+  const headline: Claim = { kind: "refused yet done", node, text, isSeen: seen.length > 0, ...idsOf(deed) };
   return { ...tell({ headline, claims: [claim], advice, steps, at: (seen[0] ?? deed).end.time }), advice };
 }
 

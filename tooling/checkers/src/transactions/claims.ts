@@ -27,7 +27,7 @@ export const TRANSACTION_CLAIMS = {
   "shows twice": "{node} showed {value} in key {key} twice, but a client appended it only once.",
   "own write unseen":
     "{node} showed {got} in key {key}, though the transaction writes {value} before that read.",
-  "came between": "{node} showed {got} in key {key}, but the transaction {value}.",
+  "came between": "{node} showed {got} in key {key}; the transaction {value}.",
   "two states": "{node} showed one transaction two states of key {key}: {value} and {got}.",
   "two orders": "{by} read {value} from key {key}, but {node} read {got}.",
 

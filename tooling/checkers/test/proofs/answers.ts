@@ -86,15 +86,6 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     raw.nodes.includes(node) && toOthersSince(raw, node, firstLeft(raw, node)) === 0,
   "still told others": ({ node, times }, raw) =>
     times > 0 && toOthersSince(raw, node, firstLeft(raw, node)) === times,
-  "answered again": (claim, raw) => {
-    const [one, other] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return (
-      one !== other &&
-      one.body.in_reply_to !== undefined &&
-      one.body.in_reply_to === other.body.in_reply_to &&
-      [one, other].every((answer) => isFrom(answer, claim.node, claim.client))
-    );
-  },
   "wrote then": ({ node, text }, raw) =>
     raw.events.some((event) => event.kind === "log" && event.node === node && quotes(text, event.line)),
   "wrote nothing then": ({ node }, raw) =>

@@ -276,10 +276,10 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       [request.src, request.dest].join() === [claim.node, claim.other].join() &&
       isAnswer &&
       reply.body.type !== "error" &&
-      refusal?.body.code === claim.code &&
+      refusal?.body.code === claim.number &&
       isMeant &&
       !isAskedTwice(raw, asked, request.sent) &&
-      claim.isLate === reply.arrived > refusal.sent
+      request.sent < refusal.sent
     );
   },
   "did it once": (claim, raw) => {
