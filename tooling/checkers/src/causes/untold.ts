@@ -51,15 +51,7 @@ function notPassedOn(missing: Missing): Explanation | undefined {
       const box = boxOf(knowledge, from, to);
       if (!box.entered.has(fact) || box.out.size === 0) return [];
       const part = box.heeded.entered.has(fact) ? box.heeded : box;
-      const told = knowledge
-        .toldBy(from)
-        .filter(({ message, facts }) => message.dest === to && facts.length > 0);
-      const [size = 0, ...others] = new Set(told.map(({ facts }) => facts.length));
-      const isFull = size > 1 && others.length === 0 && told.length > 2;
-      const untold = cause(
-        { kind: "never told", from, to, ...namesOf(fact) },
-        isFull ? `Does it send only full lists of ${size}?` : guessFrom(knowledge, part),
-      );
+      const untold = cause({ kind: "never told", from, to, ...namesOf(fact) }, guessFrom(knowledge, part));
       const why = whyDropped(knowledge.run, part, fact);
       return [{ link: { kind: "untold", from, to }, ...(why ?? untold) }];
     }),
@@ -82,7 +74,7 @@ function guessFrom({ run, journal }: Knowledge, { entered, out, events, to }: Bo
     return `Does an acknowledgement from ${to} clear values that were queued after the message it answers?`;
   return isUsual(({ message }) => run.drops.has(message?.id ?? -1))
     ? `Does it drop values while it cannot reach ${to}, for example when a queue is full?`
-    : "How does it choose which values to send?";
+    : "How does it choose which values to send? Does it wait until a batch is full?";
 }
 
 const ONCE = "Does a timer fire only once, does a loop end, or is an iterator over the peers used up?";

@@ -119,7 +119,7 @@ function toldTooOften({ adds, items }: Sums, { field }: Counting, to: string): C
           count: ids.length,
           messages: ids.slice(-3),
         },
-        "An add can arrive again when it is resent: give each an id, and count it once.",
+        "An add can arrive again when it is resent: give each an id that a retry keeps, and count it once.",
       );
   }
   return undefined;

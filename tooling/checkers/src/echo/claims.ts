@@ -3,7 +3,6 @@
 export const ECHO_CLAIMS = {
   "echoed wrongly": "{node} echoed {text} as {before}.",
   "refused to echo": "{node} refused to echo {text}.",
-  "is the whole request": "{node} sent back the whole body of the request.",
   "has the same number": "That is the answer to {client}, whose request to {node} also had msg_id {number}.",
   "was there at once": "That is what {client} had sent. {node} was handling both requests at once.",
   "ends like the last": "The rest is the end of {text}, which {node} had been sent before.",

@@ -1,7 +1,7 @@
 /** Whose text an echo is, if it is not what its own client had sent, and how the node may have come to it. */
 import { type Datum, isRecord, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
+import { type Identity, identityOf } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { shown } from "../finding/words.ts";
 import { getOrAdd } from "../get-or-add.ts";
@@ -39,8 +39,6 @@ export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): 
   const request = requestOf(run, completion);
   if (reply === undefined || request === undefined) return { claims: [] };
   const { dest: node } = request;
-  if (isSameDatum(bodyField(reply, "echo"), request.body))
-    return cause({ kind: "is the whole request", node }, 'Send back only what its field "echo" holds.');
   const sameText = requestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
   const known = sameText.filter((one) => journal.arrived(one) < journal.sent(reply));
   // A node that takes one request after the other may know only of those before it, and has answered them.

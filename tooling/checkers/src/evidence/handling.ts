@@ -11,8 +11,7 @@ export interface Handling {
   /** What that node was asked: by the client, or by another node for the client. */
   readonly request: SendEvent;
   readonly forwards: readonly Forward[];
-  /** When the client asked, and when the answer was sent to it; infinity if none was. */
-  readonly from: Moment;
+  /** When the answer was sent to the client; infinity if none was. */
   readonly to: Moment;
   /** When the node that did the work answered, be it the client or another node. */
   readonly done: Moment;
@@ -34,7 +33,6 @@ export function handlingOf(run: Run, operation: Operation): Handling | null {
     node: last?.request.dest ?? answer?.src ?? asked.dest,
     request: last?.request ?? asked,
     forwards,
-    from: journal.sent(asked),
     to,
     done: last?.reply ? journal.sent(last.reply) : to,
   };
@@ -44,4 +42,12 @@ export function handlingOf(run: Run, operation: Operation): Handling | null {
 export function actorOf(run: Run, operation: Operation): string {
   const node = handlingOf(run, operation)?.node ?? run.carriers.get(operation.index)?.node;
   return node ?? `process ${operation.process}`;
+}
+
+/** Whether each request reached the node that carried it out before the other was done. Clients may overlap where nodes do not. */
+export function overlap(run: Run, ...ends: readonly [Operation, Operation]): boolean {
+  const [one, other] = ends.map((end) => handlingOf(run, end));
+  const journal = Journal.of(run);
+  if (!one || !other) return false;
+  return journal.arrived(one.request) < other.done && journal.arrived(other.request) < one.done;
 }

@@ -88,10 +88,9 @@ export function condense(
   const node = nodeIn(run, first);
   const { sentence, because = "", details = [], quotes: own = details } = first;
   const steps = stepsOf(run, first);
-  const isGuessed = steps.some(
-    ({ role, message }) => role === "told" && !first.steps?.some((one) => one.message === message),
-  );
-  const quotes = [...(isGuessed ? overlapNote(run, steps) : []), ...own];
+  const added = steps.filter(({ message }) => !first.steps?.some((one) => one.message === message));
+  const wrong = steps.find(({ isWrong }) => isWrong);
+  const quotes = [...overlapNote(run, added, wrong), ...own];
   const join = (...parts: readonly string[]) => parts.filter((part) => part !== "").join(" ");
   return [
     {

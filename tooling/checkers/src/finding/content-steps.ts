@@ -27,7 +27,7 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   const request = isService(src) ? Journal.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isService(request.dest)) return null;
   const { type, key: place } = request.body;
-  const [value, from, to] = ["value", "from", "to"].map((field) => unpacked(bodyField(request, field)));
+  const [value, from, to] = ["value", "from", "to"].map((field) => valueIn(request, field));
   const name = typeof place === "number" ? `key ${place}` : said(place);
   const change =
     type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
@@ -36,7 +36,15 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   if (bodyField(message, "code") === MISSING) return `${src} tells ${dest} that ${name} does not exist`;
   if (typeOf(message) === "error") return `${src} refuses to set ${name} ${change} for ${dest}`;
   if (type !== "read") return `${src} sets ${name} ${change} for ${dest}`;
-  return `${src} tells ${dest} that ${name} is ${said(unpacked(bodyField(message, "value")), null, key)}`;
+  return `${src} tells ${dest} that ${name} is ${said(valueIn(message, "value"), null, key)}`;
+}
+
+/** JSON in a string is shown parsed, unless that would hide something, such as a key that is there twice. */
+function valueIn(message: SendEvent, field: string) {
+  const [raw, parsed] = [bodyField(message, field), unpacked(bodyField(message, field)) ?? null];
+  return typeof raw === "string" && printExactJson(parsed).length < raw.replace(/\s/g, "").length
+    ? raw
+    : parsed;
 }
 
 /** So much of a message fits into a step. */
@@ -75,14 +83,15 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
 }
 
 /** Nothing in a message says for which request it was sent. So a reader is told if the node was handling several. */
-export function overlapNote({ carriers, messages }: Run, steps: readonly StoryStep[]): readonly string[] {
-  const own = carriers.get(steps.find(({ isWrong }) => isWrong)?.operation ?? -1);
-  const began = (one: OperationEvent) => messages.get(one.request ?? -1)?.at ?? Number.NaN;
-  const isOpen = (one: OperationEvent) => own && one !== own && one.at > began(own) && began(one) < own.at;
-  return [...carriers.values()].some(
-    (one) => one.node === own?.node && one.op.type !== "invoke" && isOpen(one),
-  )
-    ? [`${own?.node} was also handling other requests, so some of these messages may belong to them.`]
+export function overlapNote(run: Run, added: readonly StoryStep[], wrong?: StoryStep): readonly string[] {
+  const { carriers, messages } = run;
+  const quoted = added.flatMap(({ message = -1 }) => messages.get(message) ?? []);
+  const own = carriers.get(wrong?.operation ?? -1);
+  if (own === undefined || !quoted.some((message) => Journal.of(run).requestOf(message))) return [];
+  const began = ({ request = -1 }: OperationEvent) => messages.get(request)?.at ?? Number.NaN;
+  const others = [...carriers.values()].filter((one) => one.node === own.node && one.request !== own.request);
+  return others.some((one) => one.at > began(own) && began(one) < own.at)
+    ? [`${own.node} was also handling other requests, so some of these messages may belong to them.`]
     : [];
 }
 

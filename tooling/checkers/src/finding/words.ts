@@ -40,6 +40,7 @@ export function said(value: ExactJson | undefined, other?: ExactJson, key?: stri
     const names = Object.keys({ ...value, ...fields });
     const name =
       names.find((one) => one === key) ?? names.find((one) => !isSameDatum(value[one], fields[one]));
+    if (name !== undefined && !(name in value)) return `{…} without ${said(name)}`;
     if (name !== undefined) return `{${said(name)}:${said(value[name], fields[name], key)},…}`;
   }
   return text.length <= LONGEST_VALUE ? text : `${text.slice(0, LONGEST_VALUE - 1)}…`;

@@ -61,7 +61,7 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
   const advice = isLeader
     ? news === null || news.kind === "sent nothing since"
       ? "Does every request for a key go to the same node?"
-      : "Confirm a change only when it is done."
+      : "Confirm a change only when it is done, and never serve requests while cut off from a majority."
     : "Send writes and reads of a key to the same node, or to a majority.";
   return { claims: news === null ? [own] : [own, news], advice };
 }

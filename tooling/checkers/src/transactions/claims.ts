@@ -32,7 +32,7 @@ export const TRANSACTION_CLAIMS = {
   "two orders": "{by} read {value} from key {key}, but {node} read {got}.",
 
   "first in turn": "In key {key}, {client} came first, but in key {otherKey}, {other} did.",
-  "had it late": "{node} got {value} from {by} only at {at}, after {other} had asked for key {key}.",
+  "had it late": "{node} {text} {value} from {by} only at {at}, after {other} had asked for key {key}.",
   "first try":
     "{node} answered with what it had read of key {key} before {service} refused its cas. The cas that succeeded expected {got} there.",
   "answered unheard":

@@ -7,7 +7,7 @@ import { printExactJson } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import { neverRetried, oldAnswer } from "../causes/service.ts";
-import { type Handling, handlingOf } from "../evidence/handling.ts";
+import { type Handling, handlingOf, overlap } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { mayHold, storeCalls } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
@@ -63,13 +63,11 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
     there && first && first.at > asked ? whyHalf(scene, holder, first, write, toStep, there) : undefined;
   // Where several nodes write a key, it is not enough that each does one thing at a time.
   if (half !== undefined && isShared(run, key)) return half;
-  const areTogether =
-    journal.arrived(write.request) < read.done && journal.arrived(read.request) < write.done;
   // What a service had comes of that, too, if half of a transaction was there, or if nobody else stores the key.
   const worker = call === undefined ? node : there || !isShared(run, key) ? read.node : undefined;
   const both = { client: scene.clientOf(from), other: scene.clientOf(to) };
   const isRetried = storeCalls(run).some(({ type, isDone }) => type === "cas" && !isDone);
-  if (worker !== undefined && areTogether && write.node === worker && from !== to)
+  if (write.node === worker && from !== to && overlap(run, from.completion, to.completion))
     return cause({ kind: "got both at once", node: worker, ...both }, isRetried ? REDO : AT_ONCE);
   if (first === undefined) return neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
@@ -78,7 +76,7 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const late = { node, by: first.by, key: shown(key), value: shown(value), at: journal.timeOf(first.at) };
   const messages = [...(call === undefined ? [] : [call.answer.id]), first.message.id];
   return cause(
-    { kind: "had it late", ...late, other: asker, messages },
+    { kind: "had it late", ...late, text: call ? "stored" : "got", other: asker, messages },
     isOver ? (call === undefined ? ONE_ORDER : STORED) : "",
   );
 }

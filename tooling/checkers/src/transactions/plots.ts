@@ -2,7 +2,7 @@
 import type { Datum } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
-import { handlingOf } from "../evidence/handling.ts";
+import { handlingOf, overlap } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
 import { listed } from "../finding/phrase.ts";
 import { shown } from "../finding/words.ts";
@@ -35,7 +35,8 @@ export interface Plot {
 
 const ONE_ORDER = "Nodes must agree on one order of appends.";
 const BETWEEN = "Nothing may come between the steps of a transaction: a lock must last until its end.";
-const KEEP = "An append must keep what is there, and belongs at the end.";
+const KEEP =
+  "An append must keep what is there, and belongs at the end. Is the list sorted, or read in another order?";
 const TWICE = "Was an append sent again, and carried out both times?";
 
 /** Of one read; circles are told in circle.ts. */
@@ -140,7 +141,7 @@ export function ofOwn(scene: Scene, { reader, step, against }: Omit<OffenceOf<"o
       ? { kind: "came between", ...named, value, got }
       : { kind: "two states", ...named, value: shown(against.value), got },
     why: whyGrown(scene) ?? whyChanged(scene, reader, against, step),
-    advice: BETWEEN,
+    advice: old && scene.isList && !overlap(scene.run, reader.completion, old.to.completion) ? KEEP : BETWEEN,
   };
 }
 
@@ -161,7 +162,7 @@ function whyChanged(
   read: MicroOperation,
 ): Cause | undefined {
   const { to, toStep } = addedBetween(scene, reader, before, read) ?? {};
-  if (to?.status !== "ok" || toStep === undefined || isBefore(reader, to) || isBefore(to, reader))
+  if (to?.status !== "ok" || toStep === undefined || !overlap(scene.run, reader.completion, to.completion))
     return undefined;
   // Where reads never look at writes of their own, it may have been there all the time.
   if (isWrite(before) && !showsOwn(scene).includes(true)) return undefined;

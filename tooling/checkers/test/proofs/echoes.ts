@@ -1,5 +1,3 @@
-/** Checks of what is claimed of echoes. */
-import { isDeepStrictEqual } from "node:util";
 import type { ECHO_CLAIMS } from "../../src/echo/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
 import type { Raw, RawMessage } from "./raw.ts";
@@ -39,10 +37,6 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
   "refused to echo": ({ node, text }, raw) =>
     answered(raw).some(
       ({ request, reply }) => (reply?.src ?? request.dest) === node && begins(text, request.body.echo),
-    ),
-  "is the whole request": ({ node }, raw) =>
-    answered(raw).some(
-      ({ request, reply }) => request.dest === node && isDeepStrictEqual(reply?.body.echo, request.body),
     ),
   "has the same number": (claim, raw) => {
     const other = raw.message(claim, 0);

@@ -383,7 +383,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
           (reader) =>
             reader !== writer &&
             (writer.request?.arrived ?? 0) < reader.answered &&
-            reader.asked < writer.done &&
+            (reader.request?.arrived ?? reader.asked) < writer.done &&
             shows(reader, about(claim).key, value) &&
             // What was there before the reader's own write did not come between.
             !changesOf(raw, reader).some(
