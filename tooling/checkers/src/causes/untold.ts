@@ -13,6 +13,7 @@ import { alwaysEmpty } from "./empty.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
 import { neverTalk } from "./never-talk.ts";
 import { whyNotInAnswer } from "./questions.ts";
+import { RULES } from "./rules.ts";
 
 /** Undefined if it is not certain that nobody told it. */
 export function whyUntold(missing: Missing): Explanation | undefined {
@@ -51,7 +52,9 @@ function notPassedOn(missing: Missing): Explanation | undefined {
       const box = boxOf(knowledge, from, to);
       if (!box.entered.has(fact) || box.out.size === 0) return [];
       const part = box.heeded.entered.has(fact) ? box.heeded : box;
-      const untold = cause({ kind: "never told", from, to, ...namesOf(fact) }, guessFrom(knowledge, part));
+      const isZero = missing.all.every(({ value }) => value === 0);
+      const guess = isZero ? RULES["all but 0"].advice : guessFrom(knowledge, part);
+      const untold = cause({ kind: "never told", from, to, ...namesOf(fact) }, guess);
       const why = whyDropped(knowledge.run, part, fact);
       return [{ link: { kind: "untold", from, to }, ...(why ?? untold) }];
     }),

@@ -10,7 +10,7 @@ import { bodyField } from "../run/run.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
 import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
-import { tookTotal } from "./merged.ts";
+import { ENOUGH, tookTotal } from "./merged.ts";
 import { whyMiscounted } from "./miscounted.ts";
 import { keptAnother, lostOwn, tookOlder } from "./own-sums.ts";
 
@@ -46,9 +46,6 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
     );
   };
 }
-
-/** Fewer answers may be the sum of some adds by chance. */
-const ENOUGH = 3;
 
 /** Answers that are the sum of some adds, as are most of those before. */
 export function sumOfSome({ adds, items }: Sums, node: string, answer: number): Cause | undefined {
@@ -96,6 +93,7 @@ const SHARED =
   "Are they one object in memory, as with [[0, 0]] * n, dict.fromkeys, fill or a class attribute?";
 const DIFFER = "Check how nodes encode, resend and merge what they tell each other.";
 const AGREE = "Check how an add is recorded, and how a read computes the sum.";
+const TOO_MUCH = "Does it count its own or resent adds twice, mix up entries, or lose a sign?";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
 
@@ -167,9 +165,7 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
-    if (Math.abs(number) >= 2 ** 24) return cause(beyond, UNSIGNED);
-    const guess = before.some((delta) => delta < 0) ? "lose a sign, " : "";
-    return cause(beyond, `Does it count its own or resent adds twice, ${guess}or read a number wrongly?`);
+    return cause(beyond, Math.abs(number) >= 2 ** 24 ? UNSIGNED : TOO_MUCH);
   }
   return undefined;
 }

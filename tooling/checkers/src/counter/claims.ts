@@ -47,7 +47,7 @@ export const COUNTER_CLAIMS = {
   },
   "nothing came since":
     "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
-  "same rows": "Within each of the {count} tables that nodes sent, all entries are identical.",
+  "same rows": "In each of {count} messages, the nested objects or lists are copies of each other.",
   "told too often": (c: Of<"to" | "number" | "count" | "size">): string =>
     `Other nodes got ${count(c.size, "add")} of ${c.number}, but ${c.to} received and counted ${c.count}.`,
   "counted again": (c: Of<"from" | "to" | "number" | "name" | "text">): string =>

@@ -52,7 +52,9 @@ const FIRST = "Does it ever replace the first entry it got?";
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
 const AS_TEXT = "Keep the newer sum. Are numbers compared at all, or as strings, where 10 sorts before 9?";
 
-const FALLING = "Does it keep the maximum? This sum can fall, so count increments and decrements separately.";
+const FALLING = "Does it keep the maximum? If a sum can fall, count increments and decrements separately.";
+const KEEP_OWN = "Keep the newer of two entries. Does the merge compare them at all, and as numbers?";
+const AT_ONCE = "Can two adds at once read the same sum? Then one of them is lost.";
 
 export function lostOwn(sums: Sums, answer: number): Cause | undefined {
   const { adds, items, sent } = sums;
@@ -89,16 +91,17 @@ function firstWrong({ adds, items }: Sums, node: string, field: string): Cause |
   const told = since.filter((one) => one.kind === "told" && one.message?.src !== node && one.at < at);
   // It took over the first that was wrong, and has counted on from there.
   const old = told.find((one) => one.number - madeUntil(one.at) === error);
-  if (old?.message !== undefined) {
+  // What its own adds never made is no old sum of its own.
+  if (old?.message && own.some((add) => add.at < old.at && madeUntil(add.at) === old.number)) {
     const numbers = { earlier: old.number, sum: madeUntil(old.at), number };
+    const smaller = `${old.number}` > `${numbers.sum}` ? AS_TEXT : KEEP_OWN;
     return cause(
       { kind: "took back", from: old.message.src, to: node, ...numbers, messages: [idOf(old), message.id] },
-      error > 0 ? FALLING : `${old.number}` > `${numbers.sum}` ? AS_TEXT : "Keep the newer of two sums.",
+      error < 0 ? smaller : FALLING,
     );
   }
   const named = { from: node, to: message.dest, number, sum: madeUntil(at), messages: [message.id] };
-  const advice = "Can two adds at once read the same sum? Then one of them is lost.";
-  return told.length > 0 ? undefined : cause({ kind: "told a wrong sum", ...named }, advice);
+  return told.length > 0 ? undefined : cause({ kind: "told a wrong sum", ...named }, AT_ONCE);
 }
 
 /**
@@ -109,11 +112,10 @@ export function tookOlder({ items }: Sums): Cause | undefined {
   for (const [to, all] of items) {
     const said: { readonly text: string; readonly message: SendEvent }[] = [];
     const heard = new Map<string, SendEvent>();
-    for (const { kind, about, field, part, message } of all) {
+    for (const { kind, about, field, part, number, message } of all) {
       if (kind === "own") heard.clear();
-      // Under the name of a node, two numbers or more.
-      if (about !== to || message === undefined || !/@\.[^.*]+$/.test(field)) continue;
-      const text = printExactJson(part);
+      if (about !== to || message === undefined || !/@(\.[^.*]+)?$/.test(field)) continue;
+      const text = field.endsWith("@") ? `${number}` : printExactJson(part);
       const last = said.at(-1);
       // Of several that say the same, the first did it.
       if (kind === "told" && message.src !== to && !heard.has(text)) heard.set(text, message);
@@ -121,12 +123,9 @@ export function tookOlder({ items }: Sums): Cause | undefined {
       const old = heard.get(text);
       if (last !== undefined && old !== undefined && said.some((one) => one.text === text)) {
         const messages = [last.message.id, old.id, message.id];
-        return cause(
-          { kind: "took an older entry", from: old.src, to, text, before: last.text, messages },
-          numbersIn(text).some((one, place) => one > Number(numbersIn(last.text)[place]))
-            ? "The greater number is only the newer one if none ever falls."
-            : "Compare entries number by number, not as strings.",
-        );
+        const isGreater = numbersIn(text).some((one, place) => one > Number(numbersIn(last.text)[place]));
+        const named = { from: old.src, to, text, before: last.text, messages };
+        return cause({ kind: "took an older entry", ...named }, isGreater ? FALLING : KEEP_OWN);
       }
       said.push({ text, message });
       heard.clear();

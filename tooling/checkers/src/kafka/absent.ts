@@ -12,6 +12,8 @@ import { shown } from "./cases.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 
+const GAP = "How does a poll move to the next page or segment? Are offsets sorted as strings?";
+
 /** @param than an offset behind the message's that the poll showed; undefined if it showed none */
 export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: number | undefined): Cause {
   const { journal, knowledge } = logs;
@@ -41,8 +43,8 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   if (at >= began) return early(node, "received", message.id);
   const time = journal.timeOf(began) - journal.timeOf(at);
   const known: Claim = { kind: "left out", ...named(entry), node, time };
-  const { claims, advice = "" } = whyLeftOut(logs, entry, poll);
-  return { claims: [known, ...claims], advice };
+  const { claims, advice } = whyLeftOut(logs, entry, poll);
+  return { claims: [known, ...claims], advice: advice || (than === undefined ? "" : GAP) };
 }
 
 /** An answer that begins behind the offset for which a client had asked. */

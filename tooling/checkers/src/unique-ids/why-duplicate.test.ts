@@ -49,7 +49,7 @@ test("nodes that take turns, but fewer than there are", () => {
 
 test("a node that repeats itself", () => {
   expect(reason([10, "n0", "n0-5"], [20, "n0", "n0-6"], [30, "n0", "n0-6"])).toBe(
-    "Around then, n0 gave out n0-5, n0-6, n0-6. What makes each id new? A msg_id does not: each client numbers its own requests.",
+    "Around then, n0 gave out n0-5, n0-6, n0-6. What makes each id new? Is a counter never advanced, or is it a msg_id, which clients share?",
   );
 });
 

@@ -52,7 +52,7 @@ function takenTwice({ run, first, second }: Duplicate): Cause | undefined {
       );
     const isOver = type === "write" && previous?.node !== node && previous?.value !== seen?.value;
     const claim = isOver ? overwriting(taken) : undefined;
-    if (claim !== undefined) return cause(claim, "So both reserved the same ids. A cas would have noticed.");
+    if (claim !== undefined) return cause(claim, "Did both reserve the same ids? A cas would have noticed.");
   }
   return undefined;
 }
@@ -91,7 +91,7 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
         ? "Can two requests at once read the same counter, or the same time?"
         : typeof second.id === "number" || /^-?\d+$/.test(second.text)
           ? "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
-          : "What makes each id new? A msg_id does not: each client numbers its own requests.";
+          : "What makes each id new? Is a counter never advanced, or is it a msg_id, which clients share?";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }
 
