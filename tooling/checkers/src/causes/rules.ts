@@ -33,6 +33,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
   },
 
   "only longer lists": {
+    terms: ({ to }) => (to === null ? [{}] : []),
     model:
       () =>
       ({ facts, isOwn }, have) =>
