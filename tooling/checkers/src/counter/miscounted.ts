@@ -56,9 +56,8 @@ function takenForTheSame(sums: Sums, counting: Counting, to: string): Cause | un
     (step) =>
       step.takenFor && step.item.number !== 0 && step.item.number !== step.takenFor.number && isNew(step),
   );
-  // A client's request has only a msg_id. An id that was made of it is quoted from a node's message.
-  const isQuotable = ({ item, takenFor = item }: Step) => markOf(item, name) === markOf(takenFor, name);
-  const taken = all.find((step) => step.item.kind === "told" || isQuotable(step));
+  // A client's request has no such field, so a node's message shows it better.
+  const taken = all.find(({ item }) => item.kind === "told") ?? all[0];
   if (taken?.takenFor === undefined) return undefined;
   const { item, takenFor } = taken;
   const [text = "", before = ""] = [item, takenFor].map((one) => String(markOf(one, name)));

@@ -159,10 +159,12 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     // What was told before and is sent again should not count.
     const last = raw.message(claim, 1);
     const isRepeated = between(raw, last.src, node).some(
-      // The mark may be the same number.
+      // The mark or a counter may be the same number, so it must stand in the same field.
       (one) =>
         one.arrived < last.arrived &&
-        holds({ ...one.body, [name]: null }, number) &&
+        Object.entries(last.body).some(
+          ([field, part]) => field !== name && holds(part, number) && holds(one.body[field], number),
+        ) &&
         hasMark(one, name, mark),
     );
     if (isRepeated) return false;
