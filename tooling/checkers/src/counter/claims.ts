@@ -32,8 +32,8 @@ const markOf = ({ name, text }: Of<"name" | "text">): string =>
 export const COUNTER_CLAIMS = {
   "wrong total": ({ nodes, reads, total, least, most }: WrongTotal): string => {
     const who = nodes.length === 0 ? count(reads, "last read") : listed(nodes);
-    const bound =
-      Number(total) > most ? `at most ${most}` : Number(total) < least ? `at least ${least}` : "other sums";
+    const low = Number(total) < least ? `at least ${least}` : "something else";
+    const bound = Number(total) > most ? `at most ${most}` : low;
     return `${who} answered ${total}, but the adds sum to ${least === most ? least : bound}.`;
   },
   "is the sum of": (c: Of<"nodes" | "number"> & { readonly part: Part }): string =>
@@ -46,7 +46,7 @@ export const COUNTER_CLAIMS = {
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
   "nothing came since":
-    "{from} got an add of {number}. Until {to}'s last answer, nothing came to it from {from} after that, directly or by others.",
+    "{from} got an add of {number}. No later message from it reached {to} in time, directly or via other nodes.",
   "same rows": "In each of {count} messages, the nested objects or lists are copies of each other.",
   "told too often": (c: Of<"to" | "number" | "count" | "size">): string =>
     `Other nodes got ${count(c.size, "add")} of ${c.number}, but ${c.to} received and counted ${c.count}.`,
@@ -61,7 +61,7 @@ export const COUNTER_CLAIMS = {
       ? `${c.from} told ${c.to} of ${c.number} more than once, and ${c.to} added it each time.`
       : `${c.from} told ${c.to} that its adds sum to ${c.earlier}, and later ${c.number}. ${c.to} added both.`,
   "number lost": (c: Of<"from" | "to" | "number"> & { readonly reason: DropReason | null }): string =>
-    `${c.from} told ${c.to} of ${c.number}${c.reason === null ? ", but the message came too late" : HINDRANCES[c.reason]}.`,
+    `${c.from} told ${c.to} of ${c.number}${c.reason === null ? ", but the message never arrived" : HINDRANCES[c.reason]}.`,
   /** What a node was told, and what it has in place of that, with the marks that stand beside them. */
   "kept the wrong sum": (
     c: Of<"from" | "to" | "other" | "earlier" | "number" | "name" | "text" | "before">,

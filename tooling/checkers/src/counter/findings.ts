@@ -86,19 +86,18 @@ function sumsInWords({ adds, items }: Sums): readonly string[] {
 
 function noFinalRead(run: Run, { finalReads }: CounterTotals): readonly Finding[] {
   if (finalReads.length > 0) return [];
-  const advice = run.history.some(({ f }) => f === "read")
-    ? "Find out why the last reads failed."
-    : "The history has adds, and no read.";
+  const hasRead = run.history.some(({ f }) => f === "read");
+  const advice = hasRead ? "Find out why the last reads failed." : "The history has no read.";
   const sentence = "No last read succeeded, so nothing was checked.";
   const because = `Maelstrom calls that valid. ${advice}`;
   return condense(run, "no-final-read", "warning", [{ sentence, because }]);
 }
 
 /** Indeterminate adds can make two different totals acceptable, but not on two nodes after all is quiet. */
-function disagreement(run: Run, { finalReads, wrong }: CounterTotals): readonly Finding[] {
-  const [first] = finalReads;
+function disagreement(run: Run, { finalReads, wrong, acceptable }: CounterTotals): readonly Finding[] {
+  const [first] = acceptable === null || wrong.length > 0 ? [] : finalReads;
   const other = finalReads.find((read) => first !== undefined && read.value !== first.value);
-  if (first === undefined || other === undefined || wrong.length > 0) return [];
+  if (first === undefined || other === undefined) return [];
   const [one, another] = [first, other].map(
     (read) => `${run.carriers.get(read.index)?.node ?? "one"} answered ${totalOf(read)}`,
   );

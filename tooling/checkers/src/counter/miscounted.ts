@@ -66,7 +66,7 @@ function takenForTheSame(sums: Sums, counting: Counting, to: string): Cause | un
     { kind: "taken for the same", ...told, messages: [idOf(takenFor), idOf(item)] },
     isGreatest
       ? "Messages may overtake each other: remember every number, not only the greatest."
-      : "Every client and every node counts from 1, so the id of an add must include their names.",
+      : "Clients and nodes may use the same numbers, so the id of an add must include their names.",
   );
 }
 
