@@ -108,13 +108,15 @@ function firstWrong({ adds, items }: Sums, node: string, field: string): Cause |
  * A node that says of itself what it had said before, since another node sent it just that. No add came to it meanwhile, so nothing but the
  * old message can have changed it: `[2,9]` after `[2,11]`.
  */
-export function tookOlder({ items }: Sums): Cause | undefined {
+export function tookOlder({ adds, items }: Sums): Cause | undefined {
+  // A single sum that can fall may return to an old value by chance.
+  const entry = adds.some(({ delta }) => delta < 0) ? /@\.[^.*]+$/ : /@(\.[^.*]+)?$/;
   for (const [to, all] of items) {
     const said: { readonly text: string; readonly message: SendEvent }[] = [];
     const heard = new Map<string, SendEvent>();
     for (const { kind, about, field, part, number, message } of all) {
       if (kind === "own") heard.clear();
-      if (about !== to || message === undefined || !/@(\.[^.*]+)?$/.test(field)) continue;
+      if (about !== to || message === undefined || !entry.test(field)) continue;
       const text = field.endsWith("@") ? `${number}` : printExactJson(part);
       const last = said.at(-1);
       // Of several that say the same, the first did it.
