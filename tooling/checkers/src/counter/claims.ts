@@ -41,8 +41,7 @@ export const COUNTER_CLAIMS = {
   /** @param c `sum` is the most that the adds made, or the least */
   "beyond all adds": (c: Of<"node" | "number" | "sum"> & { readonly adds: readonly number[] }): string => {
     const bound = `the adds summed to at ${c.number > 0 ? "most" : "least"} ${c.sum}`;
-    const all =
-      c.adds.length === 1 ? `the only add was ${c.adds[0]}` : `the only adds were ${c.adds.join(", ")}`;
+    const all = `only ${c.adds.length === 1 ? "an add" : "adds"} of ${listed(c.adds.map(String))} could count`;
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
   "nothing came since":

@@ -100,7 +100,8 @@ export function countingsIn(sums: Sums, nodes: readonly string[]): readonly Coun
         outcomes.push(outcome);
       }
       const agreeing = sumOf(outcomes.map((one) => one.agreeing));
-      return agreeing >= sumOf(outcomes.map(({ others }) => others)) ? [{ counting, agreeing }] : [];
+      const others = sumOf(outcomes.map((one) => one.others));
+      return agreeing >= Math.max(others, 1) ? [{ counting, agreeing }] : [];
     })
     .sort((one, other) => other.agreeing - one.agreeing)
     .map(({ counting }) => counting);
