@@ -1,7 +1,7 @@
 /** Runs the node whenever something changes. What is shown always belongs to what is worked on, or is marked as older. */
 import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import { parseTrace } from "@gossip-glomers/history";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { shortfallOf } from "../exam.ts";
 import { withCut } from "../options.ts";
 import type { Runs } from "../runner.ts";
@@ -105,7 +105,8 @@ export function useRun(
     const outcome = await runner.run(order);
     if (outcome !== null) give(outcome, performance.now() - began);
   };
-  useEffect(() => {
+  // Not after the next frame: the worker can run while the page is drawn.
+  useLayoutEffect(() => {
     const { started, timer } = last.current;
     clearTimeout(timer);
     if (shown !== null && isSame(shown.work, work)) {
@@ -118,8 +119,8 @@ export function useRun(
     // Nobody waits for what older code does. It may flood the network, or never end.
     if (isTyped) giveUp();
     setRunning(true);
-    const pause = isHalfway.current ? STUCK_MS : PAUSE_MS;
-    last.current.timer = window.setTimeout(start, isTyped ? pause : 0, !isTyped);
+    if (isTyped) last.current.timer = window.setTimeout(start, isHalfway.current ? STUCK_MS : PAUSE_MS, false);
+    else void start(true);
   }, [work]);
   const isOfOther = shown !== null && storyKeyOf(shown.work) !== storyKeyOf(work);
   return {

@@ -32,6 +32,8 @@ const MOST_IN_A_SECOND = 25_000;
 const MOST_REFUSALS = 2000;
 /** A trial that takes longer is ended, with what its trace shows until then. The page itself waits a little longer. */
 const PATIENCE_MS = 15_000;
+/** Every further case of a finding is explained before the page gets the first. A hundred take as long as the run itself. */
+const MOST_CASES = 10;
 
 /** @param stop ends the run at once: what it is told is the outcome */
 export async function run(order: Order, stop: (outcome: Stopped) => void): Promise<Outcome> {
@@ -119,7 +121,10 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   const limits = await limitsOf(order, figuresOf(ending.results), judged.run, judged.header);
   const isGood = page.valid === true && limits.every(({ shortfall }) => shortfall === null);
   const note = isGood ? error.thrown : error.note;
-  const findings = page.findings.map((one) => ({ ...one, story: inJavaScript(one.story, judged.run) }));
+  const findings = page.findings.map(({ story, ...one }) => ({
+    ...one,
+    story: inJavaScript({ ...story, others: story.others.slice(0, MOST_CASES) }, judged.run),
+  }));
   const ofSteps = lines.ofStories(findings, judged.run);
   const [first, ...others] = findings;
   const data = {
