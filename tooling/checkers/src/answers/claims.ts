@@ -15,7 +15,7 @@ export const ANSWER_CLAIMS = {
     `${node} answered init, but not ${type}.`,
   "stopped answering": ({ node, times }: Of<"node" | "times">): string =>
     `${node} stopped answering: ${count(times, "request")} had no answer.`,
-  "first without an answer": "The first was {type} by {client}, {time} before the end of the run.",
+  "first without an answer": "It left {type} by {client} unanswered for {time}.",
   "sent nothing after": "{node} sent nothing at all after that.",
   "still told others": ({ node, times }: Of<"node" | "times">): string =>
     `${node} still sent ${count(times, "message")} to other nodes.`,
@@ -28,7 +28,7 @@ export const ANSWER_CLAIMS = {
   "too few succeeded": ({ times, of, share }: Of<"times"> & { of: number; share: number }): string =>
     `${count(times, "operation")} of ${of} failed, though ${share === 1 ? "every one" : `a share of ${share}`} must succeed.`,
   "first to fail": ({ type, node }: Of<"type"> & { readonly node?: string }): string =>
-    `The first is ${a(type)}${node === undefined ? "" : ` at ${node}`}.`,
+    `The first to fail is ${a(type)}${node === undefined ? "" : ` at ${node}`}.`,
   /** @param claim.reason how it was lost; null if it was not */
   "asked in vain": (
     claim: Of<"node" | "other" | "text"> & { readonly fate: Fate; readonly reason: DropReason | null },

@@ -33,7 +33,7 @@ describe("a node that falls silent", () => {
         kind: "unresponsive",
         severity: "warning",
         summary:
-          "n1 stopped answering: 2 requests had no answer. The first was an echo by c1, 10.0 s before the end of the run. " +
+          "n1 stopped answering: 2 requests had no answer. It left an echo by c1 unanswered for 10.0 s. " +
           "n1 sent nothing at all after that. Does it wait for something, or do its answers stay in a buffer? Flush after each one.",
         at: 3_001_000_000,
         node: "n1",
@@ -71,7 +71,7 @@ describe("a node that falls silent", () => {
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
     script.operation(300, 1, "n0", "echo", "b", { at: 5_300, ...unanswered });
     expect(check(script)[0]?.summary).toMatch(
-      /^n0 answered init, but not echo\..* Does it flush stdout after each answer, and is this the right workload\?$/,
+      /^n0 answered init, but not echo\..* Does its handler send a reply and flush stdout\? Is this the right workload\?$/,
     );
   });
 

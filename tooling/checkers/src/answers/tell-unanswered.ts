@@ -45,7 +45,7 @@ export function tellSilences(run: Run): readonly Finding[] {
 /** So many ids of unanswered requests are told. */
 const MOST_IDS = 5;
 
-const UNKNOWN = "Does it flush stdout after each answer, and is this the right workload?";
+const UNKNOWN = "Does its handler send a reply and flush stdout? Is this the right workload?";
 const BUFFERED = "Does it wait for something, or do its answers stay in a buffer? Flush after each one.";
 
 function tellSilence(run: Run, { node, since, requests }: Silence): readonly Finding[] {

@@ -42,7 +42,8 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
       )[0] ??
       sumOfSome(sums, counter, answer) ??
       neverReached(sums, counter) ??
-      beyondAll(sums) ?? { claims: [], advice: new Set(finals.values()).size > 1 ? DIFFER : AGREE }
+      beyondAll(sums, answer) ??
+      toldRightly(sums, counter) ?? { claims: [], advice: new Set(finals.values()).size > 1 ? DIFFER : AGREE }
     );
   };
 }
@@ -54,16 +55,17 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const some = (...nodes: string[]) => ["some", nodes, (add: Add) => deltaAt(nodes, add)] as const;
   const others = (...nodes: string[]) =>
     ["others", nodes, (add: Add) => add.delta - deltaAt(nodes, add)] as const;
+  const oncePer = (nameOf: (add: Add) => string) => {
+    const firsts = new Map(adds.toReversed().map((add) => [nameOf(add), add]));
+    return (add: Add) => (firsts.get(nameOf(add)) === add ? add.delta : 0);
+  };
   const parts: readonly (readonly [Part, readonly string[], (add: Add) => number])[] = [
     ["above 0", [], ({ delta }) => Math.max(delta, 0)],
     ["without signs", [], ({ delta }) => Math.abs(delta)],
     ["0 as 1", [], ({ delta }) => delta || 1],
     ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
-    [
-      "one per msg_id",
-      [],
-      (add) => (adds.find((one) => nameOf(one) === nameOf(add)) === add ? add.delta : 0),
-    ],
+    ["one per msg_id", [], oncePer(({ node, request }) => `${node} ${bodyField(request, "msg_id")}`)],
+    ["one per amount", [], oncePer(({ node, delta }) => `${node} ${delta}`)],
     some(node),
     ...names.map((name) => others(name)),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
@@ -74,7 +76,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
     if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
-    if (part === "one per msg_id") return areAgreed;
+    if (part.startsWith("one per")) return areAgreed;
     if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
@@ -95,9 +97,8 @@ const DIFFER = "Check how nodes encode, resend and merge what they tell each oth
 const AGREE = "Check how an add is recorded, and how a read computes the sum.";
 const TOO_MUCH = "Does it count its own or resent adds twice, mix up entries, or lose a sign?";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
+const RECEIVER = "Check the merge and the read: is a sum skipped, not stored, or changed?";
 const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
-
-const nameOf = ({ node, request }: Add): string => `${node} ${bodyField(request, "msg_id")}`;
 
 const objectsIn = (part?: ExactJson): ExactJson[] =>
   Object.values(part ?? {}).filter((one) => typeof one === "object");
@@ -153,7 +154,7 @@ export function whyKilled({ run, journal, adds }: Sums, nodes: readonly string[]
 }
 
 /** The first answer that no part of the adds so far can make. */
-function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
+function beyondAll({ adds, items, journal }: Sums, last: number): Cause | undefined {
   const answers = [...items.values()].flat().filter(({ kind }) => kind === "answer");
   for (const { number, about, message, at: asked } of answers.sort((one, other) => one.at - other.at)) {
     const until = message === undefined ? 0 : journal.sent(message);
@@ -165,7 +166,27 @@ function beyondAll({ adds, items, journal }: Sums): Cause | undefined {
     const next = items.get(about)?.find(({ kind, at }) => kind === "sent" && at > asked);
     const messages = [...[next ?? [], told ?? []].flat().map(idOf), message.id];
     const beyond = { kind: "beyond all adds", node: about, number, sum, adds: before, messages } as const;
-    return cause(beyond, Math.abs(number) >= 2 ** 24 ? UNSIGNED : TOO_MUCH);
+    const isOfBytes = Math.abs(number) >= 2 ** 24 || (last - madeBy(adds)) % 256 === 0;
+    return cause(beyond, isOfBytes ? UNSIGNED : TOO_MUCH);
   }
   return undefined;
+}
+
+/** If the last thing that each other node said of itself is right, the mistake is the receiver's. */
+function toldRightly({ adds, items }: Sums, to: string): Cause | undefined {
+  const nodes = [...items.keys()].filter((node) => node !== to);
+  const told = nodes.map((node) => {
+    const all = items.get(to)?.filter(({ about, message }) => about === node && message?.src === node) ?? [];
+    const last = all.filter((one) => one.kind === "told" && one.at === all.at(-1)?.at);
+    const own = adds.filter((add) => add.node === node);
+    const [sum, up] = [madeBy(own), madeBy(own.filter(({ delta }) => delta > 0))];
+    const isThere = (part: number) => part !== 0 && last.some(({ number }) => number === part);
+    return {
+      sums: [[up, up - sum], [sum]].find((parts) => parts.every(isThere)) ?? [],
+      id: last[0]?.message?.id,
+    };
+  });
+  if (nodes.length === 0 || told.some(({ sums }) => sums.length === 0)) return undefined;
+  const [sums, messages] = [told.map((one) => one.sums), told.flatMap(({ id }) => id ?? [])];
+  return cause({ kind: "told rightly", to, nodes, sums, messages }, RECEIVER);
 }

@@ -20,6 +20,7 @@ const PARTS = {
   "0 as 1": "all adds if each 0 counts as 1",
   "not below 0": "all adds if a node's negative balance counts as 0",
   "one per msg_id": "the adds if a node skips each msg_id that it has seen before, even from another client",
+  "one per amount": "the adds if equal adds at one node count only once",
   some: "the adds at {nodes}",
   others: "all adds but those at {nodes}",
 } as const;
@@ -41,11 +42,14 @@ export const COUNTER_CLAIMS = {
   /** @param c `sum` is the most that the adds made, or the least */
   "beyond all adds": (c: Of<"node" | "number" | "sum"> & { readonly adds: readonly number[] }): string => {
     const bound = `the adds summed to at ${c.number > 0 ? "most" : "least"} ${c.sum}`;
-    const all = `only ${c.adds.length === 1 ? "an add" : "adds"} of ${listed(c.adds.map(String))} could count`;
+    const all = `only ${c.adds.length === 1 ? "an add" : "adds"} of ${c.adds.join(", ")} could count`;
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
   "nothing came since":
     "{from} got an add of {number}. No later message from it reached {to} in time, directly or via other nodes.",
+  /** @param c of each node its sum, or what it added and what it subtracted */
+  "told rightly": (c: Of<"to" | "nodes"> & { readonly sums: readonly (readonly number[])[] }): string =>
+    `${c.to} was told the right sums: ${c.nodes.map((node, at) => `${c.sums[at]?.join(" − ")} by ${node}`).join(", ")}.`,
   "same rows": "In each of {count} messages, the nested objects or lists are copies of each other.",
   "told too often": (c: Of<"to" | "number" | "count" | "size">): string =>
     `Other nodes got ${count(c.size, "add")} of ${c.number}, but ${c.to} received and counted ${c.count}.`,
@@ -83,6 +87,8 @@ export const COUNTER_CLAIMS = {
 
   "stored more":
     "By {at}, {node}'s clients had asked it to add {sum}, but {node} had added {number} to what {service} has.",
+  "refused the rest":
+    "{service} refused {count} of {node}'s cas requests. They would have added {number}, exactly what {node} never stored.",
   "last stored": "{node} last stored {number} at {service}, but its own adds sum to {sum}.",
   "stored otherwise": "For an add of {number}, {node} changed {service} from {earlier} to {sum}.",
   "forgot meanwhile":

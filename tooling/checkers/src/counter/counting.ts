@@ -101,7 +101,7 @@ export function countingsIn(sums: Sums, nodes: readonly string[]): readonly Coun
       }
       const agreeing = sumOf(outcomes.map((one) => one.agreeing));
       const others = sumOf(outcomes.map((one) => one.others));
-      return agreeing >= Math.max(others, 1) ? [{ counting, agreeing }] : [];
+      return agreeing >= others && agreeing + nodes.length > 1 ? [{ counting, agreeing }] : [];
     })
     .sort((one, other) => other.agreeing - one.agreeing)
     .map(({ counting }) => counting);

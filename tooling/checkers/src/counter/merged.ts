@@ -33,10 +33,6 @@ function isLike({ adds, items }: Sums, node: string, totalAfter: (item: Item) =>
 /** Whether a node takes over what it is told of another one, in place of what it had. */
 type Merge = (told: Item, had: Item | undefined) => boolean;
 
-/** Texts are compared as texts, be they right or not. */
-const isGreater = (one: number | string, other: number | string): boolean =>
-  typeof one === "number" && typeof other === "number" ? one > other : String(one) > String(other);
-
 /** What a node has of each other one. */
 export function mergedBy(sums: Sums, node: string, field: string): ReadonlyMap<string, Item> | undefined {
   const merges: readonly Merge[] = [
@@ -45,9 +41,10 @@ export function mergedBy(sums: Sums, node: string, field: string): ReadonlyMap<s
     () => true,
     (_, had) => had === undefined,
     ({ number }, had) => had === undefined || `${number}` > `${had.number}`,
-    ...marksAt(sums, field).map((name): Merge => {
-      return ({ marks }, had) => had === undefined || isGreater(marks[name] ?? 0, had.marks[name] ?? 0);
-    }),
+    ...marksAt(sums, field).flatMap((name): readonly Merge[] => [
+      ({ marks }, had) => had === undefined || Number(marks[name]) > Number(had.marks[name]),
+      ({ marks }, had) => had === undefined || String(marks[name]) > String(had.marks[name]),
+    ]),
   ];
   for (const merge of merges) {
     const kept = new Map<string, Item>();

@@ -80,8 +80,19 @@ function ofNode(sums: Sums, all: readonly StoreCall[], node: string): Cause | un
   const stored = sumOf(updates.map(({ isDone, amount }) => (isDone ? amount : 0)));
   if (stored === madeBy(given)) return undefined;
   return (
-    storedWrongly(sums, updates, given) ?? storedMore(sums, updates, given) ?? leftOut(sums, updates, given)
+    storedWrongly(sums, updates, given) ??
+    refusedTheRest(updates, madeBy(given) - stored) ??
+    storedMore(sums, updates, given) ??
+    leftOut(sums, updates, given)
   );
+}
+
+function refusedTheRest(updates: readonly Update[], number: number): Cause | undefined {
+  const refused = updates.filter(({ type, isDone }) => type === "cas" && !isDone);
+  if (refused[0] === undefined || sumOf(refused.map(({ amount }) => amount)) !== number) return undefined;
+  const { node, service, request, answer } = refused[0];
+  const named = { node, service, number, count: refused.length, messages: [request.id, answer.id] };
+  return cause({ kind: "refused the rest", ...named }, "After a refusal, read again and retry.");
 }
 
 /** An add that was not added to what the service had: something else was stored, or each request had been refused. */

@@ -45,12 +45,12 @@ function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">):
   if (name === "") return "";
   if (text === before) return "Each change needs a higher version.";
   if (Number(text) < Number(before)) return "Can the version fall, for example after a restart?";
-  return Number.isNaN(Number(text)) ? AS_TEXT : "";
+  return Number.isNaN(Number(text)) || text < before ? AS_TEXT : "";
 }
 
-const FIRST = "Does it ever replace the first entry it got?";
+const FIRST = "Does it keep the first entry, or the greatest?";
 const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
-const AS_TEXT = "Keep the newer sum. Are numbers compared at all, or as strings, where 10 sorts before 9?";
+const AS_TEXT = "Are numbers compared as strings, or not at all?";
 
 const FALLING = "Does it keep the maximum? If a sum can fall, count increments and decrements separately.";
 const KEEP_OWN = "Keep the newer of two entries. Does the merge compare them at all, and as numbers?";

@@ -39,20 +39,6 @@ describe("checkExceptions", () => {
     expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 answers with error 13, crash: no such file");
   });
 
-  test("an answer that another client had got is told so", () => {
-    const script = new Script();
-    const answer = { type: "init_ok", in_reply_to: 1 };
-    script.message(1, "c9", "n0", { type: "init", msg_id: 1 });
-    script.message(2, "n0", "c9", answer);
-    const message = `Malformed RPC response. This is malformed because /type in the body must be "echo_ok"; replies`;
-    const exception = { class: "clojure.lang.ExceptionInfo", message };
-    script.operation(10, 0, "n0", "echo", "a", { at: 15, type: "info", exception, reply: answer });
-    const [finding] = checkExceptions(runOfEvents(script.events)).findings;
-    expect(finding?.story.because).toMatch(
-      /^That is the answer to c9, whose request to n0 also had msg_id 1\. /,
-    );
-  });
-
   test("says nothing where there are none", () => {
     expect(checkExceptions(runOfEvents([]))).toStrictEqual({ valid: true, result: {}, findings: [] });
   });

@@ -14,11 +14,9 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { type Told, tell } from "../causes/tell.ts";
 import { operationRecord } from "../datum/operation-record.ts";
-import { Journal, typeOf } from "../evidence/journal.ts";
 import { type Anomaly, condenseByNode } from "../finding/condense.ts";
 import { a, beginning, messagesOf, quoted, sentence } from "../finding/phrase.ts";
 import { answerStep, invocationOf, requestStep } from "../finding/steps.ts";
@@ -130,23 +128,6 @@ function unexpected(run: Run, operation: Operation, node: string, message: strin
   };
 }
 
-/** The same answer to another client's request of another type, as a node sends again that knows requests by their numbers alone. */
-function meantForAnother(run: Run, reply: SendEvent, type: string): Cause | undefined {
-  const journal = Journal.of(run);
-  const contentOf = ({ body }: SendEvent) =>
-    printExactJson(isExactRecord(body) ? { ...body, msg_id: null } : body);
-  const first = journal
-    .from(reply.src)
-    .find((one) => one.dest !== reply.dest && one.id < reply.id && contentOf(one) === contentOf(reply));
-  const request = first && journal.requestOf(first);
-  const number = request && bodyField(request, "msg_id");
-  if (request === undefined || typeof number !== "number" || typeOf(request) === type) return undefined;
-  return cause(
-    { kind: "has the same number", client: request.src, node: reply.src, number, messages: [request.id] },
-    "Each client numbers its own requests, so identify a request by both src and msg_id.",
-  );
-}
-
 /**
  * A reply that breaks its schema. Our own client says where and what; Maelstrom says
  * `{:extra disallowed-key}`, `{:id missing-required-key}` or `{:value (not (integer? "3"))}`.
@@ -172,8 +153,7 @@ function malformedReply(run: Run, operation: Operation, node: string, message: s
   if (before !== undefined) {
     const text = beginning(printExactJson((reply && bodyField(reply, "type")) ?? null), 3);
     const advice = 'Unless it is an error, a reply has the type of the request followed by "_ok".';
-    const own = told({ kind: "has another type", ...named, text, before }, advice);
-    return { ...own, ...(reply && meantForAnother(run, reply, operation.f)) };
+    return told({ kind: "has another type", ...named, text, before }, advice);
   }
   const [, name] = /^(?:\/|\{:)([^ ]+) /.exec(reason) ?? [];
   if (name === undefined)

@@ -2,9 +2,9 @@
  * Steps that quote messages. They need no understanding of a node's protocol, so they also serve where no cause is known: a reader who
  * sees what a node asked and was told before its wrong answer often finds the mistake unaided.
  */
-import { isExactRecord, type OperationEvent, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isError, mentions } from "../evidence/content.ts";
-import { isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
+import { type Arrival, isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
@@ -33,7 +33,8 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
     type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
   if (request === message)
     return `${src} asks ${dest} ${type === "read" ? `for ${name}` : `to set ${name} ${change}`}`;
-  if (bodyField(message, "code") === MISSING) return `${src} tells ${dest} that ${name} does not exist`;
+  const start = type === "cas" ? `refuses ${dest}'s cas:` : `tells ${dest} that`;
+  if (bodyField(message, "code") === MISSING) return `${src} ${start} ${name} does not exist`;
   if (typeOf(message) === "error") return `${src} refuses to set ${name} ${change} for ${dest}`;
   if (type !== "read") return `${src} sets ${name} ${change} for ${dest}`;
   return `${src} tells ${dest} that ${name} is ${said(valueIn(message, "value"), null, key)}`;
@@ -84,15 +85,18 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
 
 /** Nothing in a message says for which request it was sent. So a reader is told if the node was handling several. */
 export function overlapNote(run: Run, added: readonly StoryStep[], wrong?: StoryStep): readonly string[] {
-  const { carriers, messages } = run;
-  const quoted = added.flatMap(({ message = -1 }) => messages.get(message) ?? []);
-  const own = carriers.get(wrong?.operation ?? -1);
-  if (own === undefined || !quoted.some((message) => Journal.of(run).requestOf(message))) return [];
-  const began = ({ request = -1 }: OperationEvent) => messages.get(request)?.at ?? Number.NaN;
-  const others = [...carriers.values()].filter((one) => one.node === own.node && one.request !== own.request);
-  return others.some((one) => one.at > began(own) && began(one) < own.at)
-    ? [`${own.node} was also handling other requests, so some of these messages may belong to them.`]
-    : [];
+  const journal = Journal.of(run);
+  const { node = "", client } = run.carriers.get(wrong?.operation ?? -1) ?? {};
+  const quoted = added.flatMap(({ message = -1 }) => run.messages.get(message) ?? []);
+  const questions = quoted.flatMap((one) => journal.requestOf(one) ?? []).filter(({ src }) => src === node);
+  const isOpen = ({ message, at }: Arrival) => {
+    const reply = isClient(message.src) && message.src !== client ? journal.replyTo(message) : undefined;
+    return (
+      reply && questions.some((one) => at < journal.sent(one) && journal.sent(one) < journal.sent(reply))
+    );
+  };
+  const note = `${node} was also handling other requests, so some of these messages may belong to them.`;
+  return questions.length > 0 && journal.to(node).some(isOpen) ? [note] : [];
 }
 
 /** The last message with content from each other node before a wrong answer. Nodes that gossip show their state in it. */

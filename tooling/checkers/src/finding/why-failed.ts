@@ -14,6 +14,7 @@ import type { ClaimOf } from "../causes/claims.ts";
 import type { Told } from "../causes/tell.ts";
 import { Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, storeCalls } from "../evidence/store-calls.ts";
+import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { faultSteps } from "./fault-steps.ts";
@@ -52,7 +53,8 @@ export function whyFailed(run: Run, completion: Operation): Reason {
   const refusal = refusalOf(run, completion);
   if (refusal !== null) {
     const { src = node } = run.messages.get(carrier?.reply ?? -1) ?? {};
-    return { claims: [{ kind: "answered so", node: src, text: refusal }], steps };
+    const advice = createsInVain(run) ? NEVER_CREATED : "";
+    return { ...cause({ kind: "answered so", node: src, text: refusal }, advice), steps };
   }
   const drop = run.drops.get(request?.id ?? -1);
   if (drop?.reason === "down") {
@@ -74,6 +76,14 @@ export function whyFailed(run: Run, completion: Operation): Reason {
   const work = request && whatTookTime(run, request, completion.time);
   return { ...(work ?? cause({ kind: "gave no answer", node })), steps };
 }
+
+const NEVER_CREATED = "lww-kv ignores create_if_not_exists: write the key first, or use lin-kv.";
+const createsInVain = perRun((run) =>
+  storeCalls(run).some(
+    ({ request, answer }) =>
+      bodyField(request, "create_if_not_exists") === true && bodyField(answer, "code") === MISSING,
+  ),
+);
 
 /** Fewer refusals need not take long. */
 const MANY = 10;

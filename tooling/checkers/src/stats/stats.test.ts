@@ -56,7 +56,7 @@ describe("checkStats", () => {
       {
         kind: "never-ok",
         summary:
-          "No generate ever succeeded, of 1 attempt. The first is a generate at n2. n2 gave no answer.",
+          "No generate ever succeeded, of 1 attempt. The first to fail is a generate at n2. n2 gave no answer.",
       },
     ]);
   });
@@ -121,7 +121,7 @@ describe("checkAvailability", () => {
   test("names the first operation that did not succeed", () => {
     expect(checkAvailability(nineOfTen, "total").findings[0]).toMatchObject({
       summary:
-        "1 operation of 10 failed, though every one must succeed. The first is a read. It gave no answer.",
+        "1 operation of 10 failed, though every one must succeed. The first to fail is a read. It gave no answer.",
       operations: [9],
     });
   });

@@ -1,4 +1,5 @@
 /** What is claimed of ids, and the words for it. See ../causes/claims.ts. */
+import type { Of } from "../causes/say.ts";
 import { count, listed, often } from "../finding/phrase.ts";
 import { duration } from "../finding/words.ts";
 
@@ -6,11 +7,7 @@ import { duration } from "../finding/words.ts";
 const EXACT = 1.6e9;
 
 export const ID_CLAIMS = {
-  "given out again": (id: {
-    readonly nodes: readonly string[];
-    readonly text: string;
-    readonly count: number;
-  }): string => {
+  "given out again": (id: Of<"nodes" | "text" | "count">): string => {
     const { nodes, text } = id;
     if (nodes.length > 2) return `${nodes.length} nodes gave out the same id, ${text}.`;
     if (nodes.length === 2) return `${listed(nodes)} both gave out the id ${text}.`;
@@ -24,11 +21,7 @@ export const ID_CLAIMS = {
     count,
     text,
     time,
-  }: {
-    readonly count: number;
-    readonly text: string;
-    readonly time: number;
-  }): string =>
+  }: Of<"count" | "text" | "time"> & { readonly unit: number }): string =>
     `All ${count} ids contain the time${text === "seconds" || time < 5e8 ? ` in ${text}` : ""}${time > EXACT ? `, give or take ${duration(time)}` : ""}.`,
   "are drawn": "The numbers in all {count} ids lie between {earlier} and {number}, in no order.",
 
@@ -37,16 +30,11 @@ export const ID_CLAIMS = {
     "{service} refused {node}'s cas from {before} to {text}. {node} gave out the id anyway.",
 
   /** What two nodes gave out, one id after the other, where the same came. */
-  "gave around": (ids: {
-    readonly from: string;
-    readonly before: string;
-    readonly to: string;
-    readonly text: string;
-  }): string =>
+  "gave around": (ids: Of<"from" | "before" | "to" | "text">): string =>
     ids.before === ids.text
       ? `Around that id, ${ids.from} and ${ids.to} both gave out ${ids.text}.`
       : `Around that id, ${ids.from} gave out ${ids.before}, and ${ids.to} gave out ${ids.text}.`,
-  "share ids": (ids: { readonly nodes: readonly string[]; readonly count: number }): string => {
+  "share ids": (ids: Of<"nodes" | "count">): string => {
     const givers = ids.nodes.length === 2 ? `both ${listed(ids.nodes)}` : "several nodes";
     return `${count(ids.count, "id")} came from ${givers}, and none twice from one node.`;
   },

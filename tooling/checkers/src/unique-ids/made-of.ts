@@ -27,8 +27,7 @@ const UNITS = new Map([
 ]);
 
 /** Whatever grows by a thousand each second for so long is a clock. */
-const LONG = 4;
-const EXACT = 1.6;
+const LONG = 3;
 
 /** The least and the greatest number of the ids; two of them, as soon as they are known to be further apart than `limit`. */
 function rangeOf(all: readonly Given[], numberOf: (given: Given) => number, limit = Number.MAX_VALUE) {
@@ -47,14 +46,19 @@ export const holdTime: Why = ({ all, givers, ones, first }) => {
     const numberOf = ({ numbers }: Given) => numbers()[place] ?? Number.NaN;
     // The time at which a node began does not change.
     if (ones.every((one) => Object.is(numberOf(one), numberOf(first)))) continue;
-    for (const [unit, text] of UNITS) {
+    // At 1,000 requests a second a counter grows like a clock, but in equal steps.
+    const steps = new Set(ones.slice(1).map((one, turn) => numberOf(one) - numberOf(ones[turn] ?? one)));
+    const pace = (numberOf(ones.at(-1) ?? first) - numberOf(ones[0] ?? first)) / length;
+    // Snowflake ids have milliseconds in their upper bits.
+    const shifted = [1e3 * 2 ** Math.max(Math.round(Math.log2(pace / 1e3)), 0), "milliseconds"] as const;
+    for (const [unit, text] of [shifted, ...UNITS]) {
       // In seconds. The run itself begins at 0.
       const [least, most] = rangeOf(all, (given) => numberOf(given) / unit - given.time / 1e9, 60);
       const isSince1970 = least > 1.4e9 && most < 3e9 && most - least < 60;
-      const isClock = unit > 1 && length > LONG && most - least < EXACT;
+      const isClock = unit > 1 && length > LONG && steps.size > LONG && most - least < length / 20;
       if (isSince1970 || isClock)
         return cause(
-          { kind: "hold the time", count: all.length, text, time: 1e9 * (most - least) },
+          { kind: "hold the time", count: all.length, text, unit, time: 1e9 * (most - least) },
           `Add ${whatIsMissing(givers)} to the id.`,
         );
     }

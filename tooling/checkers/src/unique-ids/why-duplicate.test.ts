@@ -64,13 +64,16 @@ test("the time is told with what the ids lack", () => {
 
 test("the time from another year on, or with letters", () => {
   const ids = (idAt: (ms: number) => string) => {
-    const given = Array.from({ length: 12 }, (_, i): Given => [500 * i + 10, "n0", idAt(500 * i)]);
-    return reason(...given, [5_512, "n0", idAt(5_500)]);
+    const times = Array.from({ length: 12 }, (_, i) => 500 * i + i * (11 - i));
+    return reason(...times.map((ms): Given => [ms + 10, "n0", idAt(ms)]), [5_512, "n0", idAt(5_500)]);
   };
   const because = "All 13 ids contain the time in milliseconds. Add a counter to the id.";
   expect(ids((ms) => `${220301385419 + ms}-n0`)).toBe(because);
   expect(ids((ms) => `n0-${(1798133773708 + ms).toString(36)}`)).toBe(because);
-  expect(ids((ms) => `n0-${ms / 500}`)).not.toContain("contain the time");
+  expect(ids((ms) => `n0-${(220301385419 + ms) * 4096}`)).toBe(because);
+  expect(ids((ms) => `n0-${Math.round(ms / 500)}`)).not.toContain("contain the time");
+  // A counter that happens to grow by 1,000 a second.
+  expect(ids((ms) => `n0-${500 * Math.round(ms / 500)}`)).not.toContain("contain the time");
 });
 
 test("the time with chance in it", () => {

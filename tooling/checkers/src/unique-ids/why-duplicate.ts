@@ -90,7 +90,9 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
       : second.asked < first.time
         ? "Can two requests at once read the same counter, or the same time?"
         : typeof second.id === "number" || /^-?\d+$/.test(second.text)
-          ? "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
+          ? ones.every(({ number }) => number >= 2 ** 24 && Math.fround(number) === number)
+            ? "Is the id a 32-bit float at some point? Those cannot hold every integer above 2^24."
+            : "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
           : "What makes each id new? Is a counter never advanced, or is it a msg_id, which clients share?";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }

@@ -75,7 +75,9 @@ const storedBy = (
 /** Whether a name and what stands there are in a message; in a list, numbers have no name. */
 const hasMark = ({ body }: Pick<RawMessage, "body">, name: string, mark: string): boolean => {
   const place = /^\d+$|^#$/.test(name) ? "" : `"${name}":`;
-  const said = text(body).replace(/[,}\]]/g, " $&");
+  const said = text(body)
+    .replace(/"(-?\d+):(-?\d+)"/g, "[$1,$2]")
+    .replace(/[,}\]]/g, " $&");
   return [mark, JSON.stringify(mark)].some((one) =>
     said.includes(`${place}${one.replace(/[,}\]]/g, " $&")} `),
   );
@@ -135,6 +137,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
           return [...new Map(latestFirst.map(({ body }) => [body.msg_id, Number(body.delta)])).values()];
         }),
       ),
+      "one per amount": sum(raw.nodes.flatMap((node) => [...new Set(deltas(raw, node))])),
       some,
       others: sum(deltas(raw)) - some,
     }[part];
@@ -212,6 +215,26 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       .map(({ body }) => body.to ?? body.value);
     return stored.findLast(Number.isInteger) === number && sum(deltas(raw, node)) === total;
   },
+  "refused the rest": (claim, raw) => {
+    const refused = between(raw, claim.node, claim.service).filter(
+      (one) => one.body.type === "cas" && isRefused(raw, one),
+    );
+    return (
+      refused.length === claim.count &&
+      sum(refused.map(({ body }) => body.to - (body.from ?? 0))) === claim.number &&
+      sum(deltas(raw, claim.node)) - storedBy(raw, claim, END) === claim.number
+    );
+  },
+  "told rightly": (claim, raw) =>
+    claim.nodes.length === claim.sums.length &&
+    claim.nodes.every((node, place) => {
+      const { src, dest, arrived, body } = raw.message(claim, place);
+      const [up = 0, down = 0] = claim.sums[place] ?? [];
+      const isRight =
+        up - down === sum(deltas(raw, node)) && holds(body, up) && (down === 0 || holds(body, down));
+      const isInTime = arrived < (lastAnswer(raw, claim.to)?.asked ?? 0);
+      return src === node && dest === claim.to && isInTime && isRight;
+    }),
   "same rows": ({ count }, raw) => {
     const tables = raw.messages
       .filter(({ src, dest }) => isNode(src) && isNode(dest))

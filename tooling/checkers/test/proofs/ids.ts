@@ -50,9 +50,9 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
   },
   "are floats": ({ number }, raw) =>
     idsIn(raw).some(({ value }) => 2 ** (Math.floor(Math.log2(Number(value))) - 52) === number),
-  "hold the time": ({ count, text, time }, raw) => {
-    const perSecond =
-      { seconds: 1, milliseconds: 1e3, microseconds: 1e6, nanoseconds: 1e9 }[text] ?? Number.NaN;
+  "hold the time": ({ count, text, unit: perSecond, time }, raw) => {
+    const plain = { seconds: 1, milliseconds: 1e3, microseconds: 1e6, nanoseconds: 1e9 }[text] ?? Number.NaN;
+    if (!Number.isInteger(Math.log2(perSecond / plain))) return false;
     const all = idsIn(raw);
     const isTime = (place: number, base: number) => {
       const begins = all.map(({ text, at }) => {

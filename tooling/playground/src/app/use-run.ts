@@ -119,7 +119,8 @@ export function useRun(
     // Nobody waits for what older code does. It may flood the network, or never end.
     if (isTyped) giveUp();
     setRunning(true);
-    if (isTyped) last.current.timer = window.setTimeout(start, isHalfway.current ? STUCK_MS : PAUSE_MS, false);
+    if (isTyped)
+      last.current.timer = window.setTimeout(start, isHalfway.current ? STUCK_MS : PAUSE_MS, false);
     else void start(true);
   }, [work]);
   const isOfOther = shown !== null && storyKeyOf(shown.work) !== storyKeyOf(work);
