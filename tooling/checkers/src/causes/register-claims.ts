@@ -27,27 +27,27 @@ export const REGISTER_CLAIMS = {
     `${did(wrong, key)}, which contradicts other answers about it.`,
   "no order of several": "No order that fits the requests' times explains {count} answers about key {key}.",
   "did in turn": ({ deeds }: { readonly deeds: readonly Done[] }): string =>
-    `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}: no order of all requests fits both what these found and when.`,
+    `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}, but no order fits both their results and their times.`,
   "nobody wrote it again": "No change to {content} was confirmed in between.",
 
   "never refused": "{count} changes {text} were confirmed, and not one got error 22.",
   "confirmed meanwhile":
-    "While {node} still had a cas from {before} to answer, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
+    "While a cas from {before} was pending at {node}, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
 
   "answered alone": "While it handled the {text}, {node} made no round trip to another node.",
   "sent nothing since": "{from} had not told {to} that key {key} was now {content}.",
-  "told too late for it": `{from}'s "{name}" reached it only after the client's request.`,
-  "lost on its way to it": `{from}'s "{name}" to it was lost.`,
+  "told too late for it": `{from}'s "{name}" reached {to} only after the client's request.`,
+  "lost on its way to it": `{from}'s "{name}" to {to} was lost.`,
   "two owners": "Nodes pass requests on to each other, but {nodes} each carried out changes of key {key}.",
 
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 
+  "read back": "Before it answered, {node} changed {name} and read it back, but {by} had changed it again.",
   "refused yet done": (c: Of<"node" | "text"> & { readonly isSeen: boolean }): string =>
     `${c.node} refused to ${c.text}, but ${c.isSeen ? "that value appeared" : "the change was accepted"}.`,
   "another did it":
     "Its error {number} promises that nothing changed, but {node} had already sent the change to {other}.",
-  "was refused": "But {node} refused one with error {number}.",
-  "did it once": "{node} asked {other} more than once, and got both an error and a reply without one.",
+  "did it once": "{node} asked {other} more than once, and {other} replied both with and without an error.",
 } as const;
 
 /** Who confirms a change need not have made it. */

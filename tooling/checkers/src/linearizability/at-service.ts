@@ -9,7 +9,7 @@ import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { bodyField, type Run } from "../run/run.ts";
-import { type Deed, held } from "./deeds.ts";
+import { type Deed, held, idsOf } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
 function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCall[] {
@@ -56,6 +56,19 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
       : undefined;
   if (f !== "read" || put === undefined || isSameDatum(needs, newer?.makes)) return null;
   return didNotAsk(run, deed.end, put.request, deed.handling.request) ?? null;
+}
+
+/** A node that reads a key back after it has changed it may find a later change, and answer for that one. */
+export function whyReadBack(run: Run, deed: Deed): Cause | null {
+  const calls = deed.f === "cas" && deed.handling !== null ? callsFor(run, deed) : [];
+  const [own, read] = [calls.findLast(({ type, isDone }) => type !== "read" && isDone), calls.at(-1)];
+  const later = read?.type === "read" && read.key === own?.key ? read.previous : undefined;
+  if (!own || !read || !later || later === own || own.heardAt > read.request.at) return null;
+  const messages = [...idsOf(deed).messages, own.answer.id, later.answer.id, read.answer.id];
+  return cause(
+    { kind: "read back", node: deed.node, name: read.key, by: later.node, messages },
+    "Does it take its answer from that read, instead of from its own change?",
+  );
 }
 
 /** A change that a service refused each time, and that was confirmed all the same. */

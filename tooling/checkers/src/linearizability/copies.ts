@@ -102,7 +102,7 @@ function twoOwners(run: Run, old: Deed, newer: Deed): Cause | null {
   const nodes = changes.map(({ node }) => node);
   return cause(
     { kind: "two owners", nodes, key: shown(old.key), ...idsOf(...changes) },
-    "All must find the same owner; a hash may differ from process to process.",
+    "Do all compute the same owner, from the same list of nodes and with a stable hash?",
   );
 }
 
@@ -132,9 +132,9 @@ function newsOf(run: Run, old: Deed, newer: Deed): Claim | null {
     inOrder.find((message) => tells(message, change)) ??
     (areLate ? inOrder.find(({ src }) => src === from) : undefined);
   if (first === undefined || arrived(first) < asked) return null;
-  const isLost = run.drops.has(first.id);
+  const isLost = !run.deliveries.has(first.id);
   // What was still under way when the run ended never reached it.
-  if (!isLost && !run.deliveries.has(first.id)) return null;
+  if (isLost && !run.drops.has(first.id)) return null;
   const kind = isLost ? "lost on its way to it" : "told too late for it";
-  return { kind, from: first.src, name: typeOf(first), messages: [...messages, first.id] };
+  return { kind, from: first.src, to, name: typeOf(first), messages: [...messages, first.id] };
 }

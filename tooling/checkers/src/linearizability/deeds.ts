@@ -23,6 +23,7 @@ export interface Deed extends Access {
   /** What a write or a cas was to put there, done or not; null for a read. */
   readonly wish: Datum;
   readonly outcome: Operation["type"];
+  readonly invocation: Operation;
   /** The completion, or the invocation of what has none. */
   readonly end: Operation;
   /** The node that did it, or the client's process where no trace tells. */
@@ -54,7 +55,7 @@ export const deedsIn: (run: Run) => readonly Deed[] = perRun((run) => {
     const handling = lazily(() => handlingOf(run, end));
     const { request, reply, node } = run.carriers.get(end.index) ?? {};
     return {
-      ...{ f, key, wish, outcome, end, from, to },
+      ...{ f, key, wish, outcome, invocation, end, from, to },
       ...(effectOf(f, content) ?? { needs: undefined, makes: undefined }),
       request: run.messages.get(request ?? -1),
       reply: run.messages.get(reply ?? -1),

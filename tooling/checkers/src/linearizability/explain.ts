@@ -5,12 +5,12 @@ import type { Claim } from "../causes/claims.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { isService, Journal } from "../evidence/journal.ts";
 import { shown } from "../finding/words.ts";
-import { bodyField, type Run } from "../run/run.ts";
-import { whyAtService, whyRefusalIgnored } from "./at-service.ts";
+import type { Run } from "../run/run.ts";
+import { whyAtService, whyReadBack, whyRefusalIgnored } from "./at-service.ts";
 import { consultedFor, whyOld } from "./copies.ts";
 import { type Deed, deedsIn, idsOf, refusalOf } from "./deeds.ts";
 import { admitsOrder, fewestWithoutOrder } from "./order.ts";
-import { FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
+import { refusedYetDone } from "./refused.ts";
 import { cameBetween, doneAgain } from "./repeated.ts";
 import { doneBy, type Explained, story, tellRefused } from "./tell.ts";
 
@@ -28,8 +28,7 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   if (refused !== null) return refused;
   const [ignored] = told.flatMap((deed) => whyRefusalIgnored(run, deed) ?? []);
   if (ignored !== undefined) return story(run, ofKey, told, wrong, ignored);
-  const newer = told.at(-2);
-  const change = newer?.makes === undefined ? newer && makerOf(all, newer) : newer;
+  const change = makerOf(all, told.at(-2));
   // The mistake may have been made by whoever put the values there.
   const isMaker = ({ wish, from }: Deed) =>
     told.some((deed) => deed.needs !== undefined && from < deed.to && isSameDatum(wish, deed.needs));
@@ -61,12 +60,11 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   if (reason !== null) return story(run, ofKey, told, wrong, reason);
   // Of two answers, either may be the old one.
   for (const old of told.length === 2 ? told.toReversed() : []) {
-    const other = told.find((deed) => deed !== old);
-    const change = other?.makes === undefined ? other && makerOf(all, other) : other;
+    const change = makerOf(all, old === wrong ? told[0] : wrong);
     const why = change && change.done < old.asked ? whyOld(run, old, change) : null;
     if (why !== null) return story(run, ofKey, told, old, why);
   }
-  return story(run, ofKey, told, wrong, plainly(run, ofKey, told));
+  return story(run, ofKey, told, wrong, whyReadBack(run, wrong) ?? plainly(run, ofKey, told));
 }
 
 /**
@@ -83,11 +81,11 @@ function replacing(all: readonly Deed[], old: Deed): Deed | undefined {
   return isCopy && isOneNode && !changes.some(isThere) ? last : undefined;
 }
 
-/** The last change that may have put the value there which an operation found. */
-function makerOf(all: readonly Deed[], { needs, to }: Deed): Deed | undefined {
-  return all.findLast(
-    ({ makes, from }) => from < to && makes !== undefined && needs !== undefined && isSameDatum(makes, needs),
-  );
+/** A change itself, or the last one that may have put the value there which an operation found. */
+function makerOf(all: readonly Deed[], deed: Deed | undefined): Deed | undefined {
+  if (deed === undefined || deed.makes !== undefined) return deed;
+  const { needs, to } = deed;
+  return all.findLast(({ makes, from }) => from < to && makes !== undefined && isSameDatum(makes, needs));
 }
 
 /** So often a change of one kind must have been confirmed. */
@@ -147,7 +145,7 @@ function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]): Cau
   const messages = [...idsOf(change, cas).messages, cas.reply?.id ?? []].flat();
   return cause(
     { kind: "confirmed meanwhile", node: cas.node, other: change.node, ...values, messages },
-    "Compare and set in one step: finish one change of a key before the next begins.",
+    "Did it compare with an old value? Compare and set in one step.",
   );
 }
 
@@ -160,31 +158,16 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
   if (more.length > 0 || other.to > wrong.from)
     return cause({ kind: "did in turn", deeds: told.map(doneBy), ...idsOf(...told) });
   const { needs = null } = wrong;
-  const again = ofKey.filter(
-    ({ end, wish, from, to }) =>
-      end !== wrong.end && isSameDatum(wish, needs) && from < wrong.to && to > other.from,
-  );
+  const isAgain = ({ end, wish, from, to, outcome }: Deed) =>
+    outcome === "ok" && end !== wrong.end && isSameDatum(wish, needs) && from < wrong.to && to > other.from;
   const advice =
     wrong.node === other.node ? `Does ${wrong.node} store every change, and find the newest?` : "";
-  if (again.some(({ outcome }) => outcome === "ok")) return { claims: [], advice };
+  if (ofKey.some(isAgain)) return { claims: [], advice };
   const content = shown(needs);
   const never: Claim = { kind: "nobody wrote it again", content, ...idsOf(other, wrong) };
-  for (const deed of again) {
-    const code = deed.outcome === "fail" && deed.reply ? Number(bodyField(deed.reply, "code")) : null;
-    // To refuse a cas is right where another value is there than it expects.
-    const isRight = FOUND_OTHERWISE.includes(code ?? 0) && !isSameDatum(deed.needs, other.makes);
-    if (code === null || isRight || deed.done < other.from) continue;
-    const messages = [deed.request, deed.reply].flatMap((message) => message?.id ?? []);
-    const refused: Claim = { kind: "was refused", node: deed.node, number: code, messages };
-    return { claims: [never, refused], advice: "Was it applied anyway, there or at another node?" };
-  }
   const isOwn = wrong.f === "read" && other.f !== "read" && wrong.node === other.node;
-  const isAlone =
-    isOwn &&
-    wrong.handling !== null &&
-    consultedFor(run, wrong).length === 0 &&
-    cameBetween(run, other, wrong).length === 0;
-  return isAlone
+  const isAlone = isOwn && wrong.handling !== null && consultedFor(run, wrong).length === 0;
+  return isAlone && !cameBetween(run, other, wrong)
     ? {
         claims: [never, { kind: "answered alone", text: "read", node: wrong.node, ...idsOf(wrong) }],
         advice: "Do reads and changes use the same copy?",

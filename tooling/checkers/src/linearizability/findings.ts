@@ -1,18 +1,18 @@
 /** What there is to say of the registers of lin-kv: the faults, and what Maelstrom is silent about. */
 
-import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, isVector, type SendEvent } from "@gossip-glomers/history";
+import { didNotAsk } from "../causes/service.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { actorOf } from "../evidence/handling.ts";
 import { isService } from "../evidence/journal.ts";
-import { condense } from "../finding/condense.ts";
+import { type Anomaly, condense } from "../finding/condense.ts";
 import { count, seconds, sentence } from "../finding/phrase.ts";
 import { answerStep, requestStep } from "../finding/steps.ts";
 import { before, shown } from "../finding/words.ts";
 import { getOrAdd } from "../get-or-add.ts";
-import { pairCalls } from "../run/calls.ts";
 import { bodyField, type Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
-import { deedsIn } from "./deeds.ts";
+import { type Deed, deedsIn, refusalOf } from "./deeds.ts";
 import { explainRegister, ZERO_IS_FALSE } from "./explain.ts";
 import { FOUND_OTHERWISE, refusedYetDone } from "./refused.ts";
 import { type Explained, tellRefused } from "./tell.ts";
@@ -24,6 +24,7 @@ export function findingsOf(run: Run, registers: readonly Register[]): readonly F
     ...broken(run, registers),
     ...undecided(run, registers),
     ...nulls(run),
+    ...readsTakenForCas(run),
     ...(registers.every(({ valid }) => valid === true)
       ? [...missingKeys(run), ...unnoticedRefusals(run), ...onlyCasIsMissing(run)]
       : []),
@@ -81,39 +82,57 @@ function nulls(run: Run): readonly Finding[] {
 
 /** A read that finds no key has failed for Knossos, and says nothing. But no key ever goes away. */
 function missingKeys(run: Run): readonly Finding[] {
-  const written = new Map<Identity, Operation>();
-  const anomalies = pairCalls(run.history)
-    .flatMap(({ invocation, completion }) => (completion === null ? [] : [{ invocation, completion }]))
-    .sort((one, other) => one.completion.index - other.completion.index)
-    .flatMap(({ invocation, completion }) => {
-      const { f, type, value } = completion;
-      const [key = null] = isVector(value) ? value : [];
-      const write = written.get(identityOf(key));
-      // The last change says most: a node may take its 0 for nothing.
-      if (f !== "read" && type === "ok") written.set(identityOf(key), completion);
-      const isLate = write !== undefined && write.index < invocation.index;
-      if (f !== "read" || !isLate || !isMissing(completion)) return [];
-      const [node, other] = [actorOf(run, completion), actorOf(run, write)];
-      const made = shown([write.value].flat(2).at(-1) ?? null);
-      return [
-        {
-          sentence: `${node} did not find key ${shown(key)}, which had been written.`,
-          because: `${sentence(before(invocation.time - write.time))}, ${other} had confirmed a change to ${made}. ${made === "0" ? `${ZERO_IS_FALSE} ` : ""}Maelstrom ignores reads that fail.`,
-          at: completion.time,
-          operations: [write.index, completion.index],
-          steps: [write, completion].flatMap((operation) => [
-            requestStep(run, operation),
-            answerStep(run, operation, { isWrong: operation === completion }),
-          ]),
-        },
-      ];
-    });
+  const written = new Map<Identity, Deed>();
+  const byEnd = deedsIn(run).toSorted((one, other) => one.end.index - other.end.index);
+  const anomalies = byEnd.flatMap((deed) => {
+    const { f, key, invocation, end } = deed;
+    const write = written.get(identityOf(key));
+    // The last change says most: a node may take its 0 for nothing.
+    if (f !== "read" && deed.outcome === "ok") written.set(identityOf(key), deed);
+    if (f !== "read" || !write || write.to > deed.from || refusalOf(deed) !== "key-does-not-exist") return [];
+    return () => {
+      const advice = write.wish === 0 ? ZERO_IS_FALSE : didNotAsk(run, end)?.advice;
+      // These are the clients' times. A node behind a forwarder answered the one earlier, and got the other later.
+      const fact = `${sentence(before(invocation.time - write.end.time))} the read began, a change to ${shown(write.wish)} had been confirmed to a client.`;
+      const because = [fact, advice ?? [], IGNORED].flat().join(" ");
+      return refusedRead(run, deed, `did not find key ${shown(key)}, which had been written`, because, write);
+    };
+  });
   return condense(run, "missing-key", "warning", anomalies);
 }
 
-function isMissing({ error = null }: Operation): boolean {
-  const [kind] = isVector(error) ? error : [];
-  return kind instanceof Keyword && kind.name === "key-does-not-exist";
+const IGNORED = "Maelstrom ignores reads that fail.";
+
+/** Error 22 says that a cas found another value. A read expects none. */
+function readsTakenForCas(run: Run): readonly Finding[] {
+  const because = `Only a cas has a precondition; a missing key is error 20. Is this the answer to another request? ${IGNORED}`;
+  const anomalies = deedsIn(run)
+    .filter((deed) => deed.f === "read" && refusalOf(deed) === "precondition-failed")
+    .map(
+      (read) => () =>
+        refusedRead(run, read, `answered a read of key ${shown(read.key)} with error 22`, because),
+    );
+  return condense(run, "impossible-read", "warning", anomalies);
+}
+
+const codeOf = (reply: SendEvent | undefined): number => Number(reply && bodyField(reply, "code"));
+
+function refusedRead(run: Run, read: Deed, text: string, because: string, ...earlier: Deed[]): Anomaly {
+  // A forwarder may turn any error that it gets into another one.
+  const isPassedOn = read.handling?.forwards.every(
+    ({ reply }) => !reply || codeOf(reply) === codeOf(read.reply),
+  );
+  const ends = [...earlier, read].map(({ end }) => end);
+  return {
+    sentence: `${isPassedOn === false ? read.reply?.src : read.node} ${text}.`,
+    because,
+    at: read.end.time,
+    operations: ends.map(({ index }) => index),
+    steps: ends.flatMap((end) => [
+      requestStep(run, end),
+      answerStep(run, end, { isWrong: end === read.end }),
+    ]),
+  };
 }
 
 /** Who builds a store step by step has reads and writes long before cas, and wants to know whether they are right. */
@@ -121,7 +140,7 @@ function onlyCasIsMissing(run: Run): readonly Finding[] {
   const done = (type: string, f: string) =>
     run.history.some((operation) => operation.type === type && operation.f === f);
   if (!done("invoke", "cas") || done("ok", "cas") || !done("ok", "read") || !done("ok", "write")) return [];
-  const because = "The run fails only because no cas ever succeeded.";
+  const because = "But no cas ever succeeded, and that alone fails a run.";
   return condense(run, "linearizable-without-cas", "warning", [
     { sentence: "Reads and writes are linearizable.", because },
   ]);
@@ -130,7 +149,7 @@ function onlyCasIsMissing(run: Run): readonly Finding[] {
 /** Changes that were refused and yet made, in a run where no client happened to notice. */
 function unnoticedRefusals(run: Run): readonly Finding[] {
   const anomalies = deedsIn(run).flatMap((deed) => {
-    if (FOUND_OTHERWISE.includes(Number(deed.reply && bodyField(deed.reply, "code")))) return [];
+    if (FOUND_OTHERWISE.includes(codeOf(deed.reply))) return [];
     const refused = refusedYetDone(run, deed);
     // No read confirms it here. A node that merely accepts a proposal has not applied it, but one that does the work of others has.
     const { dest = "" } = refused?.done.request ?? {};

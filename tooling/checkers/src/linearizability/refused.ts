@@ -4,7 +4,7 @@ import { isSameDatum } from "../datum/identity.ts";
 import { contentOf, isError } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { type Place, Places } from "../evidence/places.ts";
-import { isNameOf } from "../evidence/store-calls.ts";
+import { isNameOf, unpacked } from "../evidence/store-calls.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import { type Deed, deedsIn, held } from "./deeds.ts";
@@ -107,7 +107,8 @@ export const mayTell: (run: Run) => (message: SendEvent, change: Pick<Deed, "key
   });
 
 /** All that is in a message, with the names of fields; of a name like `reg-9` only the number. */
-function partsOf(part: ExactJson | undefined): readonly string[] {
+function partsOf(packed: ExactJson | undefined): readonly string[] {
+  const part = unpacked(packed);
   if (isExactList(part)) return part.flatMap(partsOf);
   if (isExactRecord(part)) return Object.entries(part).flatMap(([name, item]) => [name, ...partsOf(item)]);
   return [typeof part === "string" ? (/\d+$/.exec(part)?.[0] ?? part) : String(part)];

@@ -1,5 +1,4 @@
 /** Changes that were carried out again, since the node that a client had asked sent them several times: to the owner of the key, or to a service. */
-import type { SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { contentOf } from "../evidence/content.ts";
@@ -45,16 +44,11 @@ export function doneAgain(run: Run, ofKey: readonly Deed[], told: readonly Deed[
   );
 }
 
-/** What reached a node between two answers of its own, and may have put the value there that the second one shows. */
-export function cameBetween(
-  run: Run,
-  other: Deed,
-  { node, key, needs = null, done }: Deed,
-): readonly SendEvent[] {
-  return Journal.of(run)
-    .to(node)
-    .filter(({ at }) => at > other.done && at < done)
-    .flatMap(({ message }) =>
-      isBetweenNodes(message) && asksFor(message, { key, wish: needs }) ? message : [],
-    );
+/** Whether a message reached a node between two answers of its own that may have put the value there which the second one shows. */
+export function cameBetween(run: Run, other: Deed, { node, key, needs: wish = null, done }: Deed): boolean {
+  const heard = Journal.of(run).to(node);
+  return heard.some(
+    ({ at, message }) =>
+      at > other.done && at < done && isBetweenNodes(message) && asksFor(message, { key, wish }),
+  );
 }

@@ -1,5 +1,5 @@
 /** What a verdict on registers says: evidence, budget, keys. */
-import { type Operation, printEdn } from "@gossip-glomers/history";
+import { keyword, type Operation, printEdn } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey } from "../../src/linearizability/by-key.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
@@ -78,6 +78,19 @@ describe("a register", () => {
       0 ok     read  [0 1]`);
     const [finding] = checkLinearizableByKey(runOfHistory(history)).findings;
     expect(finding?.story.headline).toBe("process 0 read 1 from key 0 after a cas from 1 to 3.");
+  });
+
+  test("a read that is answered with error 22 passes, with a warning", () => {
+    const history = historyOf(`
+      0 invoke read [0 nil]
+      0 fail   read [0 nil]`).map((one) =>
+      one.type === "fail" ? { ...one, error: [keyword("precondition-failed"), "no"] } : one,
+    );
+    const { valid, findings } = checkLinearizableByKey(runOfHistory(history));
+    expect(valid).toBe(true);
+    expect(findings.map(({ severity, story }) => [severity, story.headline])).toEqual([
+      ["warning", "process 0 answered a read of key 0 with error 22."],
+    ]);
   });
 
   test("a failed operation did not happen", () => {

@@ -104,7 +104,8 @@ function isAlone(raw: Raw, event: OperationEvent | undefined, node: string, f: s
   return event?.op.f === f && dealtWith(raw, event, node) && heardFor(raw, event, node).length === 0;
 }
 
-const isLost = (raw: Raw, { id }: RawMessage): boolean =>
+const isLost = (raw: Raw, { id, arrived }: RawMessage): boolean =>
+  arrived === Number.POSITIVE_INFINITY &&
   raw.events.some((event) => event.kind === "drop" && event.id === id);
 
 /** What a message says, without its type and the numbers by which it is answered. */
@@ -184,9 +185,22 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       !isAskedTwice(raw, asked, late.sent)
     );
   },
-  "was refused": (claim, raw) => {
-    const [asked, refusal] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return raw.replyTo(asked) === refusal && refusal.src === claim.node && refusal.body.code === claim.number;
+  "read back": (claim, raw) => {
+    const [event] = operations(claim, raw);
+    const [own, later, read] = [1, 2, 3].map((place) =>
+      raw.messages.find((one) => raw.replyTo(one) === raw.message(claim, place)),
+    );
+    if (event === undefined || own === undefined || later === undefined || read === undefined) return false;
+    return (
+      [own.src, later.src, read.src].join() === [claim.node, claim.by, claim.node].join() &&
+      [own, later, read].every(({ body }) => text(body.key) === claim.name) &&
+      [own, later].every((one) => /^(write|cas)_ok$/.test(raw.replyTo(one)?.body.type)) &&
+      read.body.type === "read" &&
+      own.arrived < later.arrived &&
+      later.arrived < read.arrived &&
+      raw.message(claim, 1).arrived < read.sent &&
+      raw.message(claim, 3).arrived < window(raw, event)[1]
+    );
   },
   "confirmed meanwhile": (claim, raw) => {
     const [other, cas] = operations(claim, raw);
@@ -230,7 +244,7 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
     if (newer === undefined || old === undefined) return false;
     const { type, key = keyOf(newer) } = message.body;
     return (
-      message.src === claim.from &&
+      [message.src, message.dest].join() === [claim.from, claim.to].join() &&
       type === claim.name &&
       String(key) === keyOf(newer) &&
       message.arrived > window(raw, old)[0] &&
@@ -249,7 +263,10 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
   },
   "lost on its way to it": (claim, raw) => {
     const message = raw.message(claim, -1);
-    return message.src === claim.from && message.body.type === claim.name && isLost(raw, message);
+    return (
+      [message.src, message.dest, message.body.type].join() === [claim.from, claim.to, claim.name].join() &&
+      isLost(raw, message)
+    );
   },
   "two owners": (claim, raw) =>
     operations(claim, raw).every(
