@@ -4,6 +4,7 @@ import type { Claim } from "./claims.ts";
 export interface Cause {
   /** In the order in which a person would say them. The last message of them went wrong. */
   readonly claims: readonly Claim[];
+  /** What may help. It states nothing about the run, since nobody checks it. */
   readonly advice?: string;
   /** Whether it went wrong inside a node, and no message is to blame. */
   readonly isInside?: boolean;

@@ -28,12 +28,9 @@ interface Given extends Gift, Of<"node"> {
   readonly from: string | null;
 }
 
-/** Where nobody knows which places of messages have values, it is only certain that a message has the number in it. */
-interface Telling extends Gift, Of<"from" | "to"> {
+interface Vain extends Gift, Of<"from" | "to" | "times"> {
+  /** Where nobody knows which places of messages have values, it is only certain that a message has the number in it. */
   readonly isSure: boolean;
-}
-
-interface Vain extends Telling, Of<"times"> {
   /** How all of the messages were lost; null if in several ways. */
   readonly reason: DropReason | null;
   /** Whether the sentence should say that this was all. */
@@ -79,7 +76,7 @@ export const COMMON_CLAIMS = {
   "never talk":
     "These nodes never send each other anything, so {node} knows only what its own clients gave it.",
   "empty field": (c: Of<"type" | "name" | "text" | "count">): string =>
-    `All ${c.count} "${c.type}" messages have "${c.name}": ${c.text}.`,
+    `All ${c.count} "${c.type}" messages between nodes have "${c.name}": ${c.text}.`,
   "told nobody": "{node} had {value}, but told no other node.",
   "fell silent": "{node} sent other nodes nothing after {at}, and got {value} only later.",
   logged: "{node} logged: {text}.",
@@ -97,7 +94,7 @@ export const COMMON_CLAIMS = {
 const giftOf = (c: Given): string =>
   c.from === null ? `${c.node} was given ${named(c)}` : `${c.from} told ${c.node} of ${named(c)}`;
 
-/** `shows everything but 0`, `tells n3 only the newest of what waits` */
+/** `shows every value it got except 0`, `tells n3 only the newest of what waits` */
 function deedOf({ to, rule, terms }: Kept): string {
   const { deed, what } = RULES[rule];
   return deed?.(terms, to) ?? `${to === null ? "shows" : `tells ${to}`} ${what?.(terms, to)}`;

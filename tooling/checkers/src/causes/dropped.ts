@@ -21,11 +21,10 @@ const known = new WeakMap<Box, Fit | null>();
 
 /** Undefined if no rule parts what came out of the box from what did not. */
 export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "link"> | undefined {
-  const before = known.get(box);
-  const fit = before === undefined ? fitOf(box) : before;
-  known.set(box, fit);
+  if (!known.has(box)) known.set(box, fitOf(box));
+  const fit = known.get(box);
   const entered = box.entered.get(fact)?.message;
-  if (fit === null || entered === undefined || box.out.has(fact)) return undefined;
+  if (!fit || entered === undefined || box.out.has(fact)) return undefined;
   const { name: rule, terms } = fit;
   const { node, to } = box;
   const loss = lossOf(box, RULES[rule].model(terms, box), fact);
@@ -35,8 +34,8 @@ export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "l
   const messages = [entered, loss?.message].flatMap((message) => message?.id ?? []);
   const journal = Journal.of(run);
   const death = loss?.kind === "killed" ? journal.timeOf(loss.at) : undefined;
-  const { advice, what } = RULES[rule];
-  if (what === undefined && to !== null)
+  const { advice, what, deed } = RULES[rule];
+  if ((what ?? deed) === undefined && to !== null)
     return { claims: [{ kind: "never told", from: node, to, ...namesOf(fact) }], advice };
   return {
     claims: [{ kind: "dropped", node, to, rule, terms, from, ...namesOf(fact), messages }],

@@ -64,7 +64,7 @@ export function whyInside(missing: Missing): Explanation | undefined {
   const pattern = patternAt(missing, node);
   const advice =
     shown === undefined
-      ? "Does it drop the value, leave it out of reads, or answer from an old copy?"
+      ? "Does it drop the value, overwrite it, hold it back, or answer from an old copy?"
       : "Was it overwritten, or only left out of the answer?";
   return { link, claims: [claim, ...(pattern?.claims ?? [])], advice: pattern?.advice ?? advice };
 }
@@ -93,7 +93,7 @@ export function patternAt({ knowledge, answers, all }: Missing, node: string): C
   return cause(
     { kind: "lacks a range", node, earlier, number },
     isEnd
-      ? "Is there a limit, a bit mask, or an early loop exit?"
+      ? "Is there a limit, a bit mask, a wrapping sequence number, or an early loop exit?"
       : "Does an index or a bit position wrap around?",
   );
 }

@@ -48,7 +48,8 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const answer = habit === "stops at any answer" ? answerFromAnother(knowledge, tries) : undefined;
   const told = { from, to, ...namesOf(fact), isSure, times, reason };
   const isOver = isAll && answer === undefined;
-  const vain: Claim = { kind: "told in vain", ...told, isOver, messages: [last.id] };
+  const ends = messages.filter((one) => one === messages[0] || one === last);
+  const vain: Claim = { kind: "told in vain", ...told, isOver, messages: ends.map(({ id }) => id) };
   const after = answer && { by: answer.src, text: typeOf(answer), messages: [answer.id] };
   const claims: readonly Claim[] =
     after === undefined ? [vain] : [vain, { kind: "then answered", ...after, from, to, ...namesOf(fact) }];
@@ -59,7 +60,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
         ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
         : times === 1
           ? "Send it again until it is acknowledged, or make sure that a later sync notices the gap."
-          : `Retry until ${to} acknowledges this very value.`;
+          : "What ends the retries: an acknowledgement from another node or for another value, a limit, or a timeout?";
   return {
     link: { kind: "lost", from, to },
     claims,

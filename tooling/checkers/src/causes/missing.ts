@@ -5,7 +5,7 @@ import type { Moment } from "../evidence/journal.ts";
 import type { Knowledge, Spread } from "../evidence/knowledge.ts";
 import type { StoryStep } from "../story.ts";
 import type { Answer } from "./box.ts";
-import type { Claim } from "./claims.ts";
+import type { Cause } from "./cause.ts";
 
 /** A verdict's checker hands over this contradiction: a fact, and the answers that should have had it. */
 export interface Missing {
@@ -34,12 +34,8 @@ export type Link =
   | { readonly kind: "inside"; readonly node: string }
   | { readonly kind: "lost" | "untold"; readonly from: string; readonly to: string };
 
-export interface Explanation {
+export interface Explanation extends Pick<Cause, "claims" | "advice"> {
   readonly link: Link;
-  /** What is certain, in the order in which a person would say it. */
-  readonly claims: readonly Claim[];
-  /** What may help. It states nothing about the run, since nobody checks it. */
-  readonly advice?: string;
   /** The message that went wrong; if there is none, it is the answer, or that nothing was sent. */
   readonly guilty?: number;
   /** Steps that say more than the claims' messages by themselves, and of what is no message: a node was killed. */

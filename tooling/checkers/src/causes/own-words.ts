@@ -43,7 +43,7 @@ const MOST_COMPARED = 20;
 const ENOUGH = 3;
 
 /** In ns. A node may send a message before it has dealt with what came just then. */
-const AT_ONCE = 2e7;
+export const AT_ONCE = 2e7;
 
 /** Whether a node sends all that it has in these messages: no answer has more than the last of them, but for what came since. */
 function areWhole({ knowledge, answers }: Missing, node: string, messages: readonly Telling[]): boolean {

@@ -51,15 +51,17 @@ export function whyNotInAnswer({ knowledge, fact, lacking, ...missing }: Missing
       const request = knowledge.journal.requestOf(message);
       const isAsked = (one: SendEvent) => one.src === from && one === (request ?? one);
       const asked = heard.findLast((one) => one.at < at && isAsked(one.message));
-      if (asked === undefined || asked.at < since || !areQuestions(knowledge, typeOf(asked.message)))
-        continue;
+      if (asked === undefined || asked.at < since) continue;
+      // Without a number, only what follows a question at once is its answer.
+      const isAnswer = request !== undefined || message.at - knowledge.journal.timeOf(asked.at) < SOON;
+      if (!isAnswer || !areQuestions(knowledge, typeOf(asked.message))) continue;
       const { id } = asked.message;
       const text = contentIn(asked.message) || `"${typeOf(asked.message)}"`;
       const question = { from, to, text, ...namesOf(fact), messages: [id, message.id] };
       return {
         link: { kind: "untold", from: to, to: from },
         claims: [{ kind: "not in the answer", ...question }],
-        advice: `Does ${from} ask for too little, or does ${to} skip a value?`,
+        advice: `Does ${to} skip a value, or wrongly conclude from the question that ${from} has it?`,
         guilty: id,
       };
     }

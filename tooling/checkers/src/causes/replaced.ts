@@ -10,17 +10,21 @@ import { perRun } from "../run/per-run.ts";
 import { isClient } from "../run/run.ts";
 import type { Answer } from "./box.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
-import { ownWords } from "./own-words.ts";
+import { AT_ONCE, ownWords } from "./own-words.ts";
 
 export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "link"> | undefined {
   const { knowledge, fact } = missing;
+  const { journal } = knowledge;
   const all = ownWords(missing, node);
   const first = knowledge.firstHeardBy(node).get(fact);
   if (first === undefined) return undefined;
   const since = all.findLast(({ facts }) => facts.has(fact))?.asked ?? first.at;
   const word = all.find(({ facts, asked }) => asked > since && !facts.has(fact));
   if (word === undefined) return undefined;
-  const list = listBehind(knowledge, node, word, since);
+  // The list may have been waiting when the node last sent its own.
+  const read = all.findLast(({ facts, message }) => facts.has(fact) && !message)?.at ?? 0;
+  const early = Math.max(first.at, read, journal.momentAt(journal.timeOf(since) - AT_ONCE));
+  const list = listBehind(knowledge, node, word, since) ?? listBehind(knowledge, node, word, early);
   if (list === undefined || !isHabit(missing)) return undefined;
   const { id, src } = first.message;
   const brought = { from: isClient(src) ? null : src, node, ...namesOf(fact) };

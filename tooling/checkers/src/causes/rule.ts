@@ -14,10 +14,10 @@ export interface Rule {
   readonly terms?: (box: Box) => readonly Terms[];
   /** Begins anew: what a node that works so makes of each event. */
   readonly model: (terms: Terms, box: Box) => Model;
-  /** What comes out, after "n2 shows" or "n2 tells n0": `everything but 0`. Without it, the advice asks whether it is so. */
+  /** What comes out, after "n2 shows" or "n2 tells n0": `only what its own clients gave it`. Without it or a deed, the advice asks whether it is so. */
   readonly what?: (terms: Terms, to: string | null) => string;
   /** All that follows "n2", where "shows" or "tells n0" would be no good English. */
-  readonly deed?: (terms: Terms, to: string | null) => string | undefined;
+  readonly deed?: (terms: Terms, to: string | null) => string;
   /** How to mend it, or a question that leads there. It states nothing about the run. */
   readonly advice: string;
   /** Whether it does not matter in which message or when a fact came, so that messages need not be understood. */

@@ -19,7 +19,7 @@ export type RuleName =
 export const RULES: { readonly [name in RuleName]: Rule } = {
   "all but 0": {
     model: keeping(({ facts }) => facts.filter(({ value }) => value !== 0)),
-    what: () => "everything but 0",
+    what: (_, to) => (to === null ? "every value it got except 0" : "only values other than 0"),
     advice: "Does it test `if (value)`? That is false for 0.",
     isOfValues: true,
     cases: 1,
@@ -28,7 +28,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
   "only from clients": {
     model: keeping(({ facts, isOwn }) => (isOwn ? facts : [])),
     what: () => "only what its own clients gave it",
-    advice: "Values from other nodes must be kept and passed on, too.",
+    advice: "Does it ignore values from other nodes, or assume that every neighbour has them already?",
     cases: 1,
   },
 
@@ -76,7 +76,8 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
       if (event.kind === "killed") have.clear();
       return event.facts;
     },
-    what: () => "only what reached it after it was killed",
+    what: (_, to) =>
+      `${to ? "nothing that was still unsent when" : "only what reached it after"} it was killed`,
     advice: "A process that starts again has an empty memory. Ask the others, or keep values at a service.",
     cases: 1,
   },
@@ -89,7 +90,6 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
         if (kind === "in" && message?.src === to && typeOf(message) === type) have.clear();
         return facts;
       },
-    what: ({ type }) => `nothing that waited when its "${type}" arrived`,
     deed: ({ type }, to) => `forgets everything queued for ${to} whenever it handles ${to}'s "${type}"`,
     advice: "Remove only what was acknowledged, not what was queued since.",
   },

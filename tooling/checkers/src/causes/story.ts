@@ -3,9 +3,9 @@
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import { mentions } from "../evidence/content.ts";
 import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
-import { contentStep, fateOf } from "../finding/content-steps.ts";
+import { contentIn, contentStep, fateOf } from "../finding/content-steps.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import { count } from "../finding/phrase.ts";
+import { count, listed } from "../finding/phrase.ts";
 import { answerStep, messageStep } from "../finding/steps.ts";
 import { said } from "../finding/words.ts";
 import type { StoryStep } from "../story.ts";
@@ -25,7 +25,7 @@ export function stepsOf(missing: Missing, explanation: Explanation): readonly St
   const isFew = knowledge.nodes.length <= MOST_NODES;
   const all = [
     ...steps,
-    ...shown.map((message) => stepFor(missing, message)),
+    ...shown.map((message) => stepFor(missing, message, link.kind === "inside")),
     ...(guilty === undefined && steps.length === 0 && link.kind !== "lost"
       ? whatWasNotDone(missing, explanation)
       : []),
@@ -45,6 +45,7 @@ export function stepsOf(missing: Missing, explanation: Explanation): readonly St
 export function stepFor(
   { knowledge, fact, spreadOf }: Pick<Missing, "knowledge" | "fact" | "spreadOf">,
   message: SendEvent,
+  isQuoted = false,
 ): StoryStep {
   const { run } = knowledge;
   const { messages, isSure } = spreadOf(fact);
@@ -53,7 +54,9 @@ export function stepFor(
   const inside = mentions(message, String(fact.value)) ? `"${fact.value}"` : fact.value;
   const part = isSure ? message.body : partWith(message.body, fact.value);
   const quoted = part === message.body ? "" : `: ${said(part)}`;
-  const told = isSure ? `tells ${dest}` : `sends ${dest} a message with ${inside} in it${quoted}`;
+  // What a node does with a value may depend on the rest of the message.
+  const content = isQuoted && contentIn(message) !== "" ? `: ${contentIn(message)}` : "";
+  const told = isSure ? `tells ${dest}${content}` : `sends ${dest} a message with ${inside} in it${quoted}`;
   return messageStep(run, message, {
     sentence: `${src} ${told}${fateOf(run, id)}`,
     ...(isSure && run.deliveries.has(id) ? { gives: [dest] } : {}),
@@ -81,7 +84,7 @@ function pathTo(missing: Missing, node: string): readonly StoryStep[] {
 }
 
 /** The step to look at where no message is to blame: a node answers without the fact, or leaves it out of what it tells. */
-function whatWasNotDone(missing: Missing, { link, claims }: Explanation): readonly StoryStep[] {
+function whatWasNotDone(missing: Missing, { link }: Explanation): readonly StoryStep[] {
   const { knowledge, fact, arrivals, request, answerWithout, shownAt } = missing;
   const { run, journal } = knowledge;
   const node = link.kind === "inside" ? link.node : link.from;
@@ -104,8 +107,9 @@ function whatWasNotDone(missing: Missing, { link, claims }: Explanation): readon
     const sentence = `${from} sends ${to} "${typeOf(next.message)}" without ${fact.value}`;
     return [messageStep(run, next.message, { sentence, gives: [], isGuilty: true })];
   }
-  const isMute = claims.some(({ kind }) => /^(told nobody|fell silent|never talk)$/.test(kind));
-  const sentence = isMute ? `${from} tells no other node` : `${from} does not tell ${to}`;
+  // The node that lacks it need not be a neighbour, so it says more who was told.
+  const told = missing.spreadOf(fact).messages.flatMap(({ src, dest }) => (src === from ? dest : []));
+  const sentence = `${from} tells ${told.length === 0 ? "no other node" : `only ${listed(new Set(told))}`}`;
   return [{ role: "silence", sentence, at: journal.timeOf(since), node: from, isGuilty: true }];
 }
 

@@ -11,13 +11,7 @@ import { type Hearing, Knowledge } from "../evidence/knowledge.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, type Run } from "../run/run.ts";
-import { MEANINGS, type Meaning } from "./meanings.ts";
-
-interface Position {
-  readonly type: string;
-  readonly field: string;
-  readonly meaning: Meaning;
-}
+import { MEANINGS, type Position } from "./meanings.ts";
 
 /** So many messages are compared, and so many different numbers must have been right, nearly always. */
 const MOST_COMPARED = 200;

@@ -16,8 +16,7 @@ interface SetExplanation extends Explanation {
 
 export function whyLacking(missing: Missing, reads: NodeReads): SetExplanation {
   return (
-    becameText(missing, reads) ??
-    becamePart(missing, reads) ??
+    shownOtherwise(missing, reads) ??
     whyLostAtService(missing) ??
     whyCached(missing, reads) ??
     whyAskedForTooLittle(missing) ??
@@ -36,36 +35,26 @@ function whyCached({ knowledge: { run }, fact, lacking: [node = ""] }: Missing, 
   return why && { link: { kind: "inside", node } as const, ...why };
 }
 
-/** A node shows the text "5" for the number 5: in JSON the names of an object's fields are always texts. */
-function becameText({ knowledge, fact, lacking }: Missing, reads: NodeReads): SetExplanation | undefined {
+/** A node shows the text "5" for the number 5, or a list or an object with 5 in it as if that were a value. */
+function shownOtherwise({ knowledge, fact, lacking }: Missing, reads: NodeReads): SetExplanation | undefined {
   const { value } = fact;
-  const text = String(value);
-  const node = lacking.find((name) => reads.of(name).at(-1)?.values.includes(text) === true) ?? "";
-  const read = reads.of(node).find(({ values }) => values.includes(text));
-  if (read === undefined) return undefined;
-  const sentence = `${node} answers a read with "${text}", a string`;
-  return {
-    link: { kind: "inside", node },
-    headline: { kind: "shows a text", node, value },
-    claims: [],
-    advice: "Object keys are always strings, in JSON and in JavaScript: convert them back to numbers.",
-    steps: [answerStep(knowledge.run, read.completion, { sentence, isWrong: true, isGuilty: true })],
-  };
-}
-
-/** A node was told of several values in a list, or of one in an object, and shows that as if it were a value. */
-function becamePart(missing: Missing, reads: NodeReads): SetExplanation | undefined {
-  const { knowledge, fact, lacking } = missing;
   for (const node of lacking) {
-    const read = reads.of(node).at(-1);
-    const whole = read?.values.find((one) => numbersIn(one).includes(fact.value));
-    if (read === undefined || whole === undefined) continue;
+    const all = reads.of(node);
+    const odd = all.at(-1)?.values.find((one) => numbersIn(one).includes(value));
+    const read = all.find(({ values }) => odd !== undefined && values.includes(odd));
+    if (read === undefined || odd === undefined) continue;
+    const isText = odd === String(value);
+    const words = isText ? { sentence: `${node} answers a read with "${value}", a string` } : {};
     return {
       link: { kind: "inside", node },
-      headline: { kind: "shows as one", node, text: shown(whole) },
+      headline: isText
+        ? { kind: "shows a text", node, value }
+        : { kind: "shows as one", node, text: shown(odd) },
       claims: [],
-      advice: "Add each value in it.",
-      steps: [answerStep(knowledge.run, read.completion, { isWrong: true, isGuilty: true })],
+      advice: isText
+        ? "Object keys are always strings, in JSON and in JavaScript: convert them back to numbers."
+        : "Add each value in it.",
+      steps: [answerStep(knowledge.run, read.completion, { ...words, isWrong: true, isGuilty: true })],
     };
   }
   return undefined;

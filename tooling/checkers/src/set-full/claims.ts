@@ -1,7 +1,7 @@
 /** What is claimed of sets, and the words for it. See ../causes/claims.ts. */
 import type { Of } from "../causes/say.ts";
 import { count, seconds } from "../finding/phrase.ts";
-import { MEANINGS, type Meaning } from "./meanings.ts";
+import { MEANINGS, type Position } from "./meanings.ts";
 
 /** Why a value should not be in a read. */
 const ODDITIES = {
@@ -12,16 +12,10 @@ const ODDITIES = {
 } as const;
 export type Oddity = keyof typeof ODDITIES;
 
-interface Position extends Of<"from" | "to" | "number" | "value"> {
-  readonly type: string;
-  readonly field: string;
-  readonly meaning: Meaning;
-}
-
 export const SET_CLAIMS = {
   "shows a text": `{node} answers the string "{value}" where a client gave the number {value}.`,
   "shows as one": "{node} shows {text} as if it were one value.",
-  "asked by number": (c: Position): string =>
+  "asked by number": (c: Position & Of<"from" | "to" | "number" | "value">): string =>
     `${c.from} sent ${c.to} "${c.type}" with "${c.field}" ${c.number}, ${MEANINGS[c.meaning].says}. It lacked ${c.value}, which ${c.to} knew of when that arrived.`,
 
   "more are missing": ({ others }: Of<"others">): string =>

@@ -1,10 +1,14 @@
 /** Numbers by which a node may say what it has. Whoever sends only what comes after them leaves out what is missing below. */
 
-export type Meaning = "greatest" | "count";
+export interface Position {
+  readonly type: string;
+  readonly field: string;
+  readonly meaning: "greatest" | "count";
+}
 
 /** `known` are values in the order in which a node came to know them. */
 export const MEANINGS: {
-  readonly [meaning in Meaning]: {
+  readonly [meaning in Position["meaning"]]: {
     readonly says: string;
     readonly numberOf: (known: readonly number[]) => number;
     /** Whether another node, which knows these, takes a value for one that is there already. */

@@ -56,9 +56,15 @@ const firsts = ({ came, to }: Kept): ReadonlyMap<number, RawMessage> => {
 };
 
 const PROOFS: { readonly [rule in RuleName]: (kept: Kept) => boolean } = {
-  "since it was killed": (kept) => only(kept, ({ arrived }) => arrived > (kept.terms.number ?? 0)),
-  "all but 0": ({ came, out }) =>
-    came.every(({ values }) => values.every((value) => out.has(value) === (value !== 0))) && !out.has(0),
+  "since it was killed": (kept) => {
+    const { number: killed = 0 } = kept.terms;
+    if (kept.to === null) return only(kept, ({ arrived }) => arrived > killed);
+    const isUnsent = ({ arrived }: RawMessage) => arrived < killed && nextTold(kept, arrived) > killed;
+    return [...firsts(kept)].every(([value, first]) => !isUnsent(first) || !kept.out.has(value));
+  },
+  "all but 0": ({ came, out, to }) =>
+    !out.has(0) &&
+    (to !== null || came.every(({ values }) => values.every((value) => value === 0 || out.has(value)))),
   "only from clients": (kept) => only(kept, ({ src }) => isClient(src)),
   "only longer lists": ({ came, out }) => {
     const have = new Set<unknown>();
