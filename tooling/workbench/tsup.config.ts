@@ -1,20 +1,28 @@
 import { copyFileSync } from "node:fs";
+import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bin } from "@gossip-glomers/config/tsup";
 import { defineConfig, type Options } from "tsup";
 
 /**
- * Importing a built-in module reads all its exports, and so loads what they stand for: all streams for `fs`, a MIME parser for `util`.
- * `require` loads only what is used.
+ * Loads a built-in module when it is first used. An import would load it at each start, and with it all that its exports stand for:
+ * worker threads for `util`, sockets for `child_process`. esbuild reads every own property of a CommonJS module, but keeps its prototype.
  */
-const requireBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
-  name: "require-builtins",
+const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
+  name: "lazy-builtins",
   setup(build) {
-    build.onResolve({ filter: /^(node:)?(fs|util|buffer|zlib|readline|crypto)$/ }, ({ path, kind }) =>
-      kind === "import-statement" ? { path, namespace: "required" } : undefined,
+    const filter = /^(node:)?(fs|os|util|buffer|zlib|readline|crypto|child_process|worker_threads)$/;
+    // A copy for each importer, as a shared one would become one more file to load.
+    const copyFor = (importer: string) => `?${relative(".", importer)}`;
+    build.onResolve({ filter }, ({ path, namespace, importer }) =>
+      namespace === "lazy"
+        ? { path, external: true }
+        : { path, namespace: "lazy", suffix: copyFor(importer) },
     );
-    build.onLoad({ filter: /./, namespace: "required" }, ({ path }) => ({
-      contents: `module.exports = require("${path}");`,
+    build.onLoad({ filter, namespace: "lazy" }, ({ path }) => ({
+      contents: `let loaded;
+        const get = (_, name) => name === "__esModule" ? false : (loaded ??= require("${path}"))[name];
+        module.exports = Object.create(new Proxy({}, { get }));`,
     }));
   },
 };
@@ -26,7 +34,7 @@ export default defineConfig({
     "simulate/simulate": "src/simulate/simulate.ts",
   }),
   splitting: true,
-  esbuildPlugins: [requireBuiltins],
+  esbuildPlugins: [lazyBuiltins],
   // The plugin that removes it would resolve these modules first.
   removeNodeProtocol: false,
   onSuccess: async () =>
@@ -39,6 +47,6 @@ export default defineConfig({
   minifySyntax: true,
   // commander is CommonJS: bundled into a module, its `require("node:events")` needs one to call.
   banner: {
-    js: 'import { createRequire as requireOf } from "node:module";\nconst require = requireOf(import.meta.url);',
+    js: 'import { createRequire as requireOf } from "node:module";\nconst require = (name) => requireOf(import.meta.url)(name);',
   },
 });

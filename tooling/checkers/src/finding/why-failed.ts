@@ -13,8 +13,7 @@ import { type Cause, cause } from "../causes/cause.ts";
 import type { ClaimOf } from "../causes/claims.ts";
 import type { Told } from "../causes/tell.ts";
 import { Journal, typeOf } from "../evidence/journal.ts";
-import { MISSING, storeCalls } from "../evidence/store-calls.ts";
-import { perRun } from "../run/per-run.ts";
+import { MISSING, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { faultSteps } from "./fault-steps.ts";
@@ -53,7 +52,7 @@ export function whyFailed(run: Run, completion: Operation): Reason {
   const refusal = refusalOf(run, completion);
   if (refusal !== null) {
     const { src = node } = run.messages.get(carrier?.reply ?? -1) ?? {};
-    const advice = createsInVain(run) ? NEVER_CREATED : "";
+    const advice = storeCalls(run).some(createsInVain) ? NEVER_CREATED : "";
     return { ...cause({ kind: "answered so", node: src, text: refusal }, advice), steps };
   }
   const drop = run.drops.get(request?.id ?? -1);
@@ -78,12 +77,8 @@ export function whyFailed(run: Run, completion: Operation): Reason {
 }
 
 const NEVER_CREATED = "lww-kv ignores create_if_not_exists: write the key first, or use lin-kv.";
-const createsInVain = perRun((run) =>
-  storeCalls(run).some(
-    ({ request, answer }) =>
-      bodyField(request, "create_if_not_exists") === true && bodyField(answer, "code") === MISSING,
-  ),
-);
+const createsInVain = ({ request, answer }: StoreCall): boolean =>
+  bodyField(request, "create_if_not_exists") === true && bodyField(answer, "code") === MISSING;
 
 /** Fewer refusals need not take long. */
 const MANY = 10;

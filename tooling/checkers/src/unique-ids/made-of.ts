@@ -47,7 +47,8 @@ export const holdTime: Why = ({ all, givers, ones, first }) => {
     // The time at which a node began does not change.
     if (ones.every((one) => Object.is(numberOf(one), numberOf(first)))) continue;
     // At 1,000 requests a second a counter grows like a clock, but in equal steps.
-    const steps = new Set(ones.slice(1).map((one, turn) => numberOf(one) - numberOf(ones[turn] ?? one)));
+    const steps = () =>
+      new Set(ones.slice(1).map((one, turn) => numberOf(one) - numberOf(ones[turn] ?? one)));
     const pace = (numberOf(ones.at(-1) ?? first) - numberOf(ones[0] ?? first)) / length;
     // Snowflake ids have milliseconds in their upper bits.
     const shifted = [1e3 * 2 ** Math.max(Math.round(Math.log2(pace / 1e3)), 0), "milliseconds"] as const;
@@ -55,7 +56,7 @@ export const holdTime: Why = ({ all, givers, ones, first }) => {
       // In seconds. The run itself begins at 0.
       const [least, most] = rangeOf(all, (given) => numberOf(given) / unit - given.time / 1e9, 60);
       const isSince1970 = least > 1.4e9 && most < 3e9 && most - least < 60;
-      const isClock = unit > 1 && length > LONG && steps.size > LONG && most - least < length / 20;
+      const isClock = unit > 1 && length > LONG && most - least < length / 20 && steps().size > LONG;
       if (isSince1970 || isClock)
         return cause(
           { kind: "hold the time", count: all.length, text, unit, time: 1e9 * (most - least) },

@@ -1,5 +1,6 @@
-/** All commands, in the order in which help shows them. Each is loaded when it is asked for. */
+/** All commands, in the order in which help shows them. All but `check` are loaded when they are asked for. */
 import type { Command } from "../cli/command.ts";
+import { check } from "./check.ts";
 
 export type Entry = {
   readonly name: string;
@@ -22,11 +23,7 @@ export const commands: readonly Entry[] = [
   entry("new", "create a node, in the language of your choice", "create"),
   entry("challenges", "run the official Gossip Glomers challenges", "challenges"),
   entry("row", "", "row"),
-  {
-    name: "check",
-    summary: "check stored runs again, or Jepsen histories",
-    load: async () => (await import("./check.ts")).check,
-  },
+  { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },
   entry("sweep", "search for bugs with many seeds and random faults", "sweep"),
   entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
   entry("shrink", "shrink a failing run", "shrink"),
