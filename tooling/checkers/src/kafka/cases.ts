@@ -50,16 +50,17 @@ export function whoSaw(
   key: Identity,
   value: Identity,
   offset: number,
-): LogOperation | undefined {
+): readonly Operation[] {
   const has = (messages: LogOperation["sends"]): boolean =>
     messagesOf(messages, key)?.some((message) => message.value === value && message.offset === offset) ===
     true;
   const writer = writerOf.get(key)?.get(value);
-  if (writer !== undefined && has(writer.sends)) return writer;
+  if (writer !== undefined && has(writer.sends)) return [writer.operation];
   const reader = readersOf
     .get(key)
     ?.get(value)
     ?.find(({ polls }) => has(polls));
   // A message that was sent twice, as Maelstrom's clients never do, has a sender before the last.
-  return reader ?? completed.find(({ sends }) => has(sends));
+  const found = reader ?? completed.find(({ sends }) => has(sends));
+  return found === undefined ? [] : [found.operation];
 }

@@ -106,9 +106,8 @@ function hugeOffsets(logs: Logs): readonly Finding[] {
   const anomalies = [...logs.analysis.orders].flatMap(([key, { log }]): Anomaly[] => {
     const { offset = 0, values: [value = null] = [] } = log.at(-1) ?? {};
     if (offset < HUGE) return [];
-    const operation = whoSaw(logs.analysis, key, value, offset)?.operation;
     const headline = { kind: "has offset", key: shown(key), value: shown(value), offset } as const;
-    return [logs.tell(headline, { key, value }, operation === undefined ? [] : [operation])];
+    return [logs.tell(headline, { key, value }, whoSaw(logs.analysis, key, value, offset))];
   });
   anomalies.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
   const advice =

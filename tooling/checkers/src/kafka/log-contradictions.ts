@@ -1,5 +1,4 @@
 /** Anomalies of a log by itself: one message at two offsets, two messages at one. */
-import type { Operation } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import type { LogAnalysis } from "./analysis.ts";
@@ -13,7 +12,7 @@ export function duplicates(analysis: LogAnalysis): LogCase[] {
       for (const value of values) getOrAdd(offsetsOf, value, (): number[] => []).push(offset);
     return [...offsetsOf].flatMap(([value, offsets]): readonly LogCase[] => {
       if (offsets.length < 2) return [];
-      const operations = offsets.slice(0, 2).flatMap((offset) => witness(analysis, key, value, offset));
+      const operations = offsets.slice(0, 2).flatMap((offset) => whoSaw(analysis, key, value, offset));
       const record = () => ({ key: datumOf(key), value: datumOf(value), count: offsets.length, offsets });
       return [{ record, size: offsets.length, key, values: [value], offsets, operations }];
     });
@@ -25,14 +24,9 @@ export function inconsistentOffsets(analysis: LogAnalysis): LogCase[] {
   return [...analysis.orders].flatMap(([key, { log, isOneToOne }]) =>
     (isOneToOne ? [] : [...log.entries()]).flatMap(([index, { offset, values }]): readonly LogCase[] => {
       if (values.length < 2) return [];
-      const operations = values.slice(0, 2).flatMap((value) => witness(analysis, key, value, offset));
+      const operations = values.slice(0, 2).flatMap((value) => whoSaw(analysis, key, value, offset));
       const record = () => ({ key: datumOf(key), offset, index, values: new Set(values.map(datumOf)) });
       return [{ record, size: values.length, key, values, offsets: [offset], operations }];
     }),
   );
 }
-
-const witness = (...at: Parameters<typeof whoSaw>): readonly Operation[] => {
-  const found = whoSaw(...at);
-  return found === undefined ? [] : [found.operation];
-};

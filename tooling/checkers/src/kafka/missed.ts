@@ -28,7 +28,7 @@ export function missedMessages(logs: Logs, kinds: Kinds, unseen: Unseen | null):
     for (const { key, values, operations } of kinds.get(kind) ?? [])
       note(kind, key, values[0], kind === "lost-write" ? undefined : operations.at(-1));
   for (const [key, messages] of unseen?.messages ?? [])
-    for (const { value } of messages) note("unseen", key, value);
+    for (const value of messages) note("unseen", key, value);
   const timeOf = ({ poll }: Missed) => poll?.time ?? Number.MAX_VALUE;
   return [...found.values()].sort((a, b) => timeOf(a) - timeOf(b) || a.send.time - b.send.time);
 }

@@ -19,23 +19,20 @@ export interface Unseen {
   /** When the last send or poll was acknowledged. */
   readonly time: Nanoseconds;
   /** By key, ascending; each with at least one message. */
-  readonly messages: ReadonlyMap<
-    Identity,
-    readonly { readonly value: Identity; readonly sender: Operation }[]
-  >;
+  readonly messages: ReadonlyMap<Identity, readonly Identity[]>;
 }
 
 /** Null if everything was seen. */
 export function unseenMessages({ completed, acknowledgedReads }: LogAnalysis): Unseen | null {
   let last: Operation | undefined;
-  const messages = new Map<Identity, { value: Identity; sender: Operation }[]>();
+  const messages = new Map<Identity, Identity[]>();
   for (const { operation, sends } of completed) {
     if (operation.type !== "ok") continue;
     last = operation;
     for (const { key, messages: sent } of sends) {
       const read = acknowledgedReads.get(key);
       for (const { value } of sent) {
-        if (read?.has(value) !== true) getOrAdd(messages, key, () => []).push({ value, sender: operation });
+        if (read?.has(value) !== true) getOrAdd(messages, key, () => []).push(value);
       }
     }
   }
@@ -47,7 +44,7 @@ export function unseenMessages({ completed, acknowledgedReads }: LogAnalysis): U
 export function unseenRecord({ time, messages }: Unseen): DatumRecord {
   const counts = [...messages].map(([key, list]): [Datum, Datum] => [datumOf(key), list.length]);
   const listed = [...messages].map(([key, list]): [Datum, Datum] => {
-    const values = list.map(({ value }) => value).sort(ascending);
+    const values = list.toSorted(ascending);
     return [datumOf(key), new EdnList(values.slice(0, LISTED).map(datumOf))];
   });
   return { time, unseen: new Map(counts), messages: new Map(listed) };

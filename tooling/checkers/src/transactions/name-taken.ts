@@ -7,9 +7,6 @@ import type { Run } from "../run/run.ts";
 import { listOf } from "./transaction.ts";
 import { elementsIn, namesIn, namesOf } from "./versions.ts";
 
-const updatesIn = (run: Run): readonly StoreCall[] =>
-  storeCalls(run).filter(({ type, isDone }) => type !== "read" && isDone);
-
 /**
  * Nodes may put each new list under a new name, and keep in another value which name belongs to which key. Then no list may ever be
  * replaced: other keys, or others' transactions, still mean the old one.
@@ -18,7 +15,7 @@ const updatesIn = (run: Run): readonly StoreCall[] =>
  * @param got what that answer had, which may have grown from the list that came last
  */
 export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datum[]): Cause | undefined {
-  const updates = updatesIn(run);
+  const updates = storeCalls(run).filter(({ type, isDone }) => type !== "read" && isDone);
   const names = new Set(updates.flatMap(namesIn));
   // Nobody needs the list of a try that was refused, so the next try may replace it.
   const refused = storeCalls(run).filter(({ type, isDone }) => type === "cas" && !isDone);

@@ -72,9 +72,6 @@ export function isBefore(one: Transaction, other: Transaction): boolean {
   return one.status !== "info" && one.completion.index < other.invocation.index;
 }
 
-/** How a node, or a client's process, is named. */
-export type Who = (operation: Operation) => string;
-
 /**
  * A history of this workload that tells no order, so no verdict can be given. Where Maelstrom meets the same, its checker
  * throws and the workload is `unknown` (MAELSTROM.md 17.1).
@@ -83,7 +80,7 @@ export class UncheckableHistory extends Error {
   /** A stable name for what is wrong, the `kind` of the finding that tells it. */
   readonly kind: string;
   readonly operations: readonly Operation[];
-  readonly tell: (who: Who) => { readonly headline: string; readonly because: string };
+  readonly tell: (who: (operation: Operation) => string) => Readonly<Record<"headline" | "because", string>>;
 
   constructor(kind: string, operations: readonly Operation[], tell: UncheckableHistory["tell"]) {
     super(kind);
