@@ -41,6 +41,9 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
     return whyUntold(logs.run, fact, given.node, node) ?? whyLeftOut(logs, entry, poll);
   const { message, at } = hearing;
   if (at >= began) return early(node, "received", message.id);
+  // The node that passed the poll on may be the one that dropped it.
+  const reply = journal.replyTo(asked.request);
+  if (reply && knowledge.namedIn(reply).includes(fact)) return whyLeftOut(logs, entry, poll);
   const time = journal.timeOf(began) - journal.timeOf(at);
   const known: Claim = { kind: "left out", ...named(entry), node, time };
   const { claims, advice } = whyLeftOut(logs, entry, poll);

@@ -81,28 +81,21 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
   const other = logs.run.carriers.get(poll.index)?.node ?? to;
   const headline = { kind: "shown elsewhere", ...named(entry), other, offset, than: entry.offset } as const;
   const brief = `value ${headline.value} of key ${headline.key} at offset ${offset}`;
+  const tell = (why: Cause, ...others: Operation[]) =>
+    logs.tell(headline, entry, [entry.send, ...others, poll], why, { brief });
   const twin = twinOf(logs, entry, sender.node);
   const twice = twin === undefined ? UNKNOWN : whyTwice(logs, [entry, twin]);
-  if (twin !== undefined && twice !== UNKNOWN)
-    return logs.tell(headline, entry, [entry.send, twin.send, poll], twice, { brief });
+  if (twin !== undefined && twice !== UNKNOWN) return tell(twice, twin.send);
   const { offset: asked, shown: [first] = [] } = logs.answerOf(poll, entry.key) ?? {};
   const begun = { key: headline.key, offset: offsetIn(first), than: asked ?? 0 };
-  if (begun.offset < begun.than) {
-    const why = cause({ kind: "begins elsewhere", ...begun }, "Show each message with its own offset.");
-    return logs.tell(headline, entry, [entry.send, poll], why, { brief });
-  }
+  if (begun.offset < begun.than)
+    return tell(cause({ kind: "begins elsewhere", ...begun }, "Show each message with its own offset."));
   const stored = whyAtService(entry, callsFor(logs.run, sender));
   const advice =
     sender.node === to
       ? `Does ${to} store each message at the offset that it returns, and look it up there?`
       : `Does ${to} append copies as they arrive? Store each at its own offset.`;
-  return logs.tell(
-    headline,
-    entry,
-    [entry.send, poll],
-    stored === UNKNOWN ? { claims: [], advice } : stored,
-    { brief },
-  );
+  return tell(stored === UNKNOWN ? { claims: [], advice } : stored);
 }
 
 /** A message to which another node gave the same offset. */
@@ -131,7 +124,7 @@ export function backwardsStory(
 
 /** One answer that shows a message before an earlier one. */
 function whyOutOfOrder(logs: Logs, it: Message, poll: Operation): Cause {
-  const node = logs.handling(poll, it)?.node;
+  const node = logs.run.carriers.get(poll.index)?.node;
   const polled = messagesOf(logs.analysis.logOperationAt.get(poll.index)?.polls ?? [], it.key) ?? [];
   const offsets = polled.map(({ offset }) => Number(offset));
   const place = offsets.findIndex((offset, at) => offset > (offsets[at + 1] ?? offset));

@@ -12,7 +12,7 @@ import type { Identity } from "../datum/identity.ts";
 import { mentions } from "../evidence/content.ts";
 import type { Fact } from "../evidence/facts.ts";
 import { type Handling, handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes, Journal } from "../evidence/journal.ts";
+import { Journal } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import type { Anomaly } from "../finding/condense.ts";
 import { contentIn, contentStep } from "../finding/content-steps.ts";
@@ -20,6 +20,7 @@ import { answerStep, requestStep } from "../finding/steps.ts";
 import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
+import { questionsFor } from "../transactions/holder.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { shown } from "./cases.ts";
 import { type Exchange, exchangesIn, offsetIn } from "./exchanges.ts";
@@ -121,12 +122,9 @@ export class Logs {
     const { run, journal } = this;
     const handling = handlingOf(run, operation);
     if (handling === null || handling.forwards.length > 0) return handling;
-    const { node, request, done } = handling;
     const offset = operation.f === "send" ? this.entryOf(it)?.offset : undefined;
-    const asked = journal.sentBy(node, journal.arrived(request), done).flatMap((question) => {
-      const isAbout = isBetweenNodes(question) && mentions(question, `${it.key}`);
-      const reply = isAbout ? journal.replyTo(question) : undefined;
-      if (reply === undefined || journal.arrived(reply) > done) return [];
+    const asked = questionsFor(run, handling).flatMap(([question, reply]) => {
+      if (reply === undefined || !mentions(question, `${it.key}`)) return [];
       // A node that tells only how long a log is does not serve the poll.
       const hasList = printExactJson(reply.body).includes("[");
       const isSource =

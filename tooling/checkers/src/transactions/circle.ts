@@ -30,7 +30,11 @@ export function ofCircle(scene: Scene, links: readonly Link[]): Plot {
   // Whoever misses what it shows was shown what another one wrote again, as its own transaction had read it before.
   const again = byData.find((link) => link.relation === RW && shows(link.fromStep, link.toStep.value));
   if (again !== undefined) return { ...ofLater(scene, again.to, again.toStep), witness: again.to };
-  if (relation !== RW && second !== undefined) return eachBuilt(scene, first, second);
+  if (relation !== RW && second !== undefined)
+    return {
+      headline: { kind: "each built", client: scene.clientOf(from), other: scene.clientOf(to) },
+      advice: "One of them must come first in all keys, at all nodes: lock the keys, or agree on an order.",
+    };
   if (relation === WR)
     return {
       headline: { kind: "shows early", ...scene.entry(to, fromStep) },
@@ -53,8 +57,9 @@ export function ofCircle(scene: Scene, links: readonly Link[]): Plot {
     return ofMissed(scene, first, isShown || !scene.isList ? "wrote after" : "missed");
   }
   const whys = [first, second].map((link) => ({ link, why: whyMissed(scene, link) }));
+  const whyBy = (kind: Claim["kind"]) => whys.find(({ why }) => why?.claims[0]?.kind === kind);
   // Then the one that wrote last had seen what its answer lacks.
-  const old = whys.find(({ why }) => why?.claims[0]?.kind === "first try");
+  const old = whyBy("first try");
   if (old !== undefined) return ofMissed(scene, old.link, "wrote after");
   // Who read what the other one wrote first, and replaced later, saw half of it.
   const half = [first, second].find(
@@ -64,12 +69,15 @@ export function ofCircle(scene: Scene, links: readonly Link[]): Plot {
     return ofHalf(scene, half, { ...half.fromStep, value: newestOf(half.fromStep) ?? null });
   const { key: otherKey, value: otherValue } = scene.entry(second.to, second.toStep);
   const write = clientsOf(scene, first);
-  const isOneKey = [fromStep, second.toStep].every((step) => step.keyIdentity === toStep.keyIdentity);
+  const isOneKey = toStep.keyIdentity === second.toStep.keyIdentity;
+  // One of them may have read its own write, or a newer value.
+  if (isOneKey && `${listOf(fromStep.value)}` !== `${listOf(second.fromStep.value)}`)
+    return ofMissed(scene, first, "missed");
   const headline: Claim = isOneKey
-    ? { kind: "both wrote over", ...write, got: scene.entry(from, fromStep).value }
+    ? { kind: "both wrote over", ...write, got: shown(fromStep.value) }
     : { kind: "each missed", ...write, ...{ otherKey, otherValue } };
   // The later one had more reason to see the other.
-  const why = whyUnchecked(scene) ?? whys.findLast((one) => one.why !== undefined)?.why;
+  const why = whyUnchecked(scene) ?? (whyBy("accepted") ?? whys.findLast((one) => one.why))?.why;
   return { headline, why, advice: TOGETHER };
 }
 
@@ -98,17 +106,6 @@ function clientsOf(scene: Scene, { from, to, toStep }: Omit<DataLink, "relation"
 function ofMissed(scene: Scene, missed: DataLink, kind: "wrote after" | "missed"): Plot {
   const headline = { kind, ...clientsOf(scene, missed) };
   return { headline, why: whyMissed(scene, missed), advice: TOGETHER };
-}
-
-/** Each transaction saw or replaced what the other wrote. */
-function eachBuilt(scene: Scene, { from, to, fromStep }: DataLink, second: DataLink): Plot {
-  const clients = { client: scene.clientOf(from), other: scene.clientOf(to) };
-  const [key, otherKey] = [String(fromStep.key), String(second.fromStep.key)];
-  return {
-    headline: { kind: "each built", ...clients },
-    why: key === otherKey ? undefined : cause({ kind: "first in turn", key, otherKey, ...clients }),
-    advice: "One of them must come first in all keys, at all nodes: lock the keys, or agree on an order.",
-  };
 }
 
 /** The later of two writes stands before the earlier one, or that is gone. */

@@ -21,7 +21,7 @@ export const TRANSACTION_CLAIMS = {
   circle: "{count} transactions each came before the next, and the last before the first.",
   missed: "{client} missed {other}'s {value} in key {key}.",
   "shows refused": "{node} showed {value} in key {key}, which only a refused transaction wrote.",
-  "shows nobody's": "{node} showed {value} in key {key}, which nobody had written.",
+  "shows nobody's": "{node} showed {value} in key {key}, which nobody had written there.",
   "shows later": "{node} showed {value} in key {key}, which the transaction writes only after that read.",
   "shows early": "{node} showed {value} in key {key} before any client had written it.",
   "shows twice": "{node} showed {value} in key {key} twice, but a client appended it only once.",
@@ -31,26 +31,27 @@ export const TRANSACTION_CLAIMS = {
   "two states": "{node} showed one transaction two states of key {key}: {value} and {got}.",
   "two orders": "{by} read {value} from key {key}, but {node} read {got}.",
 
-  "first in turn": "In key {key}, {client} came first, but in key {otherKey}, {other} did.",
+  accepted: "{node} received {value} for key {key} first, and then {client}'s write, which still succeeded.",
   "had it late": "{node} {text} {value} from {by} only at {at}, after {other} had asked for key {key}.",
   "first try":
     "{node} answered with what it had read of key {key} before {service} refused its cas. The cas that succeeded expected {got} there.",
   "answered unheard":
     "{node} asked {other}, had no answer after {time}, and then answered {client} by itself.",
   "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",
-  "answered without": "{node} was told of {value} at {at}, but answered {other} without it.",
+  "answered without": "{node} received {value} at {at}, but answered {other} without it.",
   "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
-  "one by one": "{node} had {otherValue} from {by} before it had {value}, and {other} looked in between.",
+  "one by one": "{node} got value {otherValue} from {by} before value {value}, and {other} read in between.",
   "half undone":
     "{client}'s refused transaction asked to write {value} and then {got} to key {key}. Afterwards the key held {value}.",
-  "never its own": "None of the {count} reads that follow a write of their own transaction shows it.",
+  "never its own":
+    "None of the {count} reads that follow their transaction's own write to the key shows that write.",
   grown:
-    "Of {size} reads that precede their own transaction's append to the key, {count} already contain it.",
+    "{count} of the {size} reads that precede their own transaction's append to the key already contain it.",
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
   "only reads unchecked":
-    "No update was lost, although transactions read a key and then wrote it {count} times.",
+    "No two of the {count} read-then-write updates started from the same value of a key.",
   "got both at once": "{node} received both transactions before it answered either.",
   "wrote meanwhile": "Meanwhile {node} carried out {client}'s transaction, which wrote {value}.",
   "told and lost": "{from} told {to} of {value} in key {key} {times}, but no such message arrived.",

@@ -110,7 +110,7 @@ function untold(run: Run, reported: Anomalies, valid: Validity): readonly Findin
 const UNTOLD: { readonly [kind: string]: readonly [sentence: string, because: string] | undefined } = {
   "empty-transaction-graph": [
     "No transaction read what another one had written, so nothing could be checked.",
-    "Did any transaction succeed? Maelstrom calls this unknown for lists, and invalid for registers.",
+    "Maelstrom calls this unknown for lists, and invalid for registers.",
   ],
   "cycle-search-timeout": [
     "Too many transactions depend on each other for all contradictions to be found.",

@@ -18,7 +18,7 @@ import { elementsFor, hasFor } from "./versions.ts";
 const foundBy = (call: StoreCall, key: Datum) => elementsFor({ ...call, value: call.from }, key) ?? [];
 
 /** Each cas that was to store a write of a transaction. */
-const triesOf = (run: Run, steps: readonly MicroOperation[], handling: Handling) =>
+export const triesOf = (run: Run, steps: readonly MicroOperation[], handling: Handling): StoreCall[] =>
   callsFor(run, handling).filter(
     (call) =>
       call.type === "cas" &&

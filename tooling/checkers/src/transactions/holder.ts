@@ -1,10 +1,12 @@
 /** Who had a key when it was read: the node that answered, one that it asked, or a service. */
+import type { SendEvent } from "@gossip-glomers/history";
 import type { Handling } from "../evidence/handling.ts";
 import { isBetweenNodes, Journal, type Moment } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import type { StoreCall } from "../evidence/store-calls.ts";
 import type { Run } from "../run/run.ts";
-import { listOf, type MicroOperation } from "./transaction.ts";
+import type { Missed } from "./offence.ts";
+import { listOf } from "./transaction.ts";
 import { dataCalls, elementsFor, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
 /** Who had the key, and when he was asked for it. */
@@ -34,12 +36,26 @@ export const readsFor = (run: Run, handling: Handling): readonly StoreCall[] =>
     ({ type, answer }) => type === "read" && Journal.of(run).arrived(answer) < handling.done,
   );
 
-/** @param read what a transaction read */
-export function holderOf(run: Run, handling: Handling, { key, value: got }: MicroOperation): Holder {
-  const { node, request, done } = handling;
+/** A request to another node, with its reply if that came in time. */
+type Question = readonly [request: SendEvent, reply: SendEvent | undefined];
+
+/** What it asked other nodes meanwhile. */
+export function questionsFor(run: Run, { node, request, done }: Handling): readonly Question[] {
+  const journal = Journal.of(run);
+  const inTime = (reply?: SendEvent) => (reply && journal.arrived(reply) <= done ? reply : undefined);
+  const sent = journal.sentBy(node, journal.arrived(request), done).filter(isBetweenNodes);
+  return sent.filter((one) => !journal.requestOf(one)).map((one) => [one, inTime(journal.replyTo(one))]);
+}
+
+/** The locks that nodes took at services, each by a cas to a word or a boolean. */
+export const locksIn = (run: Run): readonly StoreCall[] =>
+  dataCalls(run).filter((one) => one.type === "cas" && one.isDone && /string|boolean/.test(typeof one.value));
+
+export function holderOf(run: Run, handling: Handling, { fromStep, toStep }: Missed): Holder {
+  const { key, value: got } = fromStep;
+  const { node, request } = handling;
   const knowledge = Knowledge.of(run);
   const { journal } = knowledge;
-  const began = journal.arrived(request);
   // Keys may be spread over several values.
   const calls = readsFor(run, handling).filter((call) =>
     versionsAtServices(run, key, call).some(({ elements }) => elements.length > 0),
@@ -50,15 +66,13 @@ export function holderOf(run: Run, handling: Handling, { key, value: got }: Micr
       ...{ node: call.service, asked: journal.sent(call.answer), asker: node, call },
       versions: versionsAtServices(run, key, call),
     };
-  // The node itself, unless it asked another one.
-  const newest = listOf(got).at(-1);
-  const told = knowledge.heardBy(node).findLast(({ message, at, facts }) => {
-    const question = at <= done && isBetweenNodes(message) ? journal.requestOf(message) : undefined;
-    const isAsked = question?.src === node && journal.sent(question) > began;
-    return isAsked && facts.some((fact) => fact.key === String(key) && fact.value === newest);
-  })?.message;
+  // The node itself, unless it asked another one, whose answer lacked the value, too.
+  const has = (reply: SendEvent | undefined, value: unknown) =>
+    reply && knowledge.toldIn(reply).some((fact) => fact.key === String(key) && fact.value === value);
+  const replies = questionsFor(run, handling).map(([, reply]) => reply);
+  const told = replies.findLast((reply) => has(reply, listOf(got).at(-1)) && !has(reply, toStep.value));
   return told === undefined
-    ? { node, asked: began, asker: request.src, versions: versionsAtNode(run, key, node) }
+    ? { node, asked: journal.arrived(request), asker: request.src, versions: versionsAtNode(run, key, node) }
     : {
         ...{ node: told.src, asked: journal.sent(told), asker: node },
         versions: versionsAtNode(run, key, told.src),

@@ -3,23 +3,23 @@
  * The value came there too late (here), or it was there and was not shown (not-kept.ts).
  */
 
-import { printExactJson } from "@gossip-glomers/history";
+import { printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import { neverRetried, oldAnswer } from "../causes/service.ts";
 import { type Handling, handlingOf, overlap } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
-import { mayHold, storeCalls } from "../evidence/store-calls.ts";
+import { mayHold, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
-import { bodyField } from "../run/run.ts";
+import { bodyField, isClient } from "../run/run.ts";
 import { whyGrown, whyNeverFound } from "./always.ts";
-import { whyFirstTry } from "./first-try.ts";
-import { type Holder, holderOf, readsFor } from "./holder.ts";
+import { triesOf, whyFirstTry } from "./first-try.ts";
+import { type Holder, holderOf, locksIn, questionsFor, readsFor } from "./holder.ts";
 import { whyNameTaken } from "./name-taken.ts";
 import { whyNotKept } from "./not-kept.ts";
 import type { Missed } from "./offence.ts";
 import type { Scene } from "./scene.ts";
-import { askedInVain, TELL_ALL } from "./told.ts";
+import { TELL_ALL } from "./told.ts";
 import {
   isBefore,
   isWrite,
@@ -35,6 +35,13 @@ const REDO =
   "After a refused cas, does it redo every step, including the reads? Or finish one transaction first.";
 const ONE_ORDER = "Nodes with copies must agree on one order, or ask one of them.";
 const STORED = "Store it before it is confirmed.";
+const CHECK =
+  "Lock every key that is read, even a missing one, or refuse the commit if any has changed. If you check that, why did it pass?";
+const WAIT = "Wait for the answer. If none comes, reply with error 0.";
+const ONE_MESSAGE = "Send each transaction in one message, and apply it all at once.";
+const ONE_CAS = "Store the transaction with one cas, or hold a lock that all nodes share, not a local one.";
+const SAME_LOCK = "Does each node take a lock of its own? All nodes must use the same one.";
+const ALL_LOCK = "Does every transaction, even one that only reads, hold the lock from start to end?";
 
 /** @param there what was seen of the same transaction, if it was seen half done */
 export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation): Cause | undefined {
@@ -45,17 +52,17 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   // Nobody could show what was not written yet.
   if (!read || !write || journal.arrived(write.request) > read.done) return undefined;
   const [{ key }, { value }] = [fromStep, toStep];
-  const holder = holderOf(run, read, fromStep);
-  const confirmed = scene.transactions.filter(({ status }) => status === "ok");
+  const holder = holderOf(run, read, missed);
   const known =
     whyGrown(scene) ??
     whyNeverFound(scene, fromStep) ??
-    neverRetried(run, confirmed.filter(({ steps }) => steps.some(isWrite)).length, confirmed.length) ??
+    whyRefused(scene, [...triesOf(run, to.steps, write), ...triesOf(run, from.steps, read)]) ??
     whyNameTaken(run, from.completion.time, fromStep.value) ??
     whyFirstTry(scene, missed, read) ??
-    didNotWait(scene, from) ??
+    didNotWait(scene, missed, read) ??
     whyStale(scene, from, fromStep) ??
-    whyGivenOtherwise(scene, missed, read, holder);
+    whyGivenOtherwise(scene, missed, read, holder) ??
+    (there || isBefore(to, from) ? undefined : whyAccepted(scene, missed, read));
   if (known !== undefined) return known;
   const { node, asked, asker, versions, call } = holder;
   const first = versions.find(({ elements }) => elements.includes(value));
@@ -64,20 +71,19 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   // Where several nodes write a key, it is not enough that each does one thing at a time.
   if (half !== undefined && isShared(run, key)) return half;
   // What a service had comes of that, too, if half of a transaction was there, or if nobody else stores the key.
-  const worker = call === undefined ? node : there || !isShared(run, key) ? read.node : undefined;
+  const isAlone = call === undefined ? node === read.node : there || !isShared(run, key);
   const both = { client: scene.clientOf(from), other: scene.clientOf(to) };
   const isRetried = storeCalls(run).some(({ type, isDone }) => type === "cas" && !isDone);
-  if (write.node === worker && from !== to && overlap(run, from.completion, to.completion))
-    return cause({ kind: "got both at once", node: worker, ...both }, isRetried ? REDO : AT_ONCE);
+  if (isAlone && write.node === read.node && from !== to && overlap(run, from.completion, to.completion))
+    return cause({ kind: "got both at once", node: read.node, ...both }, isRetried ? REDO : AT_ONCE);
   if (first === undefined) return neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;
-  const isOver = isBefore(to, from);
   const late = { node, by: first.by, key: shown(key), value: shown(value), at: journal.timeOf(first.at) };
   const messages = [...(call === undefined ? [] : [call.answer.id]), first.message.id];
   return cause(
     { kind: "had it late", ...late, text: call ? "stored" : "got", other: asker, messages },
-    isOver ? (call === undefined ? ONE_ORDER : STORED) : "",
+    isBefore(to, from) ? (call === undefined ? ONE_ORDER : STORED) : "",
   );
 }
 
@@ -100,36 +106,60 @@ function whyHalf(
       at < asked && by === late.by && message.dest === late.message.dest && elements.includes(value),
   );
   if (early === undefined || (isCopy && isList)) return undefined;
-  const messages = [early.message.id, late.message.id];
   const first = { otherKey: shown(key), otherValue: shown(value) };
   const named = { node, by: late.by, other, key: shown(missed.key), value: shown(missed.value), ...first };
+  const locks = locksIn(run);
+  const [held, taken] = [early.call, call].map((use) =>
+    locks.findLast((one) => one.node === use?.node && one.answer.id < use.request.id),
+  );
+  const isApart = taken && held && !locks.some((one) => one.node === other && one.key === held.key);
+  const between = [held, isApart ? taken : undefined, call].flatMap((one) => one?.answer.id ?? []);
   return cause(
-    { kind: "one by one", ...named, messages },
-    call === undefined
-      ? "Send each transaction in one message, and apply it all at once."
-      : "Store the whole transaction with one cas, or lock its keys until the end.",
+    { kind: "one by one", ...named, messages: [early.message.id, ...between, late.message.id] },
+    call === undefined ? ONE_MESSAGE : isApart ? SAME_LOCK : held ? ALL_LOCK : ONE_CAS,
   );
 }
 
+/** Nodes that confirm whatever became of their cas. A refusal among these tries says more than the first of the run. */
+function whyRefused({ run, transactions }: Scene, tries: readonly StoreCall[]): Cause | undefined {
+  const confirmed = transactions.filter(({ status }) => status === "ok");
+  const updates = confirmed.filter(({ steps }) => steps.some(isWrite));
+  const { claims: [claim] = [], advice } = neverRetried(run, updates.length, confirmed.length) ?? {};
+  const refused = tries.find(({ isDone }) => !isDone);
+  return claim && cause(refused ? { ...claim, messages: [refused.answer.id] } : claim, advice);
+}
+
+/** A transaction's writes went to a node that had what its read had missed, and it succeeded all the same. */
+function whyAccepted(scene: Scene, { from, toStep }: Missed, handling: Handling): Cause | undefined {
+  const knowledge = Knowledge.of(scene.run);
+  const own = knowledge.toldIn(handling.request);
+  const isCommit = (one: SendEvent) => knowledge.toldIn(one).some((fact) => own.includes(fact));
+  const [commit, reply] = questionsFor(scene.run, handling).findLast(([one]) => isCommit(one)) ?? [];
+  if (commit === undefined || reply === undefined || from.status !== "ok") return undefined;
+  const versions = versionsAtNode(scene.run, toStep.key, commit.dest);
+  const first = versions.find(({ elements }) => elements.includes(toStep.value));
+  if (first === undefined || first.at >= knowledge.journal.arrived(commit)) return undefined;
+  const named = { ...scene.entry(from, toStep), node: commit.dest, client: scene.clientOf(from) };
+  return cause({ kind: "accepted", ...named, messages: [first.message.id, commit.id, reply.id] }, CHECK);
+}
+
 /** A node that passes a transaction on, and answers it by itself when that takes too long. */
-function didNotWait(scene: Scene, transaction: Transaction): Cause | undefined {
-  const { run } = scene;
-  const handling = handlingOf(run, transaction.completion);
-  if (handling === null || handling.done === Number.POSITIVE_INFINITY) return undefined;
-  const asked = printExactJson(bodyField(handling.request, "txn") ?? null);
-  const way = askedInVain(run, handling, ({ body }) => printExactJson(body).includes(asked));
-  // Who tells a backup of it sends much the same, and need not wait.
-  const doesPassOn = scene.transactions.some((one) =>
-    handlingOf(run, one.completion)?.forwards.some(
-      ({ request: { src, dest } }) => src === way?.node && dest === way.other,
-    ),
-  );
-  return way === undefined || !doesPassOn
-    ? undefined
-    : cause(
-        { kind: "answered unheard", ...way, client: scene.clientOf(transaction) },
-        "Without an answer, reply with an error.",
-      );
+function didNotWait({ run, transactions }: Scene, { toStep }: Missed, handling: Handling): Cause | undefined {
+  const [knowledge, { node, request, done }] = [Knowledge.of(run), handling];
+  const asked = printExactJson(bodyField(request, "txn") ?? null);
+  const questions = questionsFor(run, handling).filter(([one]) => printExactJson(one.body).includes(asked));
+  const [question] = questions[0] ?? [];
+  if (!question || !isClient(request.src) || questions.some(([, reply]) => reply)) return undefined;
+  const [late, other] = [knowledge.journal.replyTo(question), question.dest];
+  // Who tells a backup of it sends much the same, and need not wait. But a backup knows no better, and answers for nobody.
+  const facts = late ? knowledge.namedIn(late) : [];
+  const isNeeded =
+    facts.some(({ key, value }) => key === `${toStep.key}` && value === toStep.value) ||
+    transactions.some((one) => handlingOf(run, one.completion)?.forwards[0]?.request.dest === other);
+  const way = { node, other, client: request.src, time: knowledge.journal.timeOf(done) - question.at };
+  const messages = [question.id, ...(late ? [late.id] : [])];
+  const why = cause({ kind: "answered unheard", ...way, messages }, WAIT);
+  return isNeeded ? { ...why, isInside: true } : undefined;
 }
 
 /** A service that answered from an old state: without the list that was asked for, or with what the client then got. */

@@ -39,8 +39,8 @@ export function whyNotKept(
       claims: [{ kind: "answered without", ...named, ...told }],
       advice:
         !scene.isList && first.elements.some((one) => one === got)
-          ? "Of a transaction's writes to one key, the last must win, even if they have the same version."
-          : "Did it refuse or lose that, or is its answer an old one?",
+          ? "Of a transaction's writes to one key, the last must win. Are they applied in reverse, or do their versions tie?"
+          : "Did it drop that write, or answer from a cache or an old copy?",
       isInside: true,
     };
   }

@@ -10,7 +10,7 @@ import { showsOwn, whyGrown, whyNeverFound, whyNeverOwn } from "./always.ts";
 import { whyMissed } from "./missed.ts";
 import { whyNameTaken } from "./name-taken.ts";
 import type { Missed, Offence, OffenceOf } from "./offence.ts";
-import type { Entry, Scene } from "./scene.ts";
+import type { Entry, Scene, Write } from "./scene.ts";
 import {
   isBefore,
   isWrite,
@@ -37,6 +37,9 @@ const ONE_ORDER = "Nodes must agree on one order of appends.";
 const BETWEEN = "Nothing may come between the steps of a transaction: a lock must last until its end.";
 const KEEP =
   "An append must keep what is there, and belongs at the end. Is the list sorted, or read in another order?";
+const SHARED = "Is that the value just written to another key? Do several keys share one object or variable?";
+const IN_ORDER =
+  "Carry out the steps in order, with nothing in between, and let each read see the writes before it.";
 const TWICE = "Was an append sent again, and carried out both times?";
 
 /** Of one read; circles are told in circle.ts. */
@@ -45,20 +48,16 @@ export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: 
   if (offence.kind === "own") return ofOwn(scene, offence);
   if (offence.kind === "order") return ofOrder(scene, offence);
   const named = { ...scene.entry(reader, step), value: shown(offence.value) };
+  const taken = () => whyNameTaken(scene.run, reader.completion.time, step.value);
   if (offence.kind === "repeated")
-    return {
-      headline: { kind: "shows twice", ...named },
-      why: whyNameTaken(scene.run, reader.completion.time, step.value),
-      advice: TWICE,
-    };
+    return { headline: { kind: "shows twice", ...named }, why: taken(), advice: TWICE };
   const { writer, value } = offence;
   if (writer.status === "fail") {
     const isEarly = reader.completion.index < writer.completion.index;
     const advice = isEarly
       ? "Show nothing of a transaction before it has succeeded."
       : "A refused request must have no effect.";
-    const why = whyKept(scene, offence) ?? whyNameTaken(scene.run, reader.completion.time, step.value);
-    return { headline: { kind: "shows refused", ...named }, why, advice };
+    return { headline: { kind: "shows refused", ...named }, why: whyKept(scene, offence) ?? taken(), advice };
   }
   const toStep = lastWrite(writer.askedSteps, step) ?? step;
   if (shows(step, toStep.value)) return ofWrongOrder(scene.entry(reader, toStep), shown(value));
@@ -114,21 +113,23 @@ export function ofLater(scene: Scene, reader: Transaction, write: MicroOperation
 export function ofOwn(scene: Scene, { reader, step, against }: Omit<OffenceOf<"own">, "kind">): Plot {
   const at = reader.steps.indexOf(step);
   const isOwn = (write: MicroOperation) => isWrite(write) && write.keyIdentity === step.keyIdentity;
-  const later = reader.steps.slice(at).find((write) => isOwn(write) && shows(step, write.value));
+  const isEarly = (write: MicroOperation, place: number) =>
+    isOwn(write) && readsOf(reader.steps.slice(0, place), step).some((read) => shows(read, write.value));
+  const later = reader.steps.find(isEarly);
   if (later !== undefined) return ofLater(scene, reader, later);
   const { value: got, ...named } = scene.entry(reader, step);
   const earlier = reader.steps.slice(0, at).filter(isOwn);
   const lost = earlier.findLast((write) => !shows(step, write.value));
+  const old = addedBetween(scene, reader, against, step);
+  const last = reader.steps.slice(0, at).findLast(isWrite);
+  const isOfOtherKey = last && !isOwn(last) && last.value === listOf(step.value).at(-1);
+  const isPartly = scene.isList && earlier.some((write) => shows(step, write.value));
   if (lost !== undefined)
     return {
       headline: { kind: "own write unseen", ...named, value: shown(lost.value), got },
-      why: whyNeverFound(scene, step) ?? whyNeverOwn(scene) ?? whyChanged(scene, reader, against, step),
-      advice:
-        scene.isList && earlier.some((write) => shows(step, write.value))
-          ? KEEP
-          : "Carry out the steps in order, with nothing in between, and let each read see the writes before it.",
+      why: whyNeverFound(scene, step) ?? whyNeverOwn(scene) ?? whyChanged(scene, reader, against, old),
+      advice: isPartly ? KEEP : isOfOtherKey ? SHARED : IN_ORDER,
     };
-  const old = addedBetween(scene, reader, against, step);
   const placeOf = ({ value }: MicroOperation) => listOf(step.value).indexOf(value);
   if (isWrite(against) && old && isBefore(old.to, reader) && placeOf(old.toStep) > placeOf(against))
     return ofWrongOrder(scene.entry(reader, against), shown(old.toStep.value));
@@ -140,7 +141,7 @@ export function ofOwn(scene: Scene, { reader, step, against }: Omit<OffenceOf<"o
     headline: isWrite(against)
       ? { kind: "came between", ...named, value, got }
       : { kind: "two states", ...named, value: shown(against.value), got },
-    why: whyGrown(scene) ?? whyChanged(scene, reader, against, step),
+    why: whyGrown(scene) ?? whyChanged(scene, reader, against, old),
     advice: old && scene.isList && !overlap(scene.run, reader.completion, old.to.completion) ? KEEP : BETWEEN,
   };
 }
@@ -155,18 +156,13 @@ function addedBetween(scene: Scene, reader: Transaction, before: MicroOperation,
 }
 
 /** Another transaction wrote what this one read the second time. */
-function whyChanged(
-  scene: Scene,
-  reader: Transaction,
-  before: MicroOperation,
-  read: MicroOperation,
-): Cause | undefined {
-  const { to, toStep } = addedBetween(scene, reader, before, read) ?? {};
+function whyChanged(scene: Scene, reader: Transaction, before: MicroOperation, added?: Write) {
+  const { to, toStep } = added ?? {};
   if (to?.status !== "ok" || toStep === undefined || !overlap(scene.run, reader.completion, to.completion))
     return undefined;
   // Where reads never look at writes of their own, it may have been there all the time.
   if (isWrite(before) && !showsOwn(scene).includes(true)) return undefined;
-  const isOneNode = scene.who(to) === scene.who(reader) && !isShared(scene.run, read.key);
+  const isOneNode = scene.who(to) === scene.who(reader) && !isShared(scene.run, toStep.key);
   return cause(
     { kind: "wrote meanwhile", ...scene.entry(to, toStep), client: scene.clientOf(to) },
     isOneNode

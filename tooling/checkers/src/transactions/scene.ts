@@ -8,6 +8,7 @@ import type { Missed } from "./offence.ts";
 import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
 
 export type Entry = { readonly [name in "node" | "key" | "value"]: string };
+export type Write = Pick<Missed, "to" | "toStep">;
 
 export class Scene {
   readonly run: Run;
@@ -34,10 +35,7 @@ export class Scene {
   }
 
   /** Who wrote a value to the key of a step. */
-  writeOf(
-    { keyIdentity }: MicroOperation,
-    value: Datum | undefined,
-  ): Pick<Missed, "to" | "toStep"> | undefined {
+  writeOf({ keyIdentity }: MicroOperation, value: Datum | undefined): Write | undefined {
     const isMeant = (step: MicroOperation): boolean =>
       isWrite(step) && step.keyIdentity === keyIdentity && step.value === value;
     const to = this.transactions.find(({ steps }) => steps.some(isMeant));

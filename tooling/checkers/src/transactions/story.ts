@@ -1,6 +1,6 @@
 /** An offence as a story: what a client suffered, why, and the steps that show it. */
 
-import type { SendEvent } from "@gossip-glomers/history";
+import { type Datum, isVector, type SendEvent } from "@gossip-glomers/history";
 import type { Cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
 import { tell as tellClaims } from "../causes/tell.ts";
@@ -18,13 +18,12 @@ import { whyStale } from "./missed.ts";
 import type { Offence } from "./offence.ts";
 import { ofRead, type Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
-import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
+import { isWrite, listOf, type MicroOperation, type Transaction } from "./transaction.ts";
 
 /** What is said of several mistakes, or of the same as another claim. */
 const MISTAKES: { readonly [kind: string]: string | null } = {
   "one by one": "had it late",
   "answered without": null,
-  "first in turn": null,
 };
 
 /** A story, and which mistake it shows: the kind of what is claimed of it; null if no cause is known. */
@@ -48,6 +47,8 @@ export function tell(scene: Scene, offence: Offence): Told {
   const others = [witness ?? reader, ...othersIn(offence)].filter((one) => one !== reader);
   const links = offence.kind === "circle" ? offence.links : [];
   const steps = [offence.step, ...links.flatMap(({ fromStep, toStep }) => [fromStep, toStep])];
+  const isSource = (one: MicroOperation) => isWrite(one) && one.value === listOf(offence.step.value).at(-1);
+  if (offence.kind === "own" && why === undefined) steps.push(...reader.steps.filter(isSource));
   const keys = new Set(steps.flatMap((step) => step?.keyIdentity ?? []));
   const told = tellClaims({
     ...{ headline, claims, advice: why?.advice || advice, at: reader.completion.time },
@@ -116,6 +117,10 @@ function stepFor({ run, isList }: Scene, claim: Claim, message: SendEvent): Stor
   return { ...step, sentence: `${src} sends ${dest} key ${key} with ${values}${fateOf(run, id)}` };
 }
 
+/** Lists are shown whole up to Maelstrom's usual length: the value that a story is about may be anywhere in them. */
+const inFull = (value: Datum): string =>
+  isVector(value) && value.length <= 16 ? `[${value.map(shown)}]` : shown(value);
+
 /** What a client asked for, as far as it matters, and what it was told. */
 export function stepsOfOne(
   scene: Scene,
@@ -132,7 +137,7 @@ export function stepsOfOne(
   const isMeant = ({ keyIdentity }: MicroOperation): boolean => keys.has(keyIdentity);
   const reads = steps
     .filter((step) => isMeant(step) && !isWrite(step))
-    .map(({ key, value }) => `key ${shown(key)} is ${shown(value) === "nothing" ? "empty" : shown(value)}`)
+    .map(({ key, value }) => `key ${shown(key)} is ${listOf(value).length === 0 ? "empty" : inFull(value)}`)
     .filter((text, at, all) => text !== all[at - 1]);
   const client = scene.clientOf(transaction);
   const more = askedSteps.every(isMeant) ? "" : ", and uses other keys";
@@ -140,12 +145,12 @@ export function stepsOfOne(
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });
-  const confirmed = reads.length === 0 ? "confirms it" : `answers: ${reads.join(", ")}`;
+  const confirmed = reads.length === 0 ? `confirms ${client}'s transaction` : `answers: ${reads.join(", ")}`;
   const told = status === "fail" ? `refuses ${client}` : confirmed;
   const forwards = handlingOf(run, completion)?.forwards ?? [];
   return [
     request,
-    { ...answer, sentence: `${answer.node ?? `process ${process}`} ${told}` },
+    status === "info" ? answer : { ...answer, sentence: `${answer.node ?? `process ${process}`} ${told}` },
     ...forwards.map(({ request: { src, dest, id } }) =>
       messageStep(run, id, { sentence: `${src} passes it on to ${dest}` }),
     ),

@@ -1,32 +1,13 @@
 /** What nodes told each other of a value in a key, be that a message in a log: too often, in vain, or never. */
 
-import type { SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
-import type { Of } from "../causes/say.ts";
 import type { Fact } from "../evidence/facts.ts";
-import type { Handling } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
-import { isClient, type Run } from "../run/run.ts";
+import type { Run } from "../run/run.ts";
 
 export const TELL_ALL = "Tell all nodes, or ask the one that has it.";
-
-/** What a node had asked another one, and not heard of when it answered its client. */
-export function askedInVain(
-  run: Run,
-  { node, request, done }: Handling,
-  isAbout: (message: SendEvent) => boolean,
-): (Of<"node" | "other" | "time"> & { readonly messages: readonly number[] }) | undefined {
-  const { journal } = Knowledge.of(run);
-  const question = journal.sentBy(node, journal.arrived(request), done).find((message) => {
-    const reply = journal.replyTo(message);
-    const isOpen = reply === undefined || journal.arrived(reply) > done;
-    return isOpen && journal.requestOf(message) === undefined && !isClient(message.dest) && isAbout(message);
-  });
-  const time = journal.timeOf(done) - (question?.at ?? 0);
-  return question && { node, other: question.dest, time, messages: [question.id] };
-}
 
 /** Why a node never heard of a value that another one had; undefined if it may have. */
 export function whyUntold(run: Run, fact: Fact, from: string, to: string): Cause | undefined {

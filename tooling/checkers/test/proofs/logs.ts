@@ -5,6 +5,7 @@ import type { KAFKA_CLAIMS } from "../../src/kafka/claims.ts";
 import { logsOf, type RawPoll, type RawSend } from "./log-trace.ts";
 import type { ProofsOf } from "./proofs.ts";
 import { holds, isClient, type Raw } from "./raw.ts";
+import { pair } from "./transaction-messages.ts";
 
 /** What a claim is about, though its words do not say it. */
 const about = (claim: object): It => Object(claim);
@@ -124,11 +125,12 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       (poll) =>
         !shows(poll, it.value) &&
         raw.messages.some(
-          ({ dest, arrived }) =>
-            dest === node &&
-            arrived >= poll.request.arrived &&
-            arrived < poll.reply.sent &&
-            known.includes(raw.timeOf(arrived)),
+          (asked) =>
+            asked.dest === node &&
+            asked.arrived >= poll.request.arrived &&
+            asked.arrived < poll.reply.sent &&
+            known.includes(raw.timeOf(asked.arrived)) &&
+            (isClient(asked.src) || !raw.replyTo(asked)?.values.includes(pair(it.key, it.value))),
         ),
     );
   },
@@ -187,15 +189,10 @@ function isDisordered(
   { node, offset, than }: { readonly node: string; readonly offset: number; readonly than: number },
   isText: boolean,
 ): boolean {
-  // The owner of a key may answer through another node.
-  const { polls } = logsOf(raw);
-  return (
-    raw.nodes.includes(node) &&
-    polls.some(({ shown }) => {
-      const offsets = shown.map(([at]) => at);
-      const isSorted = [...offsets].sort().join() === offsets.join();
-      const isThere = offsets.some((at, place) => at === offset && offsets[place + 1] === than);
-      return isThere && offset > than && isSorted === isText;
-    })
-  );
+  return readers(raw, node).some(({ shown }) => {
+    const offsets = shown.map(([at]) => at);
+    const isSorted = [...offsets].sort().join() === offsets.join();
+    const isThere = offsets.some((at, place) => at === offset && offsets[place + 1] === than);
+    return isThere && offset > than && isSorted === isText;
+  });
 }

@@ -6,6 +6,9 @@ import { broughtTo, isClient, type Raw } from "./raw.ts";
 const WITHOUT = /^(\w+) sends (\w+) "(.*)" without (\d+)$/;
 const WITH = /a message with ("?)(-?\d+)\1 in it/;
 
+const speaksForSilence = ({ role, sentence }: StoryStep): boolean =>
+  role === "silence" && /^\w+ (answers|confirms)\b/.test(sentence);
+
 /** Steps that say of a message that it lacks a value, though it has it, or its sender did not know of it. */
 export function falseSteps(findings: readonly Finding[], raw: Raw): readonly string[] {
   const stories = findings.flatMap(({ story }) => [story, ...story.others]);
@@ -17,6 +20,7 @@ export function falseSteps(findings: readonly Finding[], raw: Raw): readonly str
   };
   return [
     ...wrong,
+    ...stories.flatMap(({ steps }) => steps.filter(speaksForSilence).map(({ sentence }) => sentence)),
     ...stories.flatMap(({ steps }) => steps.filter((step) => !isSo(step)).map(({ sentence }) => sentence)),
     ...stories
       .flatMap(({ steps }) => steps)

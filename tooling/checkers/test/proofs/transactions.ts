@@ -118,8 +118,25 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     ),
   "each built": ({ client, other }, raw) =>
     between(raw, client, other, (one, two) => isBuiltOn(one, two) && isBuiltOn(two, one)),
-  "first in turn": ({ client, other, key, otherKey }, raw) =>
-    between(raw, client, other, (one, two) => isFirst(one, two, key) && isFirst(two, one, otherKey)),
+  accepted: (claim, raw) => {
+    const { node, client, key, value } = claim;
+    const [first, commit] = [raw.message(claim, 0), raw.message(claim, 1)];
+    return (
+      [first, commit].every(({ dest }) => dest === node) &&
+      tells(first, key, value) &&
+      first.arrived < commit.arrived &&
+      some(
+        raw,
+        commit.src,
+        (txn) =>
+          txn.client === client &&
+          lacks(txn, key, value) &&
+          txn.asked < commit.sent &&
+          (raw.replyTo(commit)?.arrived ?? END) < txn.answered &&
+          txn.steps.some(([f, name, own]) => f !== "r" && tells(commit, name, own)),
+      )
+    );
+  },
   "wrong order": ({ key, value, otherValue }, raw) =>
     txnsIn(raw).some((one) =>
       txnsIn(raw).some(
@@ -367,9 +384,9 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       client,
       other,
       (one, two) =>
-        [one, two].every(({ nodes }) => nodes.includes(node)) &&
-        one.asked < two.answered &&
-        two.asked < one.answered,
+        [one, two].every(({ handler }) => handler === node) &&
+        (one.request?.arrived ?? END) < two.done &&
+        (two.request?.arrived ?? END) < one.done,
     );
   },
   "wrote meanwhile": ({ node, value, client, ...claim }, raw) =>
@@ -535,15 +552,6 @@ function didNotWait(
   );
 }
 
-/** Whether one transaction saw what the other wrote to a key, or wrote over it. */
-const isFirst = (one: RawTxn, other: RawTxn, key: string): boolean =>
-  one.steps.some(
-    ([f, name, value]) =>
-      f !== "r" &&
-      String(name) === key &&
-      (shows(other, key, value) || other.steps.some(([g, at]) => g !== "r" && String(at) === key)),
-  );
-
 /** Whether one transaction wrote a key after another: some list has both. Of registers only a service could tell. */
 const isOverwritten = (raw: Raw, one: RawTxn, other: RawTxn): boolean =>
   one.steps.some(([f, key, early]) =>
@@ -595,8 +603,6 @@ function isFoundBy({ body }: RawMessage, txn: RawTxn, key: unknown, got: unknown
 }
 const didRead = ({ steps }: RawTxn, key: unknown, got: unknown): boolean =>
   steps.some(([f, name, one]) => f === "r" && String(name) === String(key) && textOf(one) === String(got));
-const _isAbout = ({ body }: RawMessage, key: unknown): boolean =>
-  typeof stored({ body } as RawMessage) === "object" || holds(body.key, key);
 const tells = (message: RawMessage, key: unknown, value: unknown): boolean =>
   isNode(message.dest)
     ? message.values.includes(pair(key, value)) || holds(message.body, value)

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { runOfHistory } from "../../src/run/run.ts";
 import { checkListAppend, checkRwRegister } from "../../src/transactions/check.ts";
-import { ok, serial, timed } from "./script.ts";
+import { concurrent, info, ok, serial, timed } from "./script.ts";
 
 test("a read that shows a value does not lack it, whoever wrote that again", () => {
   const again = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));
@@ -41,6 +41,20 @@ test("of more than two transactions that missed each other, it matters whether u
   };
   expect(reasonAfter(0)).toStrictEqual(["No order of them explains that."]);
   expect(reasonAfter(25)).toStrictEqual([
-    expect.stringMatching(/^No update was lost, .* 25 times\. This looks like write skew/),
+    expect.stringMatching(/^No two of the 25 read-then-write updates .*\. This looks like write skew/),
+  ]);
+});
+
+test("a transaction that timed out is not said to be confirmed", () => {
+  const half = serial(info("[[:w 9 1] [:w 9 2]]"), ok("[[:r 9 1]]"));
+  const [finding] = checkRwRegister(runOfHistory(half)).findings;
+  expect(finding?.story.steps.map(({ sentence }) => sentence)).toContain("process 0 gives no answer");
+});
+
+test("two transactions that read different values of a key did not both read one of them", () => {
+  const apart = concurrent(ok("[[:r 9 nil] [:append 9 2]]"), ok("[[:append 9 1] [:r 9 [1]]]"));
+  const { findings } = checkListAppend(runOfHistory(apart));
+  expect(findings.map(({ story }) => story.headline)).toStrictEqual([
+    "process 0 missed process 1's 1 in key 9.",
   ]);
 });

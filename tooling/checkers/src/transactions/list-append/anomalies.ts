@@ -119,7 +119,7 @@ function phantom(key: KeyHistory, element: Datum): UncheckableHistory {
   const readers = key.reads.filter(({ step }) => shows(step, element)).slice(0, 1);
   const operations = readers.map(({ transaction }) => transaction.completion);
   return new UncheckableHistory("phantom-element", operations, (who) => ({
-    headline: `${operations.map(who).join()} showed ${shown(element)} in key ${shown(key.key)}, which nobody had appended.`,
+    headline: `${operations.map(who).join()} showed ${shown(element)} in key ${shown(key.key)}, which nobody had appended there.`,
     because: `${typeof element === "number" ? "Do several keys share one list?" : "Clients append numbers."} With an element from nowhere no order of the transactions can be told, so nothing else was checked.`,
   }));
 }
