@@ -91,9 +91,8 @@ function pairsOf(
     if (pairs === null) left.set(process, calls);
     else found.push(...pairs);
   }
-  for (const [process, calls] of inSuccession(left, successionIn(processes))) {
+  for (const [process, calls] of inSuccession(left, successionIn(processes)))
     found.push(...(fit(process, calls) ?? []));
-  }
   return found;
 }
 

@@ -3,8 +3,9 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FressianWriter } from "../test/fressian-writer.ts";
-import { type Datum, EdnList, EdnSymbol, Float, Keyword, keyword } from "./datum.ts";
+import { type Datum, EdnList, EdnSymbol, Float, keyword } from "./datum.ts";
 import { FressianError, FressianReader, Struct, type Value } from "./fressian.ts";
+import { wireJson } from "./run-store/read-journal.ts";
 
 function read(...bytes: number[]): Value {
   const reader = new FressianReader(Uint8Array.from(bytes));
@@ -56,20 +57,20 @@ describe("values of Fressian", () => {
     [[1, 2], 0xed, 1, 2, 0xfd],
     [[1, 2], 0xee, 1, 2, 0xfd],
     [[1, 2], 0xee, 1, 2],
-    [new Set([1]), 0xc1, 0xe5, 1],
-    [new Map([["a", 1]]), 0xc0, 0xe6, ...text("a"), 1],
+    [[1], 0xc1, 0xe5, 1],
+    [{ a: 1 }, 0xc0, 0xe6, ...text("a"), 1],
     [{ a: 1 }, 0xc0, 0xed, 0xca, 0xf7, ...text("a"), 1, 0xfd],
-    [keyword("db/id"), 0xca, ...text("db"), ...text("id")],
-    [new EdnSymbol("x"), 0xc9, 0xf7, ...text("x")],
+    ["db/id", 0xca, ...text("db"), ...text("id")],
+    ["x", 0xc9, 0xf7, ...text("x")],
   ])("%o", (value, ...bytes) => {
     expect(read(...bytes)).toStrictEqual(value);
   });
 
   test("are kept by name: the place is taken before the name is read", () => {
-    // :a takes place 0 and the text of its name place 1.
-    expect(read(0xe7, 0xcd, 0xca, 0xf7, 0xcd, ...text("a"), 0x80, 0x81)).toStrictEqual([
-      keyword("a"),
-      keyword("a"),
+    // :db/a takes place 0 and the text of its name place 1.
+    expect(read(0xe7, 0xcd, 0xca, ...text("db"), 0xcd, ...text("a"), 0x80, 0x81)).toStrictEqual([
+      "db/a",
+      "db/a",
       "a",
     ]);
     expect(readAll(Uint8Array.from([0xcd, ...text("a"), 0xcc, 0x00]))).toStrictEqual(["a", "a"]);
@@ -156,7 +157,7 @@ describe("what a writer writes", () => {
       fc.property(fc.array(data, { maxLength: 5 }), fc.integer({ min: 1, max: 20 }), (values, chunk) => {
         const writer = new FressianWriter(chunk);
         for (const value of values) writer.datum(value);
-        expect(readAll(writer.bytes)).toStrictEqual(values);
+        expect(readAll(writer.bytes)).toStrictEqual(values.map(wireJson));
       }),
     );
   });
@@ -205,6 +206,6 @@ describe("a damaged journal", () => {
   }
 });
 
-test("a keyword is not its name", () => {
-  expect(read(0xca, 0xf7, ...text("a"))).toBeInstanceOf(Keyword);
+test("a list is no key of a map", () => {
+  expect(() => read(0xc0, 0xe6, 0xe4, 1)).toThrow(FressianError);
 });

@@ -2,11 +2,12 @@
  * Fressian, the binary notation of Datomic, as Maelstrom writes its journal of messages in it
  * (https://github.com/Datomic/fressian/wiki, and `org.fressian.impl.Codes` of its reference implementation, which is the fuller source).
  *
- * Of Fressian there is what JSON and Clojure's names can become; uuids, dates, arrays and the like are errors, because
+ * Values are read as the JSON that was on the wire: a keyword is its name, and a set a list. Uuids, dates and the like are errors, because
  * no message has them. The file is not trusted: damaged bytes cost no more time and memory than their number. A length is
  * believed only as far as there are bytes, nesting is bounded, and a cache holds only what cannot hold others.
  */
-import { type Datum, EdnSymbol, Float, Keyword, mapOf } from "./datum.ts";
+import { Float, setOwn } from "./datum.ts";
+import type { ExactJson } from "./exact-json.ts";
 
 /** The bytes are not Fressian, or not of the kind that Maelstrom writes. */
 export class FressianError extends Error {
@@ -32,7 +33,7 @@ export class Struct {
 }
 
 /** What Fressian's bytes say. Structs stand only at the top, and in structs. */
-export type Value = Datum | Struct;
+export type Value = ExactJson | Struct;
 
 /** Deeper than any message that Maelstrom could have read, and far from the end of the stack. */
 const DEEPEST = 500;
@@ -82,7 +83,7 @@ export class FressianReader {
   #at = 0;
   #depth = 0;
   /** Null stands for a value that is being read, and that nothing may refer to yet. */
-  #cache: (string | Keyword | EdnSymbol | null)[] = [];
+  #cache: (string | null)[] = [];
   #kinds: { readonly tag: string; readonly fieldCount: number }[] = [];
 
   constructor(bytes: Uint8Array) {
@@ -129,22 +130,17 @@ export class FressianReader {
       case DOUBLE:
         return floating(this.#view.getFloat64(this.#take(8)));
       case DOUBLE_0:
-        return new Float(0);
       case DOUBLE_1:
-        return new Float(1);
+        return new Float(code - DOUBLE_0);
       case BIG_INTEGER:
         return this.#bigInteger(start);
       case KEYWORD:
-        return new Keyword(this.#name(start));
       case SYMBOL:
-        return new EdnSymbol(this.#name(start));
-      case MAP: {
-        const items = this.#list(start);
-        if (items.length % 2 !== 0) throw new FressianError(start);
-        return mapOf(items);
-      }
+        return this.#name(start);
+      case MAP:
+        return recordOf(this.#list(start), start);
       case SET:
-        return new Set(this.#list(start));
+        return this.#list(start);
       case LIST:
         return this.#items(this.#count());
       case CLOSED_LIST:
@@ -243,30 +239,30 @@ export class FressianReader {
     return namespace === null ? name : `${namespace}/${name}`;
   }
 
-  #list(start: number): readonly Datum[] {
-    const list = this.#datum();
+  #list(start: number): readonly ExactJson[] {
+    const list = this.read();
     if (!Array.isArray(list)) throw new FressianError(start);
     return list;
   }
 
-  #items(count: number): readonly Datum[] {
-    const items: Datum[] = [];
+  #items(count: number): readonly ExactJson[] {
+    const items: ExactJson[] = [];
     // Not `new Array(count)`: the count is only what the file says.
-    for (let position = 0; position < count; position++) items.push(this.#datum());
+    for (let position = 0; position < count; position++) items.push(this.#json());
     return items;
   }
 
-  #itemsToEnd(isOpen: boolean): readonly Datum[] {
-    const items: Datum[] = [];
+  #itemsToEnd(isOpen: boolean): readonly ExactJson[] {
+    const items: ExactJson[] = [];
     while (this.#bytes[this.#at] !== END_COLLECTION) {
       if (isOpen && this.atEnd) return items;
-      items.push(this.#datum());
+      items.push(this.#json());
     }
     this.#at++;
     return items;
   }
 
-  #datum(): Datum {
+  #json(): ExactJson {
     const start = this.#at;
     const value = this.read();
     if (value instanceof Struct) throw new FressianError(start);
@@ -277,8 +273,7 @@ export class FressianReader {
   #readAndCache(start: number): Value {
     const place = this.#cache.push(null) - 1;
     const value = this.read();
-    if (typeof value !== "string" && !(value instanceof Keyword) && !(value instanceof EdnSymbol))
-      throw new FressianError(start);
+    if (typeof value !== "string") throw new FressianError(start);
     this.#cache[place] = value;
     return value;
   }
@@ -298,8 +293,20 @@ export class FressianReader {
   }
 }
 
-function floating(value: number): Datum {
-  return Number.isInteger(value) ? new Float(value) : value;
+function recordOf(items: readonly ExactJson[], start: number): ExactJson {
+  if (items.length % 2 !== 0) throw new FressianError(start);
+  const record: { [name: string]: ExactJson } = {};
+  for (let at = 0; at < items.length; at += 2) {
+    const key = items[at];
+    if (typeof key === "object") throw new FressianError(start);
+    setOwn(record, String(key), items[at + 1] ?? null);
+  }
+  return record;
+}
+
+/** JSON has no NaN and no infinities. */
+function floating(value: number): ExactJson {
+  return Number.isInteger(value) ? new Float(value) : Number.isFinite(value) ? value : String(value);
 }
 
 /** As everywhere, a number where it is exact. */

@@ -78,7 +78,6 @@ export const COMMON_CLAIMS = {
   "empty field": (c: Of<"type" | "name" | "text" | "count">): string =>
     `All ${c.count} "${c.type}" messages between nodes have "${c.name}": ${c.text}.`,
   "told nobody": "{node} had {value}, but told no other node.",
-  "fell silent": "{node} sent other nodes nothing after {at}, and got {value} only later.",
   logged: "{node} logged: {text}.",
   "only its own": "{node}'s last read contains only values from its own clients.",
   "lacks a range": ({ node, earlier, number }: Of<"node" | "earlier" | "number">): string =>

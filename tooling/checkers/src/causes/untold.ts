@@ -103,11 +103,6 @@ function silent(missing: Missing): Explanation {
   const empty = alwaysEmpty(knowledge.run, origin, request);
   const guilty = empty?.claims[0]?.messages?.[0];
   if (empty !== undefined && guilty !== undefined) return { link, ...empty, guilty };
-  const last = knowledge.journal.from(origin).findLast(isBetweenNodes);
-  if (last !== undefined && request !== undefined && last.id < request.id) {
-    const quiet = { kind: "fell silent", node: origin, at: last.at, ...namesOf(fact) } as const;
-    return { link, ...cause({ ...quiet, messages: [last.id] }, ONCE) };
-  }
   const alone = { kind: "told nobody", node: origin, ...namesOf(fact) } as const;
   return { link, ...cause(alone, "Whom does it tell, and when?") };
 }

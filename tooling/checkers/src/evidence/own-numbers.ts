@@ -5,13 +5,7 @@
  * No name tells which field that is. But whatever a type of answers has there was in a message of another type that had just come from
  * its receiver, each time. A field in which that is so only now and then is about something else.
  */
-import {
-  type ExactJson,
-  isExactList,
-  isExactRecord,
-  printExactJson,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { isExactList, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { getOrAdd } from "../get-or-add.ts";
 import { bodyField } from "../run/run.ts";
 
@@ -41,9 +35,9 @@ export function answersIn(
   /** The last messages with each number, as one may be sent again before its answer comes. */
   const last = new Map<string, readonly SendEvent[]>();
   for (const message of messages) {
-    const { src, dest, body } = message;
+    const { src, dest } = message;
     const type = typeOf(message);
-    for (const [field, mark] of marksIn(body)) {
+    for (const [field, mark] of marksIn(message)) {
       const asked = last
         .get(`${dest} ${src} ${field} ${mark}`)
         ?.findLast((one) => typeOf(one) !== type && isBefore(one, message));
@@ -71,7 +65,7 @@ const typeOf = (message: SendEvent): string => String(bodyField(message, "type")
 const LONGEST_MARK = 40;
 const LONGEST_TUPLE = 4;
 
-function marksIn(body: ExactJson): readonly (readonly [field: string, mark: string])[] {
+function marksIn({ body }: SendEvent): readonly (readonly [field: string, mark: string])[] {
   if (!isExactRecord(body) || body.in_reply_to !== undefined) return [];
   return Object.entries(body).flatMap(([field, part]) => {
     if (field === "type" || field === "msg_id" || part === undefined || isExactRecord(part)) return [];

@@ -2,13 +2,7 @@
  * Why a request got no answer, as far as messages tell. Either it never arrived, or its node first asked another node or a service,
  * and got no answer itself. A node that waits for another one fails as soon as the network is cut between them.
  */
-import {
-  isVector,
-  type Nanoseconds,
-  type Operation,
-  printEdn,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { isVector, type Nanoseconds, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { ClaimOf } from "../causes/claims.ts";
 import type { Told } from "../causes/tell.ts";
@@ -19,7 +13,7 @@ import type { StoryStep } from "../story.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { beginning, excerpt, messagesOf } from "./phrase.ts";
 import { answerStep, messageStep, requestStep } from "./steps.ts";
-import { answeredError, isTimeout } from "./wishes.ts";
+import { answeredError, isTimeout, refusalText } from "./wishes.ts";
 
 interface Reason extends Cause {
   /** The request, what its node did for it, and how it ended. */
@@ -117,7 +111,7 @@ export function refusalOf(run: Run, completion: Operation): string | null {
   if (kind === null) return null;
   return typeof text === "string" && text.trim() !== ""
     ? `answered ${excerpt(text, 8)}`
-    : `answered with the error ${beginning(printEdn(kind), 1).replace(/^:/, "")}`;
+    : `answered with the error ${beginning(refusalText(error), 1)}`;
 }
 
 /** A message that a node sent while it worked on a request, and that led to nothing: it was lost, or had no answer. */

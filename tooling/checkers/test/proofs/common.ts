@@ -205,12 +205,6 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
   "told nobody": ({ node, value }, raw) =>
     had(raw, node, value, END) && toldBy(raw, node).every(({ values }) => !values.includes(value)),
 
-  "fell silent": ({ node, at, value }, raw) => {
-    const last = raw.messages.findLast(({ src, dest }) => src === node && isNode(dest));
-    const isLater = last !== undefined && !had(raw, node, value, last.sent) && had(raw, node, value, END);
-    return isLater && raw.timeOf(last.sent) === at;
-  },
-
   logged: ({ node, text: line }, raw) =>
     raw.events.some((event) => event.kind === "log" && event.node === node && quotes(line, event.line)),
 

@@ -43,10 +43,8 @@ export function readJournal(directory: string, files: Files): readonly JournalEv
   const folder = within(directory, "net-journal");
   const names = (files.list(folder) ?? []).filter((name) => name.endsWith(".fressian"));
   if (names.length === 0) return null;
-  const events: StripedEvent[] = [];
   const messages: Messages = new Map();
-  for (const name of names)
-    for (const event of readStripe(within(folder, name), messages, files)) events.push(event);
+  const events = names.flatMap((name) => readStripe(within(folder, name), messages, files));
   events.sort((left, right) => left.number - right.number);
   const origin = events.reduce((earliest, { time }) => Math.min(earliest, time), Number.POSITIVE_INFINITY);
   return events.map(({ type, time, message }) => ({ type, time: time - origin, message }));
@@ -74,15 +72,14 @@ export function eventsIn(bytes: Uint8Array, messages: Messages = new Map()): rea
 function eventFrom(value: Value, start: number, messages: Messages): StripedEvent {
   const [number, time, type, message] = fieldsOf(value, "ev");
   const [id, src, dest, body] = fieldsOf(message, "msg");
-  const kind = type instanceof Keyword ? type.name : null;
-  const isEvent = isNumber(number) && isNumber(time) && (kind === "send" || kind === "recv");
+  const isEvent = isNumber(number) && isNumber(time) && (type === "send" || type === "recv");
   const isMessage = isNumber(id) && typeof src === "string" && typeof dest === "string";
   if (!isEvent || !isMessage || body === undefined || body instanceof Struct)
     throw new FressianError(start, "this is no event with a message");
-  const known = messages.get(Number(id)) ?? { id: Number(id), src, dest, body: wireJson(body) };
+  const known = messages.get(Number(id)) ?? { id: Number(id), src, dest, body };
   messages.set(known.id, known);
   // A machine that runs for more than 104 days counts beyond what a number tells apart, by some nanoseconds.
-  return { number: Number(number), time: Number(time), type: kind, message: known };
+  return { number: Number(number), time: Number(time), type, message: known };
 }
 
 function fieldsOf(value: Value | undefined, tag: string): readonly Value[] {

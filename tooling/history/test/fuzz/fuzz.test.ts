@@ -177,7 +177,7 @@ function expectNoMoreThan(bytes: Uint8Array): void {
 }
 
 /** How many values there are in one. */
-function countOf(value: Value | undefined): number {
+function countOf(value: Datum | Value | undefined): number {
   if (value instanceof Struct) return 1 + sum(value.fields);
   if (isVector(value)) return 1 + sum(value);
   if (value instanceof EdnList) return 1 + sum(value.items);
