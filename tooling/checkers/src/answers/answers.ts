@@ -9,7 +9,7 @@ import type { Run } from "../run/run.ts";
 import { toldLater, type Verdict } from "../verdict.ts";
 import { tellLostCommits } from "./lost-commits.ts";
 import { tellSilences, tellUnanswered } from "./tell-unanswered.ts";
-import { tellUnheard } from "./unheard-answers.ts";
+import { tellUnheard, tellWrongNames } from "./unheard-answers.ts";
 import { tellUnreadableErrors } from "./unreadable-errors.ts";
 
 /** On a machine that stood still for so long, a node may not have come to its answer. */
@@ -28,6 +28,7 @@ export function checkAnswers(run: Run, { lateness = 0 }: Partial<CheckOptions> =
   return toldLater({ valid: true, result: {} }, () => [
     ...(hasTimeouts ? [...tellSilences(run), ...tellUnheard(run)] : []),
     ...(hasTimeouts && lateness < TOO_LATE ? tellUnanswered(run) : []),
+    ...tellWrongNames(run),
     ...(hasFailures ? tellUnreadableErrors(run) : []),
     ...(hasConsumers ? tellLostCommits(run) : []),
   ]);

@@ -49,6 +49,7 @@ export const ANSWER_CLAIMS = {
   "gave no answer": "{node} gave no answer.",
 
   // Answers that no client took for one
+  "has another name": "{node} answered init under the name {text}.",
   "did not swap": "{node} answered {type} request without swapping src and dest.",
   "sent it to another": "{node} sent {client}'s answer to {to}.",
   "answered nothing": "{node} answered {type} request without in_reply_to.",

@@ -9,7 +9,7 @@ import { type ExactJson, printExactJson, type SendEvent } from "@gossip-glomers/
 import type { Claim } from "../causes/claims.ts";
 import { type Told, tell } from "../causes/tell.ts";
 import { Journal, typeOf } from "../evidence/journal.ts";
-import { condenseByNode } from "../finding/condense.ts";
+import { condense, condenseByNode } from "../finding/condense.ts";
 import { beginning, quoted } from "../finding/phrase.ts";
 import { messageStep } from "../finding/steps.ts";
 import { getOrAdd } from "../get-or-add.ts";
@@ -18,6 +18,7 @@ import { bodyField, isClient, type Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
 
 const DROPPED = "The client drops such an answer and keeps waiting.";
+const OWN_NAME = "A node's name is the node_id of init. Replies to its messages will go to the wrong node.";
 const SWAP = "The src of an answer is the dest of its request, and the other way round.";
 
 /** A warning for each node that answered past its clients: Maelstrom does not mind, and waits until the time is up. */
@@ -46,6 +47,26 @@ export function tellUnheard(run: Run): readonly Finding[] {
       details: [`message ${answer.id}: ${quoted(printExactJson({ src, dest, body }))}`],
     });
   });
+}
+
+/** Clients take an answer from anybody. But no node can answer init for another one, so there a wrong src is a wrong name. */
+export function tellWrongNames(run: Run): readonly Finding[] {
+  const setUp = run.events.slice(
+    0,
+    Math.max(
+      run.events.findIndex(({ kind }) => kind === "op"),
+      0,
+    ),
+  );
+  const sent = setUp.filter((event) => event.kind === "send");
+  const anomalies = sent.flatMap((init) => {
+    const answer = sent.find(({ dest }) => typeOf(init) === "init" && dest === init.src);
+    if (answer === undefined || answer.src === init.dest) return [];
+    const [node, messages] = [init.dest, [init.id, answer.id]];
+    const headline = { kind: "has another name", node, text: answer.src, messages } as const;
+    return tell({ headline, advice: OWN_NAME, steps: [], at: answer.at, node, messages });
+  });
+  return condense(run, "wrong-name", "warning", anomalies);
 }
 
 function whatIsWrong({ request, msgId, answer }: Unheard, given: unknown): Omit<Told, "steps"> {

@@ -6,10 +6,9 @@ import { neverTalk } from "../causes/never-talk.ts";
 import { handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import { bodyField } from "../run/run.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
-import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
+import { type Add, type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 import { ENOUGH, tookTotal } from "./merged.ts";
 import { whyMiscounted } from "./miscounted.ts";
 import { keptAnother, lostOwn, tookOlder } from "./own-sums.ts";
@@ -42,6 +41,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
       )[0] ??
       sumOfSome(sums, counter, answer) ??
       neverReached(sums, counter) ??
+      listsOtherAdds(sums, counter, answer) ??
       beyondAll(sums, answer) ??
       toldRightly(sums, counter) ?? { claims: [], advice: new Set(finals.values()).size > 1 ? DIFFER : AGREE }
     );
@@ -55,28 +55,25 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const some = (...nodes: string[]) => ["some", nodes, (add: Add) => deltaAt(nodes, add)] as const;
   const others = (...nodes: string[]) =>
     ["others", nodes, (add: Add) => add.delta - deltaAt(nodes, add)] as const;
-  const oncePer = (nameOf: (add: Add) => string) => {
-    const firsts = new Map(adds.toReversed().map((add) => [nameOf(add), add]));
-    return (add: Add) => (firsts.get(nameOf(add)) === add ? add.delta : 0);
-  };
   const parts: readonly (readonly [Part, readonly string[], (add: Add) => number])[] = [
     ["above 0", [], ({ delta }) => Math.max(delta, 0)],
+    ["own below 0", [node], (add) => (add.node === node ? add.delta : Math.max(add.delta, 0))],
     ["without signs", [], ({ delta }) => Math.abs(delta)],
     ["0 as 1", [], ({ delta }) => delta || 1],
     ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
-    ["one per msg_id", [], oncePer(({ node, request }) => `${node} ${bodyField(request, "msg_id")}`)],
-    ["one per amount", [], oncePer(({ node, delta }) => `${node} ${delta}`)],
     some(node),
     ...names.map((name) => others(name)),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
   ];
   const answers = (items.get(node) ?? []).filter(({ kind }) => kind === "answer");
   const areAgreed = [...items.values()].flat().every(({ isFinal, number }) => !isFinal || number === answer);
+  const isOwnBelow0 = ({ isFinal, about, number }: Item) =>
+    !isFinal || number === madeBy(adds.filter((add) => add.delta > 0 || add.node === about));
   const found = parts.find(([part, , shareOf]) => {
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
     if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
-    if (part.startsWith("one per")) return areAgreed;
+    if (part === "own below 0") return [...items.values()].flat().every(isOwnBelow0);
     if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
@@ -88,7 +85,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   });
   if (found === undefined || answer === madeBy(adds)) return undefined;
   const [part, nodes] = found;
-  return cause({ kind: "is the sum of", part, nodes, number: answer }, part === "some" ? PASS_ON : "");
+  return cause({ kind: "is the sum of", part, nodes, number: answer }, QUESTIONS[part]);
 }
 
 const SHARED =
@@ -98,7 +95,14 @@ const AGREE = "Check how an add is recorded, and how a read computes the sum.";
 const TOO_MUCH = "Does it count its own or resent adds twice, mix up entries, or lose a sign?";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const RECEIVER = "Check the merge and the read: is a sum skipped, not stored, or changed?";
-const PASS_ON = "Do nodes pass on, and count, what they hear about others?";
+const SAME_ID =
+  "Do different adds get the same id? An amount, a time or a msg_id is not unique: use the node and a counter.";
+const MAXIMUM = "Are decrements kept as negative numbers, and then merged by maximum?";
+const QUESTIONS: { readonly [part in Part]?: string } = {
+  some: "Do nodes pass on, and count, what they hear about others?",
+  "above 0": MAXIMUM,
+  "own below 0": MAXIMUM,
+};
 
 const objectsIn = (part?: ExactJson): ExactJson[] =>
   Object.values(part ?? {}).filter((one) => typeof one === "object");
@@ -114,6 +118,20 @@ function sameRows({ run }: Sums): Cause | undefined {
   if (first === undefined || tables.length < ENOUGH || tables.some(({ rows }) => rows.size > 1))
     return undefined;
   return cause({ kind: "same rows", count: tables.length, messages: [first.message.id] }, SHARED);
+}
+
+/** A node that sends the list of all adds that it counts, and has too few or too many in it. */
+function listsOtherAdds({ adds, items }: Sums, node: string, sum: number): Cause | undefined {
+  const message = items.get(node)?.findLast(({ kind }) => kind === "sent")?.message;
+  const all = items.get(node)?.filter((one) => one.kind === "sent" && one.message === message) ?? [];
+  const lists = [...new Set(all.flatMap(({ field, part }) => [field, part]))].map((place) =>
+    all.filter(({ field, part }) => field === place || part === place).map(({ number }) => number),
+  );
+  const count = lists.find((list) => list.length > 2 * items.size && sumOf(list) === sum)?.length;
+  const [least, size] = [adds.filter(({ delta }) => delta !== 0).length, adds.length];
+  if (message === undefined || count === undefined || (count >= least && count <= size)) return undefined;
+  const claim = { kind: "lists other adds", node, count, sum, size, messages: [message.id] } as const;
+  return cause(claim, count < least ? SAME_ID : "Does an add get a new id when it is sent again?");
 }
 
 /** An add after which nothing came from its node to this one, directly or by others. */

@@ -16,11 +16,10 @@ interface WrongTotal {
 /** Adds of which a wrong answer is the sum. */
 const PARTS = {
   "above 0": "the adds above 0",
+  "own below 0": "the adds above 0 and the negative ones at {nodes}",
   "without signs": "all adds without their signs",
   "0 as 1": "all adds if each 0 counts as 1",
   "not below 0": "all adds if a node's negative balance counts as 0",
-  "one per msg_id": "the adds if a node skips each msg_id that it has seen before, even from another client",
-  "one per amount": "the adds if equal adds at one node count only once",
   some: "the adds at {nodes}",
   others: "all adds but those at {nodes}",
 } as const;
@@ -79,6 +78,7 @@ export const COUNTER_CLAIMS = {
   /** @param c `earlier` is what it was told, and `number` what it told others then */
   "took back": (c: Of<"from" | "to" | "sum" | "earlier" | "number">): string =>
     `${c.to}'s own adds summed to ${c.sum} when ${c.from} told it ${c.earlier}, and ${c.to} adopted that value.`,
+  "lists other adds": "{node} sent a list of {count} numbers that sum to {sum}, but there were {size} adds.",
   "took an older entry":
     "{to} had {before} under its own name. {from} sent it the older {text}, and {to} adopted it.",
   "told a wrong sum": "{from} told {to} of {number}, but its own adds summed to {sum} by then.",

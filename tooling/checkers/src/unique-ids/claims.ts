@@ -15,7 +15,7 @@ export const ID_CLAIMS = {
   },
 
   "all are one": "So are all {count} ids of this run.",
-  "are floats": "Near this id, 64-bit floats lie {number} apart, so different ids become the same.",
+  "are floats": "Every id fits a 64-bit float. Near this one, such floats lie {number} apart.",
   // Seconds may have been multiplied, so a finer unit is named only if the ids are that exact.
   "hold the time": ({
     count,

@@ -14,7 +14,7 @@ export const areFloats: Why = ({ first, all }) => {
     all.every(isFloat) &&
     cause(
       { kind: "are floats", number: 2 ** (Math.floor(Math.log2(size)) - 52) },
-      "Use exact integers, such as BigInt or int64, in every step, and send the id as a string.",
+      "Are the low bits rounded away (use exact integers and send a string), or never set (is a counter stuck at 0)?",
     )
   );
 };

@@ -92,7 +92,7 @@ test("the time shifted beyond 32 bits, even if a busy node answers late", () => 
 
 test("numbers that are rounded, as JavaScript holds them or prints them", () => {
   for (const id of [10n ** 17n, 7541550779060982000n])
-    expect(reason([10, "n0", id], [900, "n0", id], [950, "n0", 1])).toContain("64-bit floats lie");
+    expect(reason([10, "n0", id], [900, "n0", id], [950, "n0", 1])).toContain("such floats lie");
   const exact = 10n ** 17n + 1n;
   expect(reason([10, "n0", 10n ** 17n], [900, "n0", 10n ** 17n], [950, "n0", exact])).not.toContain("floats");
 });

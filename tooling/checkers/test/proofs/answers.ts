@@ -151,6 +151,11 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     isEnded(raw, node, ({ op }) => op.type === "fail" && !Array.isArray(op.error)),
   "gave no answer": ({ node }, raw) => isEnded(raw, node, (_, reply) => reply === undefined),
 
+  "has another name": (claim, raw) => {
+    const [init, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
+    const isInit = init.dest === claim.node && init.body.type === "init" && answer.dest === init.src;
+    return isInit && answer.src === claim.text && claim.text !== claim.node;
+  },
   "did not swap": (claim, raw) => {
     const [request, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
     return request.dest === claim.node && request.body.type === claim.type && answer.src !== claim.node;

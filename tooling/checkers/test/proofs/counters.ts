@@ -128,16 +128,12 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const some = sum(nodes.flatMap((node) => deltas(raw, node)));
     const made = {
       "above 0": sum(deltas(raw).filter((delta) => delta > 0)),
+      "own below 0": sum(
+        addsAt(raw).flatMap(({ dest, body }) => (body.delta > 0 || nodes.includes(dest) ? body.delta : [])),
+      ),
       "without signs": sum(deltas(raw).map(Math.abs)),
       "0 as 1": sum(deltas(raw)) + deltas(raw).filter((delta) => delta === 0).length,
       "not below 0": sum(raw.nodes.map((node) => Math.max(sum(deltas(raw, node)), 0))),
-      "one per msg_id": sum(
-        raw.nodes.flatMap((node) => {
-          const latestFirst = addsAt(raw, node).toSorted((one, other) => other.arrived - one.arrived);
-          return [...new Map(latestFirst.map(({ body }) => [body.msg_id, Number(body.delta)])).values()];
-        }),
-      ),
-      "one per amount": sum(raw.nodes.flatMap((node) => [...new Set(deltas(raw, node))])),
       some,
       others: sum(deltas(raw)) - some,
     }[part];
@@ -323,6 +319,17 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       told.arrivals.some((arrived) => sum(until(arrived)) === claim.sum) &&
       claim.earlier + since === claim.number
     );
+  },
+  "lists other adds": (claim, raw) => {
+    const { src, body } = raw.message(claim, 0);
+    const fieldsOf = (rows: readonly Body[]) =>
+      Object.keys(rows[0] ?? {}).map((name) => rows.map((row) => row?.[name]));
+    const listsIn = (part: Body): readonly Body[][] =>
+      typeof part !== "object" || part === null
+        ? []
+        : [Object.values(part), ...fieldsOf(Object.values(part)), ...Object.values(part).flatMap(listsIn)];
+    const isSo = listsIn(body).some((list) => list.length === claim.count && sum(list) === claim.sum);
+    return src === claim.node && isSo && addsAt(raw).length === claim.size;
   },
   "took an older entry": (claim, raw) => {
     const { from, to } = claim;
