@@ -61,11 +61,13 @@ export function play({ events, to }: Pick<Box, "events" | "to">, model: Model): 
 }
 
 /** The event by which a model loses a fact that had come in: that which brought it, if it was not kept at all. */
-export function lossOf({ events }: Pick<Box, "events">, model: Model, fact: Fact): BoxEvent | undefined {
+export function lossOf({ events, to }: Box, model: Model, fact: Fact): BoxEvent | undefined {
   const have = new Set<Fact>();
   let loss: BoxEvent | undefined;
   for (const event of events) {
     const had = have.has(fact);
+    // The model would tell it here: the node took things up in another order, and later events are not to blame.
+    if (had && to !== null && event.kind === "told" && loss === undefined) return undefined;
     for (const one of model(event, have)) have.add(one);
     if (!have.has(fact) && (had || (loss === undefined && event.facts.includes(fact)))) loss = event;
   }
@@ -106,14 +108,12 @@ export function shownBox(knowledge: Knowledge, node: string, answers: readonly A
   const before = others.length > 0 ? [] : answers.slice(0, -1);
   const compared = before.toSorted((one, other) => one.asked - other.asked);
   return {
-    ...{
-      node,
-      to: null,
-      isUnderstood: others.length === 0,
-      events,
-      entered: firstOfEach(events),
-      out: facts,
-    },
+    node,
+    to: null,
+    isUnderstood: others.length === 0,
+    events,
+    entered: firstOfEach(events),
+    out: facts,
     // The last answer may be the same by chance, so all before it must be, too.
     fits: (model) => {
       const [make, have] = [model(), new Set<Fact>()];

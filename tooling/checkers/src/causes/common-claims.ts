@@ -72,6 +72,7 @@ export const COMMON_CLAIMS = {
   },
   "then answered": (c: Gift & Of<"from" | "to" | "by" | "text">): string =>
     `After ${c.by}'s "${c.text}" for it, ${c.from} never told ${c.to} of ${named(c)} again.`,
+  "then silent": "After that, {from} sent messages to other nodes but none to {to}.",
 
   "never talk":
     "These nodes never send each other anything, so {node} knows only what its own clients gave it.",

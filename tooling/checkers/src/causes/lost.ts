@@ -4,7 +4,7 @@
  */
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Fact } from "../evidence/facts.ts";
-import { typeOf } from "../evidence/journal.ts";
+import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
 import type { Knowledge } from "../evidence/knowledge.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
@@ -47,20 +47,25 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const habit = isAll ? habitIn(missing) : undefined;
   const answer = habit === "stops at any answer" ? answerFromAnother(knowledge, tries) : undefined;
   const told = { from, to, ...namesOf(fact), isSure, times, reason };
-  const isOver = isAll && answer === undefined;
+  const later = knowledge.journal.from(from).filter((one) => one.id > last.id && isBetweenNodes(one));
+  const isCutOff = isAll && later.length >= MOST_COMPARED && later.every(({ dest }) => dest !== to);
+  const isOver = isAll && answer === undefined && !isCutOff;
   const ends = messages.filter((one) => one === messages[0] || one === last);
   const vain: Claim = { kind: "told in vain", ...told, isOver, messages: ends.map(({ id }) => id) };
   const after = answer && { by: answer.src, text: typeOf(answer), messages: [answer.id] };
-  const claims: readonly Claim[] =
-    after === undefined ? [vain] : [vain, { kind: "then answered", ...after, from, to, ...namesOf(fact) }];
+  const claims: Claim[] = [vain];
+  if (after !== undefined) claims.push({ kind: "then answered", ...after, from, to, ...namesOf(fact) });
+  else if (isCutOff) claims.push({ kind: "then silent", from, to, messages: [last.id] });
   const advice =
     answer !== undefined
       ? "Retry until each node has acknowledged it."
-      : habit === "gives up"
-        ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
-        : times === 1
-          ? "Send it again until it is acknowledged, or make sure that a later sync notices the gap."
-          : "What ends the retries: an acknowledgement from another node or for another value, a limit, or a timeout?";
+      : isCutOff
+        ? `Is ${to} considered down for good, or does a call hang?`
+        : habit === "gives up"
+          ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
+          : times === 1
+            ? "Send it again until it is acknowledged, or make sure that a later sync notices the gap."
+            : "What ends the retries: an acknowledgement from another node or for another value, a limit, or a timeout?";
   return {
     link: { kind: "lost", from, to },
     claims,

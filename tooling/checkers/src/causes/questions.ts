@@ -8,9 +8,9 @@ import { perRun } from "../run/per-run.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
 
 /** So many answers are compared, and nearly all of them must have come soon: what others send of their own accord comes at any time. */
-const MOST_COMPARED = 200;
-const ENOUGH = 3;
-const NEARLY_ALL = 0.8;
+export const MOST_COMPARED = 200;
+export const ENOUGH = 3;
+export const NEARLY_ALL = 0.8;
 const SOON: Nanoseconds = 5e7;
 
 const known = perRun((): Map<string, boolean> => new Map());
@@ -61,7 +61,7 @@ export function whyNotInAnswer({ knowledge, fact, lacking, ...missing }: Missing
       return {
         link: { kind: "untold", from: to, to: from },
         claims: [{ kind: "not in the answer", ...question }],
-        advice: `Does ${to} skip a value, or wrongly conclude from the question that ${from} has it?`,
+        advice: `Did ${from} move a cursor past it? Or does ${to} skip or reorder values, or wrongly conclude that ${from} has it?`,
         guilty: id,
       };
     }

@@ -5,18 +5,13 @@
  */
 import type { SendEvent } from "@gossip-glomers/history";
 import { type Explanation, holdersOf, type Missing } from "../causes/missing.ts";
-import { areQuestions } from "../causes/questions.ts";
+import { areQuestions, ENOUGH, MOST_COMPARED, NEARLY_ALL } from "../causes/questions.ts";
 import { isBetweenNodes, type Moment, typeOf } from "../evidence/journal.ts";
 import { type Hearing, Knowledge } from "../evidence/knowledge.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, type Run } from "../run/run.ts";
 import { MEANINGS, type Position } from "./meanings.ts";
-
-/** So many messages are compared, and so many different numbers must have been right, nearly always. */
-const MOST_COMPARED = 200;
-const ENOUGH = 3;
-const NEARLY_ALL = 0.8;
 
 /** Undefined if nodes do not speak so. */
 export function whyAskedForTooLittle(missing: Missing): Explanation | undefined {

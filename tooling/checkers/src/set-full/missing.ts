@@ -1,5 +1,5 @@
 /** The story of a value that some nodes lack in the end: what clients did, and why it came no further (causes.ts). */
-import type { Operation } from "@gossip-glomers/history";
+import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Answer, answerWith } from "../causes/box.ts";
 import type { Claim } from "../causes/claims.ts";
 import type { Fate } from "../causes/common-claims.ts";
@@ -18,7 +18,7 @@ import { hasElement, type NodeReads } from "./node-reads.ts";
 import type { ElementTimeline, SetRead } from "./timeline.ts";
 
 /** A sentence has room for a value of so many characters. */
-const LONGEST_VALUE = 20;
+export const LONGEST_VALUE = 20;
 
 /** Tells why any of the elements is missing. The trace is looked through once for all, and not before the first is told. */
 export function storyteller(
@@ -95,14 +95,9 @@ function answersOf(knowledge: Knowledge, reads: NodeReads, node: string): readon
 }
 
 /** The message that first brought the value to each node. */
-function arrivalsOf(
-  { journal }: Knowledge,
-  messages: ReturnType<Missing["spreadOf"]>["messages"],
-  origin: string,
-  until: number,
-): Missing["arrivals"] {
+function arrivalsOf({ journal }: Knowledge, messages: readonly SendEvent[], origin: string, until: number) {
   const arrived = messages.filter((message) => message.dest !== origin && journal.arrived(message) < until);
-  const arrivals = new Map<string, (typeof messages)[number]>();
+  const arrivals = new Map<string, SendEvent>();
   for (const message of arrived.toSorted((one, other) => journal.arrived(one) - journal.arrived(other)))
     if (!arrivals.has(message.dest)) arrivals.set(message.dest, message);
   return arrivals;

@@ -10,10 +10,9 @@ import type { Call } from "../run/calls.ts";
 import type { Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
 import type { Oddity } from "./claims.ts";
+import { LONGEST_VALUE } from "./missing.ts";
 import { numbersIn } from "./node-reads.ts";
 import type { SetHistory } from "./timeline.ts";
-
-const LONGEST_VALUE = 20;
 
 /** @param missing values of which there is a story already: what has become a text, or part of a list, is missing and unexpected */
 export function oddReads(

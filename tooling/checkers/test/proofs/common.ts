@@ -167,6 +167,15 @@ export const COMMON_PROOFS: ProofsOf<typeof COMMON_CLAIMS> = {
     );
   },
 
+  "then silent": (claim, raw) => {
+    const last = raw.message(claim, 0);
+    const later = raw.messages.filter(({ src, sent }) => src === claim.from && sent > last.sent);
+    return (
+      [last.src, last.dest].join() === [claim.from, claim.to].join() &&
+      later.some(({ dest }) => raw.nodes.includes(dest)) &&
+      later.every(({ dest }) => dest !== claim.to)
+    );
+  },
   "then answered": (claim, raw) => {
     const { by, text: type, from, to, value } = claim;
     const answer = raw.message(claim, 0);

@@ -18,7 +18,7 @@ export function languageOf(workload: string, events: readonly TraceEvent[]): Val
 
 /** Fields that have values. */
 const VALUES =
-  /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part|event|run|have|inventory)$/;
+  /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part|event|run|have|inventory|known)$/;
 
 /** What repeats values, and tells nobody of them; of others that end so it depends on whether they have a list. */
 const ACKNOWLEDGEMENT =
