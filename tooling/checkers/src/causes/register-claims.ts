@@ -3,9 +3,7 @@
 import type { Of } from "./say.ts";
 
 /** What a node did for a client. */
-export interface Done {
-  readonly node: string;
-  readonly f: string;
+export interface Done extends Of<"node" | "f"> {
   /** What a read answered or a cas changed; null for a write. */
   readonly found: string | null;
   /** What a write or a cas put there; null for a read. */
@@ -25,10 +23,11 @@ export const REGISTER_CLAIMS = {
     `${did(wrong, key)}, ${isRefused ? `though each earlier ${wrong.found} was refused` : `but nobody had written ${wrong.found} there`}.`,
   "no order at all": ({ wrong, key }: WrongAnswer): string =>
     `${did(wrong, key)}, which contradicts other answers about it.`,
-  "no order of several": "No order that fits the requests' times explains {count} answers about key {key}.",
+  "no order of several": "These {count} answers about key {key} cannot all be right.",
   "did in turn": ({ deeds }: { readonly deeds: readonly Done[] }): string =>
     `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}, but no order fits both their results and their times.`,
   "nobody wrote it again": "No change to {content} was confirmed in between.",
+  "asked before": "{node} got {content} from {service}, but had asked for it before this read arrived.",
 
   "never refused": "{count} changes {text} were confirmed, and not one got error 22.",
   "confirmed meanwhile":
@@ -38,7 +37,8 @@ export const REGISTER_CLAIMS = {
   "sent nothing since": "{from} had not told {to} that key {key} was now {content}.",
   "told too late for it": `{from}'s "{name}" reached {to} only after the client's request.`,
   "lost on its way to it": `{from}'s "{name}" to {to} was lost.`,
-  "two owners": "Nodes pass requests on to each other, but {nodes} each carried out changes of key {key}.",
+  "two owners":
+    "Nodes pass requests on to each other, but {nodes} each confirmed a change of key {key} alone.",
 
   "sent it again": "{node} sent {client}'s change to {content} to {other} more than once.",
 

@@ -6,17 +6,14 @@ import { before, said } from "../finding/words.ts";
 import type { Of } from "./say.ts";
 
 /** A node that changed what a service has. */
-interface Change {
-  readonly node: string;
-  readonly service: string;
+interface Change extends Of<"node" | "service"> {
   /** What it stored. */
   readonly value: ExactJson;
 }
 
 /** The same, over what somebody had put there. */
-interface Overwriting extends Change {
+interface Overwriting extends Change, Of<"by"> {
   readonly lost: ExactJson;
-  readonly by: string;
 }
 
 /** `4 over n2's 6` */

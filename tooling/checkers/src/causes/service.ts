@@ -23,16 +23,15 @@ export function whyLostAtService(
   missing: Lost,
   calls: readonly StoreCall[] = storeCalls(missing.knowledge.run),
 ): Explanation | undefined {
-  const { fact, origin, lacking } = missing;
+  const { fact, lacking } = missing;
   const last = calls.findLast(({ type, node }) => type === "read" && lacking.includes(node));
   const old = last && has(last.previous, fact) && !has(last, fact) ? oldAnswer(last) : undefined;
-  const stale = old &&
-    last && {
-      link: { kind: "untold", from: origin, to: last.service } as const,
-      guilty: last.answer.id,
-      ...old,
-    };
+  const stale = old && last && blaming(last.answer, last, missing, old);
   return takenAway(calls, missing) ?? refused(calls, missing) ?? stale;
+}
+
+function blaming({ id }: SendEvent, { service }: StoreCall, { origin }: Lost, why: Cause): Explanation {
+  return { link: { kind: "untold", from: origin, to: service }, guilty: id, ...why };
 }
 
 /** Whether a call read a fact, or was to store it. */
@@ -41,12 +40,12 @@ export function has(call: StoreCall | undefined, fact: Pick<Fact, "value">): boo
 }
 
 /** The last change that took the fact away. */
-function takenAway(calls: readonly StoreCall[], { fact, origin }: Lost): Explanation | undefined {
+function takenAway(calls: readonly StoreCall[], lost: Lost): Explanation | undefined {
   const over = calls.findLast(
-    (call) => call.type !== "read" && call.isDone && has(call.previous, fact) && !has(call, fact),
+    (call) => call.type !== "read" && call.isDone && has(call.previous, lost.fact) && !has(call, lost.fact),
   );
   const why = over && writtenOver(over);
-  return why && { link: { kind: "untold", from: origin, to: over.service }, guilty: over.request.id, ...why };
+  return why && blaming(over.request, over, lost, why);
 }
 
 /** A call that stored something over what another one had put there. */
@@ -84,12 +83,11 @@ export function writtenOver(call: StoreCall): Cause | undefined {
 }
 
 /** Every attempt to store it was refused, and a client was told that all was well. */
-function refused(calls: readonly StoreCall[], { fact, origin }: Lost): Explanation | undefined {
-  const tries = calls.filter((call) => call.type !== "read" && has(call, fact));
+function refused(calls: readonly StoreCall[], lost: Lost): Explanation | undefined {
+  const tries = calls.filter((call) => call.type !== "read" && has(call, lost.fact));
   const last = tries.at(-1);
   if (last === undefined || tries.some(({ isDone }) => isDone)) return undefined;
-  const link = { kind: "untold", from: origin, to: last.service } as const;
-  return { link, guilty: last.answer.id, ...ignoredRefusal(last, fact.value, false) };
+  return blaming(last.answer, last, lost, ignoredRefusal(last, lost.fact.value, false));
 }
 
 /** @param gift what a client had given, and whether it is to be added to a sum */
@@ -128,6 +126,8 @@ export function oldAnswer(call: StoreCall, key?: string): Cause | undefined {
   );
 }
 
+export const REUSED = "Does it answer from a cache, or reuse an earlier reply?";
+
 /** A node that uses a service, but sent it nothing between a read and its answer. */
 export function didNotAsk(run: Run, read: Operation, ...missed: SendEvent[]): Cause | undefined {
   const journal = Journal.of(run);
@@ -141,7 +141,7 @@ export function didNotAsk(run: Run, read: Operation, ...missed: SendEvent[]): Ca
   if (last === undefined || sent.some(({ dest }) => !isClient(dest))) return undefined;
   const messages = [last.message, ...missed].map(({ id }) => id);
   const named = { node, service: last.message.src, at: journal.timeOf(last.at), messages };
-  return cause({ kind: "did not ask", ...named }, "Does it answer from a cache, or reuse an earlier reply?");
+  return cause({ kind: "did not ask", ...named }, REUSED);
 }
 
 /** A change by which a node replaced what it had stored before it was killed. */

@@ -2,35 +2,36 @@
  * Nodes that keep registers at a service. What a service held is known at any moment, so what it did for a client can be held against
  * what the client was told.
  */
-import { isExactRecord } from "@gossip-glomers/history";
+import { type Datum, isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import { didNotAsk, ignoredRefusal, oldAnswer, overwriting } from "../causes/service.ts";
+import { didNotAsk, ignoredRefusal, oldAnswer, overwriting, REUSED } from "../causes/service.ts";
 import { isSameDatum } from "../datum/identity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { shown } from "../finding/words.ts";
 import { bodyField, type Run } from "../run/run.ts";
 import { type Deed, held, idsOf } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
 function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCall[] {
   const journal = Journal.of(run);
-  const calls = storeCalls(run).filter(
-    (call) => call.node === node && journal.sent(call.request) > asked && journal.arrived(call.answer) < done,
-  );
-  // A service may have a key for each, or one for all.
+  const isWithin = (call: StoreCall) =>
+    journal.sent(call.request) > asked && journal.arrived(call.answer) < done;
+  const calls = storeCalls(run).filter((call) => call.node === node && isWithin(call));
+  return about(key, calls);
+}
+
+/** A service may have a key for each register, or one for all. */
+function about(key: Datum, calls: readonly StoreCall[]): readonly StoreCall[] {
   const ofKey = calls.filter((call) => isNameOf(key, call.key));
   const isForAll = ({ value, previous }: StoreCall) => isExactRecord(value) || isExactRecord(previous?.value);
   return ofKey.length > 0 ? ofKey : calls.filter(isForAll);
 }
 
-/**
- * What went wrong at a service; null if nothing did, or if none was asked.
- *
- * @param newer the change that an answer lacks
- */
-export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cause | null {
+/** What went wrong at a service; null if nothing did, or if none was asked. */
+export function whyAtService(run: Run, deed: Deed): Cause | null {
   if (deed.outcome !== "ok" || deed.handling === null) return null;
-  const { f, key, needs, asked } = deed;
+  const { f, key, needs } = deed;
   const calls = callsFor(run, deed);
   if (f === "cas") {
     const last = calls.findLast((call) => call.isDone && isPut(call, deed));
@@ -50,12 +51,24 @@ export function whyAtService(run: Run, deed: Deed, newer: Deed | undefined): Cau
   const isOld =
     isSameDatum(held(read?.value, key), needs) && !isSameDatum(held(read?.previous?.value, key), needs);
   if (read !== undefined) return (isOld ? oldAnswer(read, String(key)) : null) ?? null;
-  const put =
-    newer && newer.done < asked
-      ? callsFor(run, newer).find((call) => call.isDone && isPut(call, newer))
-      : undefined;
-  if (f !== "read" || put === undefined || isSameDatum(needs, newer?.makes)) return null;
-  return didNotAsk(run, deed.end, put.request, deed.handling.request) ?? null;
+  return f === "read" ? whyRemembered(run, deed, deed.handling.request) : null;
+}
+
+/** A node answered a read without one of its own, with a value that the service no longer had when the request arrived. */
+function whyRemembered(run: Run, deed: Deed, request: SendEvent): Cause | null {
+  const { node, key, needs = null, asked } = deed;
+  const has = (call: StoreCall | undefined, value: Datum) => isSameDatum(held(call?.value, key), value);
+  const earlier = about(key, storeCalls(run)).filter(({ answer }) => Journal.of(run).sent(answer) < asked);
+  const put = earlier.findLast(
+    (call) => call.type !== "read" && call.isDone && !has(call.previous, held(call.value, key)),
+  );
+  if (put === undefined || has(put, needs)) return null;
+  const read = callsFor(run, { ...deed, asked: 0 }).findLast((one) => one.type === "read" && has(one, needs));
+  const unasked = didNotAsk(run, deed.end, put.request, request);
+  if (unasked !== undefined || read === undefined || read.answer.id > put.answer.id) return unasked ?? null;
+  const messages = [...idsOf(deed).messages, read.request.id, put.answer.id, read.answer.id];
+  const named = { node, service: read.service, content: shown(needs), messages };
+  return cause({ kind: "asked before", ...named }, REUSED);
 }
 
 /** A node that reads a key back after it has changed it may find a later change, and answer for that one. */

@@ -86,20 +86,16 @@ function twoOwners(run: Run, old: Deed, newer: Deed): Cause | null {
     count(passed.map(({ dest }) => dest)) > 1 &&
     count(passed.map(({ way, dest }) => `${way} ${dest}`)) === count(passed.map(({ way }) => way));
   if (!isWorkedOut || old.node === newer.node) return null;
-  const changes = [old.node, newer.node].sort().flatMap((node) => {
-    // What contradicts each other says most.
-    const change = [newer, old, ...deedsIn(run)].find(
-      (deed) =>
-        deed.f !== "read" &&
-        deed.outcome === "ok" &&
-        isSameDatum(deed.key, old.key) &&
-        deed.node === node &&
-        consultedFor(run, deed).length === 0,
-    );
-    return change ?? [];
-  });
+  const isOwn = (deed: Deed) =>
+    deed.f !== "read" &&
+    deed.outcome === "ok" &&
+    isSameDatum(deed.key, old.key) &&
+    consultedFor(run, deed).length === 0;
+  // What contradicts each other says most.
+  const deeds = [newer, old, ...deedsIn(run)];
+  const nodes = [old.node, newer.node].sort();
+  const changes = nodes.flatMap((node) => deeds.find((deed) => deed.node === node && isOwn(deed)) ?? []);
   if (changes.length < 2) return null;
-  const nodes = changes.map(({ node }) => node);
   return cause(
     { kind: "two owners", nodes, key: shown(old.key), ...idsOf(...changes) },
     "Do all compute the same owner, from the same list of nodes and with a stable hash?",

@@ -28,21 +28,21 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   if (refused !== null) return refused;
   const [ignored] = told.flatMap((deed) => whyRefusalIgnored(run, deed) ?? []);
   if (ignored !== undefined) return story(run, ofKey, told, wrong, ignored);
-  const change = makerOf(all, told.at(-2));
   // The mistake may have been made by whoever put the values there.
   const isMaker = ({ wish, from }: Deed) =>
     told.some((deed) => deed.needs !== undefined && from < deed.to && isSameDatum(wish, deed.needs));
   const makers = all.filter(isMaker).slice(-MOST_MAKERS);
   for (const deed of new Set([...told, ...makers].toReversed())) {
-    const reason = whyAtService(run, deed, change);
+    const reason = whyAtService(run, deed);
     if (reason !== null) return story(run, ofKey, told, wrong, reason);
   }
   const again = doneAgain(run, ofKey, told);
   if (again !== null) return story(run, ofKey, told, wrong, again);
   for (const old of told.toReversed()) {
-    const change = replacing(all, old);
+    const proof = replacing(all, old);
+    const change = makerOf(all, proof);
     const why = change && whyOld(run, old, change);
-    if (why) return story(run, ofKey, [change, old], old, why);
+    if (proof && why) return story(run, ofKey, [proof, old], old, why);
   }
   const unseen = neverRefused(run, wrong);
   if (unseen !== null) {
@@ -56,8 +56,8 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   }
   // A cas may also have put the old value back that somebody then found.
   const putBack = makers.filter(({ node, outcome }) => outcome === "ok" && node === wrong.node);
-  const reason = meanwhile(run, told, told) ?? meanwhile(run, putBack, told);
-  if (reason !== null) return story(run, ofKey, told, wrong, reason);
+  const late = meanwhile(run, told, told) ?? meanwhile(run, putBack, told);
+  if (late !== null) return story(run, ofKey, told, told.includes(late.cas) ? late.cas : wrong, late.why);
   // Of two answers, either may be the old one.
   for (const old of told.length === 2 ? told.toReversed() : []) {
     const change = makerOf(all, old === wrong ? told[0] : wrong);
@@ -69,16 +69,19 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
 
 /**
  * Where one node makes all changes of a key, its answers tell their order. Then a read at another node is surely old if what it found had
- * been replaced by a change that was confirmed before the read began.
+ * been replaced before the read began. Returns what shows that: the change, or a read there that found its value before it was confirmed.
  */
 function replacing(all: readonly Deed[], old: Deed): Deed | undefined {
   const changes = all.filter(({ makes }) => makes !== undefined);
   const [last] = changes.filter(({ to }) => to < old.from).sort((one, other) => other.done - one.done);
-  const isThere = ({ makes, done, from }: Deed) =>
-    isSameDatum(makes, old.needs) && done >= (last?.done ?? 0) && from < old.to;
   const isOneNode = changes.every(({ node, outcome }) => outcome !== "ok" || node === last?.node);
-  const isCopy = old.f === "read" && old.node !== last?.node;
-  return isCopy && isOneNode && !changes.some(isThere) ? last : undefined;
+  if (last === undefined || !isOneNode || old.f !== "read" || old.node === last.node) return undefined;
+  const seen = all.findLast(({ f, to, node }) => f === "read" && to < old.from && node === last.node);
+  return [last, seen].find((proof) => {
+    const { done = Number.POSITIVE_INFINITY } = makerOf(all, proof) ?? {};
+    const isThere = (one: Deed) => isSameDatum(one.makes, old.needs) && one.done >= done && one.from < old.to;
+    return done >= last.done && done < old.asked && !changes.some(isThere);
+  });
 }
 
 /** A change itself, or the last one that may have put the value there which an operation found. */
@@ -121,7 +124,7 @@ function neverRefused(run: Run, wrong: Deed) {
 }
 
 /** A change was confirmed while a node, by itself or with others, was at work on a cas that compared with what was there before. */
-function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]): Cause | null {
+function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]) {
   const pairs = deeds.flatMap((cas) => {
     const others = cas.f === "cas" && cas.handling !== null ? consultedFor(run, cas) : null;
     return told.flatMap((change) =>
@@ -143,10 +146,9 @@ function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]): Cau
   const { cas, change } = only;
   const values = { content: shown(change.wish), before: shown(cas.needs ?? null) };
   const messages = [...idsOf(change, cas).messages, cas.reply?.id ?? []].flat();
-  return cause(
-    { kind: "confirmed meanwhile", node: cas.node, other: change.node, ...values, messages },
-    "Did it compare with an old value? Compare and set in one step.",
-  );
+  const named = { node: cas.node, other: change.node, ...values, messages };
+  const advice = "Did it compare with an old value? Compare and set in one step.";
+  return { cas, why: cause({ kind: "confirmed meanwhile", ...named }, advice) };
 }
 
 /** What is certain where nothing is known of the nodes. */
@@ -176,12 +178,7 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
 }
 
 /** Whether the contradiction is gone if a change was made that had been refused. */
-function whyRefused(
-  run: Run,
-  ofKey: readonly Deed[],
-  all: readonly Deed[],
-  told: readonly Deed[],
-): Explained | null {
+function whyRefused(run: Run, ofKey: readonly Deed[], all: readonly Deed[], told: readonly Deed[]) {
   if (admitsOrder(all, told)) return null;
   for (const deed of ofKey.filter(({ outcome }) => outcome === "fail").reverse()) {
     const seen = told.filter(({ needs, to }) => deed.from < to && isSameDatum(needs, deed.wish));

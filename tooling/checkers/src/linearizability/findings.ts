@@ -68,8 +68,8 @@ function nulls(run: Run): readonly Finding[] {
   if (first === undefined) return [];
   // A history by itself may be of any database, which knows nothing of Maelstrom's errors.
   const advice = run.events.length === 0 ? "" : " Answer a missing key with error 20.";
-  const many =
-    empty.length === reads.length ? "Every read" : `${count(empty.length, "read")} of ${reads.length}`;
+  const some = `${count(empty.length, "read")} of ${reads.length}`;
+  const many = empty.length === reads.length ? "Every successful read" : some;
   return condense(run, "read-of-null", "warning", [
     {
       sentence: `${many} got null, the first from ${actorOf(run, first)}.`,

@@ -165,6 +165,25 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
     const [, wrong] = operations(claim, raw);
     return wrong !== undefined && effectOf(wrong)[0] === claim.content && !wasWrittenBetween(claim, raw);
   },
+  "asked before": (claim, raw) => {
+    const [event] = operations(claim, raw);
+    const [request, answer] = [raw.message(claim, 1), raw.message(claim, -1)];
+    if (event === undefined) return false;
+    const [from, to] = window(raw, event);
+    // Behind a forwarder, the read arrives as a message of that node.
+    const isAskedLater = raw
+      .to(claim.node)
+      .some(
+        ({ src, arrived }) => src === event.node && arrived > Math.max(from, request.sent) && arrived < to,
+      );
+    return (
+      [request.src, request.dest, request.body.type].join() === [claim.node, claim.service, "read"].join() &&
+      raw.replyTo(request) === answer &&
+      at(answer.body.value, keyOf(event)) === claim.content &&
+      answer.arrived < to &&
+      (event.node === claim.node ? request.sent < from : isAskedLater)
+    );
+  },
   "never refused": ({ count, text: kind }, raw) => {
     const isOne = ([found, made]: readonly [found: string | null, made: string | null]) =>
       kind === "from any value" || (kind === "from 0" ? found === "0" : found === made);
@@ -274,7 +293,8 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
         keyOf(event) === claim.key &&
         event.op.f !== "read" &&
         event.op.type === "ok" &&
-        dealtWith(raw, event, claim.nodes[place] ?? ""),
+        dealtWith(raw, event, claim.nodes[place] ?? "") &&
+        (event.node !== claim.nodes[place] || heardFor(raw, event, event.node ?? "").length === 0),
     ),
   "refused yet done": (claim, raw) => {
     const [event] = operations(claim, raw);
