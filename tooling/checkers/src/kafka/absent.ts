@@ -12,7 +12,8 @@ import { shown } from "./cases.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 
-const GAP = "How does a poll move to the next page or segment? Are offsets sorted as strings?";
+const GAP = "How does a poll move to the next page or segment?";
+const OLD = "Does it answer polls from a cache or an old copy, or hold back the newest messages?";
 
 /** @param than an offset behind the message's that the poll showed; undefined if it showed none */
 export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: number | undefined): Cause {
@@ -32,7 +33,7 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   };
   const put = putBy(logs, entry);
   if (put !== undefined)
-    return journal.sent(put.answer) > began
+    return journal.arrived(put.request) > began
       ? early(put.service, "received", put.request.id, put.answer.id)
       : whyLeftOut(logs, entry, poll);
   if (given.node === node && given.done > asked.done) return early(node, "acknowledged", given.request.id);
@@ -47,7 +48,8 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   const time = journal.timeOf(began) - journal.timeOf(at);
   const known: Claim = { kind: "left out", ...named(entry), node, time };
   const { claims, advice } = whyLeftOut(logs, entry, poll);
-  return { claims: [known, ...claims], advice: advice || (than === undefined ? "" : GAP) };
+  const gap = `${than}` < `${entry.offset}` ? "Are offsets sorted as strings?" : GAP;
+  return { claims: [known, ...claims], advice: advice || (than === undefined ? OLD : gap) };
 }
 
 /** An answer that begins behind the offset for which a client had asked. */

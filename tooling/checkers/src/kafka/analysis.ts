@@ -38,15 +38,8 @@ export function analyse(run: Run): LogAnalysis {
   const { acknowledgedReads } = index;
   const happened = ({ operation, sends }: LogOperation): boolean =>
     operation.type === "ok" || (operation.type === "info" && isRead(sends, acknowledgedReads));
-  return {
-    run,
-    history,
-    completed,
-    logOperationAt,
-    orders: versionOrders(completed, happened),
-    ...index,
-    happened,
-  };
+  const orders = versionOrders(completed, happened);
+  return { run, history, completed, logOperationAt, orders, ...index, happened };
 }
 
 /** Who sent and who has read each message, while it is put together. */

@@ -24,10 +24,10 @@ export const KAFKA_CLAIMS = {
       ? `Offset ${offset} of key ${key} went to ${messages}.`
       : `${listed(nodes)} gave offset ${offset} of key ${key} to ${messages}.`;
   },
-  "in the log again": "Value {value} of key {key} is in the log {times}.",
+  "in the log again": "Value {value} of key {key} appears {times}, at different offsets.",
   "shown elsewhere": "Value {value} of key {key} got offset {than}, but {other} shows it at offset {offset}.",
   "got after": "{client} got value {value} of key {key} after the later value {other}.",
-  "got twice": "{client} got value {value} of key {key} twice in a row.",
+  "got twice": "{client} got value {value} of key {key} more than once in a row.",
   "sent by nobody": "{node} showed value {value} of key {key}, which nobody sent.",
   "shows refused send": "{node} showed value {value} of key {key}, though its send had been refused.",
   "has offset": "Value {value} of key {key} has offset {offset}.",
@@ -35,7 +35,7 @@ export const KAFKA_CLAIMS = {
 
   "answered before":
     "When {node} was polled, {other} had not yet {text} the message at offset {offset}, but {node} showed offset {than}.",
-  "left out": "{node} had received it {time} before the poll, but left it out.",
+  "left out": "{node} had received it {time} before being polled, but left it out.",
   "begins late": "All {count} non-empty lists in polls begin after the offset that was asked for.",
   "begins elsewhere":
     "The client had asked for key {key} from offset {than} on, but the answer begins at {offset}.",

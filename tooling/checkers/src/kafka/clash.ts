@@ -11,7 +11,7 @@ import { said } from "../finding/words.ts";
 import { consultedFor } from "../linearizability/copies.ts";
 import { callsFor } from "../transactions/holder.ts";
 import { shown } from "./cases.ts";
-import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
+import { advise, type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 
 interface Taker extends Entry, Handling {
   readonly began: Moment;
@@ -36,11 +36,7 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
           claims: [{ kind: "was at work", node: first.node, ...named(first), other: shown(second.value) }],
           advice: "Take the offset and store the message in one step, without waiting in between.",
         }
-      : {
-          claims: [],
-          advice:
-            "How does it compute the next offset? Check boundaries, such as a full segment or a restart.",
-        };
+      : advise("How does it compute the next offset? Check boundaries, such as a full segment or a restart.");
   const [nodes, key] = [[...new Set(takers.map(({ node }) => node))].sort(), shown(first.key)];
   const hasOwners = analysis.completed.some(
     ({ operation }) => operation.f === "send" && handlingOf(run, operation)?.forwards.length,

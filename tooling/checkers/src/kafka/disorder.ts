@@ -7,7 +7,7 @@ import { callsFor } from "../transactions/holder.ts";
 import { type LogCase, shown } from "./cases.ts";
 import { whyAtService, whyTwice } from "./clash.ts";
 import { offsetIn } from "./exchanges.ts";
-import { type Entry, type Logs, type Message, named, UNKNOWN } from "./logs.ts";
+import { advise, type Entry, type Logs, type Message, named, UNKNOWN } from "./logs.ts";
 import { messagesOf } from "./messages.ts";
 
 /** Two messages at one offset. */
@@ -25,7 +25,8 @@ export function clashStory(
     takers.flatMap((one) => placesOf(logs, one)).find((shownAt) => shownAt.offset !== offset);
   const moved = place && movedStory(logs, place);
   const entries = areSent ? values.flatMap((value) => logs.entryOf({ key, value }) ?? []) : [];
-  const nodes = entries.flatMap((one) => logs.handling(one.send, one)?.node ?? []);
+  const areGiven = entries.every((one) => one.offset === offset);
+  const nodes = areGiven ? entries.flatMap((one) => logs.handling(one.send, one)?.node ?? []) : [];
   return (
     moved ??
     logs.tell(
@@ -57,10 +58,7 @@ export function duplicateStory(
   { key, values: [value = null], offsets: { length: times } = [], operations }: LogCase,
 ): Anomaly {
   const it = { key, value };
-  const again = {
-    claims: [],
-    advice: "Was it resent, and appended both times? A repeat must have no effect.",
-  };
+  const again = advise("Was it resent, and appended again? A repeat must have no effect.");
   const places = placesOf(logs, it);
   const given = logs.entryOf(it)?.offset;
   const [first] = places.some(({ offset }) => offset === given) ? [] : places;
@@ -95,7 +93,7 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
     sender.node === to
       ? `Does ${to} store each message at the offset that it returns, and look it up there?`
       : `Does ${to} append copies as they arrive? Store each at its own offset.`;
-  return tell(stored === UNKNOWN ? { claims: [], advice } : stored);
+  return tell(stored === UNKNOWN ? advise(advice) : stored);
 }
 
 /** A message to which another node gave the same offset. */

@@ -3,10 +3,10 @@ import { type Anomaly, condense } from "../finding/condense.ts";
 import type { Finding } from "../verdict.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { type LogCase, shown } from "./cases.ts";
-import { type Logs, named, UNKNOWN } from "./logs.ts";
+import { type Logs, named } from "./logs.ts";
 import { phantoms } from "./visibility.ts";
 
-type Kind = "phantom" | "negative-offset" | "only-empty-polls" | "nothing-polled";
+type Kind = keyof typeof FAILURES;
 
 interface Failure {
   readonly kind: Kind;
@@ -14,13 +14,7 @@ interface Failure {
 }
 
 /** What Maelstrom's result says of each, and what we do. */
-export const FAILURES: {
-  readonly [kind in Kind]: {
-    readonly error: string;
-    readonly severity: Finding["severity"];
-    readonly advice: string;
-  };
-} = {
+export const FAILURES = {
   phantom: { error: "no-writer-of-value", severity: "error", advice: "" },
   "negative-offset": { error: "IndexOutOfBoundsException", severity: "error", advice: " Count from 0." },
   "only-empty-polls": {
@@ -29,7 +23,7 @@ export const FAILURES: {
     advice: " Leave a key without messages out of the answer.",
   },
   "nothing-polled": { error: "NullPointerException", severity: "warning", advice: "" },
-};
+} as const;
 
 /** @param polled whether any acknowledged poll had a key */
 export function failureOfMaelstrom(analysis: LogAnalysis, polled: boolean): Failure | undefined {
@@ -71,11 +65,5 @@ function storyOf(logs: Logs, kind: Kind, one: LogCase): Anomaly {
     "only-empty-polls": { kind: "always empty", key: shown(key) },
     "nothing-polled": { kind: "odd", oddity: "nothing-polled" },
   };
-  return logs.tell(
-    headlines[kind],
-    it,
-    operations,
-    UNKNOWN,
-    value === null ? { brief: `key ${shown(key)}` } : {},
-  );
+  return logs.tell(headlines[kind], it, operations);
 }

@@ -11,7 +11,7 @@ import type { Finding } from "../verdict.ts";
 import { type Kinds, type LogCase, shown, whoSaw } from "./cases.ts";
 import { isOddity } from "./claims.ts";
 import { backwardsStory, clashStory, duplicateStory } from "./disorder.ts";
-import { type Logs, named } from "./logs.ts";
+import { advise, type Logs, named } from "./logs.ts";
 import { type Missed, missedMessages, missedStory, skippedFirsts } from "./missed.ts";
 import type { Unseen } from "./unseen.ts";
 
@@ -83,7 +83,7 @@ export function logFindings(
 function refusedStory(logs: Logs, { key, values: [value = null], operations }: LogCase): Anomaly {
   const it = { key, value };
   const node = logs.run.carriers.get(operations.at(-1)?.index ?? -1)?.node ?? "a node";
-  const why = { claims: [], advice: "A refused request must have no effect." };
+  const why = advise("A refused request must have no effect.");
   return logs.tell({ kind: "shows refused send", node, ...named(it) }, it, operations, why);
 }
 
@@ -94,7 +94,7 @@ function circles(logs: Logs, kinds: Kinds): readonly Finding[] {
   if (first === undefined) return [];
   const oddity = isOddity(kind) ? kind : "circle";
   const advice = "Each of these operations should have come before the next, and the last before the first.";
-  const why = { claims: [], advice: oddity === "circle" ? advice : "Maelstrom calls that invalid." };
+  const why = advise(oddity === "circle" ? advice : "Maelstrom calls that invalid.");
   const story = logs.tell({ kind: "odd", oddity }, { key: null, value: null }, first.operations, why);
   return condense(logs.run, kind, "error", [story], "", cases.length - 1);
 }

@@ -38,6 +38,7 @@ export interface Entry extends Message {
 }
 
 export const UNKNOWN: Cause = { claims: [] };
+export const advise = (advice: string): Cause => ({ claims: [], advice });
 
 export const named = ({ key, value }: Message): { readonly key: string; readonly value: string } => ({
   key: shown(key),
@@ -56,11 +57,8 @@ const MOST_RANGES = 4;
 /** `0 to 6`, `8`, of offsets that ascend. */
 function rangesIn(offsets: readonly number[]): readonly string[] {
   const starts = offsets.filter((offset, place) => offset !== (offsets[place - 1] ?? Number.NaN) + 1);
-  return starts.map((start, place) => {
-    const next = starts[place + 1];
-    const end = next === undefined ? offsets.at(-1) : offsets[offsets.indexOf(next) - 1];
-    return end === start ? `${start}` : `${start} to ${end}`;
-  });
+  const ends = offsets.filter((offset, place) => offset + 1 !== offsets[place + 1]);
+  return starts.map((start, place) => (ends[place] === start ? `${start}` : `${start} to ${ends[place]}`));
 }
 
 export class Logs {
@@ -152,7 +150,7 @@ export class Logs {
     const guilty = isInside ? undefined : claims.flatMap(({ messages = [] }) => messages).at(-1);
     const { messages: _, ...anomaly } = tell({
       ...{ headline, claims, advice, at: last?.time ?? 0 },
-      brief: `value ${shown(it.value)} of key ${shown(it.key)}`,
+      brief: `${it.value === null ? "" : `value ${shown(it.value)} of `}key ${shown(it.key)}`,
       steps: [
         ...operations
           .slice(0, MOST_OPERATIONS)
@@ -182,7 +180,7 @@ export class Logs {
   /** ` with offsets 0 to 6 and 8`: what a poll showed, as far as it matters for a message. */
   #contentOf(messages: readonly Polled[], it: Message): string {
     const places = messages.flatMap(({ offset, value }) => (value === it.value ? (offset ?? []) : []));
-    if (places.length > 0) return ` with ${shown(it.value)} at offset ${places.slice(0, 2).join(" and ")}`;
+    if (places.length > 0) return ` with ${shown(it.value)} at offset ${places.join(" and ")}`;
     const offsets = messages.flatMap(({ offset }) => offset ?? []);
     const turn = offsets.findIndex((offset, place) => offset > (offsets[place + 1] ?? offset));
     if (turn >= 0) return ` with offset ${offsets[turn]} before ${offsets[turn + 1]}`;

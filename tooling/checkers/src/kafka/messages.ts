@@ -99,8 +99,7 @@ function polledKeys(operation: Operation, datum: Datum): Iterable<readonly [Datu
 }
 
 /** As `KeyMessages`, while they are gathered. */
-interface Gathered {
-  readonly key: Identity;
+interface Gathered extends KeyMessages {
   readonly messages: Message[];
 }
 

@@ -46,20 +46,15 @@ export function skippedFirsts(logs: Logs): readonly Missed[] {
   });
 }
 
-interface Without {
-  readonly poll: Operation;
-  /** The next offset that it showed, if any. */
-  readonly than?: number;
-}
-
 /**
  * The first poll that went past a message, since its client never asks for that offset again; or else the last that asked for it in vain.
+ * `than` is the next offset that it showed.
  */
 function pollWithout(
   { analysis, run, answerOf }: Logs,
   { key, value, offset, send }: Entry,
-): Without | undefined {
-  let inVain: Without | undefined;
+): { readonly poll: Operation; readonly than?: number } | undefined {
+  let inVain: Operation | undefined;
   for (const { operation: poll, polls } of analysis.completed) {
     const [messages, answer] = [messagesOf(polls, key) ?? [], answerOf(poll, key)];
     if (answer === undefined || (answer.offset ?? 0) > offset || messages.some((one) => one.value === value))
@@ -67,9 +62,9 @@ function pollWithout(
     const after = messages.flatMap((one) => ((one.offset ?? -1) > offset ? (one.offset ?? []) : []));
     if (after.length > 0) return { poll, than: Math.min(...after) };
     const asked = run.messages.get(run.carriers.get(poll.index)?.request ?? -1)?.at ?? -1;
-    if (asked >= send.time) inVain = { poll };
+    if (asked >= send.time) inVain = poll;
   }
-  return inVain;
+  return inVain && { poll: inVain };
 }
 
 /** So many polls without an answer that a client could use are named: why that is so explains what nobody was shown. */

@@ -6,11 +6,13 @@ import { isWrite, lastWrite, listOf, type MicroOperation, shows } from "./transa
 /** So often it is no accident. */
 const OFTEN = 10;
 
-/** All reads that were answered, with the last write of the same transaction to the key before. */
+/** All reads that were answered, with the last write of the same transaction to the key before, and after. */
 const readsWithOwn = ({ transactions }: Scene) =>
   transactions.flatMap(({ status, steps }) =>
     steps.flatMap((read, place) =>
-      status === "ok" && !isWrite(read) ? { read, own: lastWrite(steps.slice(0, place), read) } : [],
+      status === "ok" && !isWrite(read)
+        ? { read, own: lastWrite(steps.slice(0, place), read), later: lastWrite(steps.slice(place), read) }
+        : [],
     ),
   );
 
@@ -44,17 +46,13 @@ export const showsOwn = (scene: Scene): readonly boolean[] =>
 const ENOUGH = 3;
 
 /** Most reads of lists show already what their transaction appends to them later. */
-export function whyGrown({ transactions, isList }: Scene): Cause | undefined {
-  const reads = transactions.flatMap(({ status, steps }) =>
-    steps.flatMap((read, place) => {
-      const later = status === "ok" && !isWrite(read) ? lastWrite(steps.slice(place), read) : undefined;
-      return later === undefined ? [] : { list: listOf(read.value), isShown: shows(read, later.value) };
-    }),
-  );
-  const [size, count] = [reads.length, reads.filter(({ isShown }) => isShown).length];
+export function whyGrown(scene: Scene): Cause | undefined {
+  const reads = readsWithOwn(scene).filter(({ later }) => later !== undefined);
+  const size = reads.length;
+  const count = reads.filter(({ read, later }) => later && shows(read, later.value)).length;
   // What is carried out twice may be there before, too.
-  const isTwice = reads.some(({ list }) => new Set(list).size < list.length);
-  if (!isList || count < ENOUGH || count < size / 2 || isTwice) return undefined;
+  const isTwice = reads.some(({ read }) => new Set(listOf(read.value)).size < listOf(read.value).length);
+  if (!scene.isList || count < ENOUGH || count < size / 2 || isTwice) return undefined;
   // If writes were done first, all reads would show them.
   return cause(
     { kind: "grown", count, size },

@@ -5,10 +5,10 @@ import { shown } from "../finding/words.ts";
 import { RW, WR, WW } from "./graph/relation.ts";
 import { updatesIn } from "./lost-update.ts";
 import { whyMissed } from "./missed.ts";
-import type { DataLink, Link } from "./offence.ts";
+import type { DataLink, Link, Missed } from "./offence.ts";
 import { ofHalf, ofLater, ofOld, ofOwn, ofWrongOrder, type Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
-import { isBefore, isWrite, listOf, type MicroOperation, readsOf, shows } from "./transaction.ts";
+import { isBefore, isWrite, listOf, type MicroOperation, shows } from "./transaction.ts";
 
 const TOGETHER =
   "What a transaction read, even a missing key, must be unchanged when it commits: check it then, or lock it.";
@@ -48,38 +48,40 @@ export function ofCircle(scene: Scene, links: readonly Link[]): Plot {
       : ofHalf(scene, first, second.fromStep);
   if (isBefore(from, to)) return second.relation === WW ? ofReversed(scene, second) : ofOld(scene, second);
   if (second.relation === WW) {
-    // Elle puts appends that nobody ever read after all others. They may as well have been lost before.
-    const isShown = scene.transactions.some(({ steps }) =>
-      readsOf(steps, second.toStep).some((step) =>
-        [second.fromStep, second.toStep].every(({ value }) => shows(step, value)),
-      ),
-    );
-    return ofMissed(scene, first, isShown || !scene.isList ? "wrote after" : "missed");
+    if (!isListed(scene, second)) return ofMissed(scene, first);
+    const { key: otherKey, value: otherValue } = scene.entry(from, second.toStep);
+    const order = { ...clientsOf(scene, first), otherKey, otherValue, got: shown(second.fromStep.value) };
+    return { ...ofMissed(scene, first), headline: { kind: "wrote after", ...order } };
   }
-  const whys = [first, second].map((link) => ({ link, why: whyMissed(scene, link) }));
+  // The one that was answered later had more reason to see the other.
+  const whys = byData
+    .toSorted((one, other) => other.from.completion.index - one.from.completion.index)
+    .map((link) => ({ link, why: whyMissed(scene, link) }));
   const whyBy = (kind: Claim["kind"]) => whys.find(({ why }) => why?.claims[0]?.kind === kind);
-  // Then the one that wrote last had seen what its answer lacks.
   const old = whyBy("first try");
-  if (old !== undefined) return ofMissed(scene, old.link, "wrote after");
   // Who read what the other one wrote first, and replaced later, saw half of it.
-  const half = [first, second].find(
-    (link) => scene.writeOf(link.fromStep, newestOf(link.fromStep))?.to === link.to,
-  );
-  if (half !== undefined)
+  const half = byData.find((link) => scene.writeOf(link.fromStep, newestOf(link.fromStep))?.to === link.to);
+  if (half !== undefined && old === undefined)
     return ofHalf(scene, half, { ...half.fromStep, value: newestOf(half.fromStep) ?? null });
   const { key: otherKey, value: otherValue } = scene.entry(second.to, second.toStep);
   const write = clientsOf(scene, first);
   const isOneKey = toStep.keyIdentity === second.toStep.keyIdentity;
   // One of them may have read its own write, or a newer value.
   if (isOneKey && `${listOf(fromStep.value)}` !== `${listOf(second.fromStep.value)}`)
-    return ofMissed(scene, first, "missed");
+    return ofMissed(scene, old?.link ?? first);
   const headline: Claim = isOneKey
     ? { kind: "both wrote over", ...write, got: shown(fromStep.value) }
     : { kind: "each missed", ...write, ...{ otherKey, otherValue } };
-  // The later one had more reason to see the other.
-  const why = whyUnchecked(scene) ?? (whyBy("accepted") ?? whys.findLast((one) => one.why))?.why;
-  return { headline, why, advice: TOGETHER };
+  const why = old?.why ?? whyUnchecked(scene) ?? (whyBy("accepted") ?? whys.find((one) => one.why))?.why;
+  return { headline, why, advice: TOGETHER, witness: old?.link.from };
 }
+
+/** Whether a read has two appends in this order. Elle only infers the order of registers, and of appends that nobody read. */
+const isListed = (scene: Scene, { fromStep: early, toStep: late }: DataLink): boolean =>
+  scene.readsOf(late).some(({ fromStep: read }) => {
+    const list = listOf(read.value);
+    return shows(read, early.value) && list.indexOf(late.value) > list.indexOf(early.value);
+  });
 
 const newestOf = ({ value }: MicroOperation) => listOf(value).at(-1);
 
@@ -98,25 +100,25 @@ function whyUnchecked({ transactions }: Scene): Cause | undefined {
 }
 
 /** Who missed or saw a write of whom. */
-function clientsOf(scene: Scene, { from, to, toStep }: Omit<DataLink, "relation" | "fromStep">) {
+function clientsOf(scene: Scene, { from, to, toStep }: Missed) {
   const { key, value } = scene.entry(to, toStep);
   return { key, value, client: scene.clientOf(from), other: scene.clientOf(to) };
 }
 
-function ofMissed(scene: Scene, missed: DataLink, kind: "wrote after" | "missed"): Plot {
-  const headline = { kind, ...clientsOf(scene, missed) };
+function ofMissed(scene: Scene, missed: Missed): Plot {
+  const headline: Claim = { kind: "missed", ...clientsOf(scene, missed) };
   return { headline, why: whyMissed(scene, missed), advice: TOGETHER };
 }
 
 /** The later of two writes stands before the earlier one, or that is gone. */
-function ofReversed(scene: Scene, { from, fromStep, to, toStep }: DataLink): Plot {
+function ofReversed(scene: Scene, link: DataLink): Plot {
+  const { from, fromStep, to, toStep } = link;
   // A read of the later one without the earlier one shows that best.
-  for (const witness of scene.transactions.filter((one) => isBefore(to, one))) {
-    const read = readsOf(witness.steps, toStep).find(
-      (step) => shows(step, fromStep.value) && !shows(step, toStep.value),
-    );
-    if (read !== undefined)
-      return { ...ofOld(scene, { from: witness, fromStep: read, to, toStep }), witness };
-  }
+  const isWithout = (read: MicroOperation) => shows(read, fromStep.value) && !shows(read, toStep.value);
+  const reads = scene.readsOf(toStep).filter((one) => one.from !== to && isWithout(one.fromStep));
+  const [late, read] = [reads.find((one) => isBefore(to, one.from)), reads[0]];
+  if (late) return { ...ofOld(scene, { ...late, to, toStep }), witness: late.from };
+  if (read && scene.isList && !isListed(scene, link))
+    return { ...ofMissed(scene, { ...read, to, toStep }), witness: read.from };
   return ofWrongOrder(scene.entry(from, fromStep), shown(toStep.value));
 }

@@ -15,26 +15,30 @@ export const TRANSACTION_CLAIMS = {
       : `${c.node} showed half a transaction: key ${c.otherKey} with ${c.otherValue}, but key ${c.key} without ${c.value}.`,
   "both wrote over": "{client} and {other} both read {got} from key {key}, and both changed it.",
   "each missed": "{client} and {other} missed each other's writes in keys {key} and {otherKey}.",
-  "wrote after": "{client} read key {key} without {other}'s {value}, but its own write came after that.",
+  "wrote after":
+    "{client} missed {other}'s {value} in key {key}, yet its {otherValue} follows {got} in key {otherKey}.",
   "each built": "The transactions of {client} and {other} each built on the other one.",
   "wrong order": "Key {key} has {value} before {otherValue}, which was there first.",
-  circle: "{count} transactions each came before the next, and the last before the first.",
+  circle: "{count} transactions would each have to precede the next, and the last the first.",
   missed: "{client} missed {other}'s {value} in key {key}.",
   "shows refused": "{node} showed {value} in key {key}, which only a refused transaction wrote.",
   "shows nobody's": "{node} showed {value} in key {key}, which nobody had written there.",
   "shows later": "{node} showed {value} in key {key}, which the transaction writes only after that read.",
   "shows early": "{node} showed {value} in key {key} before any client had written it.",
-  "shows twice": "{node} showed {value} in key {key} twice, but a client appended it only once.",
+  "shows twice": "A client appended {value} to key {key} once, but {node} showed it {times}.",
   "own write unseen":
     "{node} showed {got} in key {key}, though the transaction writes {value} before that read.",
   "came between": "{node} showed {got} in key {key}; the transaction {value}.",
   "two states": "{node} showed one transaction two states of key {key}: {value} and {got}.",
   "two orders": "{by} read {value} from key {key}, but {node} read {got}.",
 
-  accepted: "{node} received {value} for key {key} first, and then {client}'s write, which still succeeded.",
+  accepted:
+    "{node} received {other}'s write of {value} to key {key} before {client}'s write, which still succeeded.",
   "had it late": "{node} {text} {value} from {by} only at {at}, after {other} had asked for key {key}.",
   "first try":
     "{node} answered with what it had read of key {key} before {service} refused its cas. The cas that succeeded expected {got} there.",
+  "added again": "{node} put {count} copies of {value} into key {key} with a single cas.",
+  "not stored": "{node} sent {service} no write or cas while it handled {client}'s transaction.",
   "answered unheard":
     "{node} asked {other}, had no answer after {time}, and then answered {client} by itself.",
   "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",

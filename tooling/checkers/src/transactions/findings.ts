@@ -101,7 +101,7 @@ function untold(run: Run, reported: Anomalies, valid: Validity): readonly Findin
   const [kind] = reported.keys();
   if (kind === undefined) return [];
   const [sentence, because] = UNTOLD[kind] ?? [
-    "More transactions than can be shown each came before the next, in a circle.",
+    "Too many transactions to show would each have to precede the next, in a circle.",
     "So no order of them explains what they saw.",
   ];
   return condense(run, kind, valid === false ? "error" : "warning", [{ sentence, because }]);

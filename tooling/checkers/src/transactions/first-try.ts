@@ -3,7 +3,7 @@
  * data. So the store is right, and only the answer is old.
  */
 import type { Datum } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
+import { type Cause, cause } from "../causes/cause.ts";
 import type { Handling } from "../evidence/handling.ts";
 import type { StoreCall } from "../evidence/store-calls.ts";
 import { shown } from "../finding/words.ts";
@@ -12,23 +12,36 @@ import { callsFor, readsFor } from "./holder.ts";
 import type { Missed } from "./offence.ts";
 import type { Scene } from "./scene.ts";
 import { isWrite, listOf, type MicroOperation } from "./transaction.ts";
-import { elementsFor, hasFor } from "./versions.ts";
+import { dataCalls, elementsFor, hasFor } from "./versions.ts";
 
 /** What a cas expected to find in a key. */
 const foundBy = (call: StoreCall, key: Datum) => elementsFor({ ...call, value: call.from }, key) ?? [];
 
+/** Whether a cas was to store a write that it did not expect to be there yet. */
+const adds = (call: StoreCall, { key, value }: MicroOperation): boolean =>
+  call.type === "cas" && hasFor(call, key, value) && !foundBy(call, key).includes(value);
+
 /** Each cas that was to store a write of a transaction. */
 export const triesOf = (run: Run, steps: readonly MicroOperation[], handling: Handling): StoreCall[] =>
-  callsFor(run, handling).filter(
-    (call) =>
-      call.type === "cas" &&
-      steps.some(
-        (step) =>
-          isWrite(step) &&
-          hasFor(call, step.key, step.value) &&
-          !foundBy(call, step.key).includes(step.value),
-      ),
+  callsFor(run, handling).filter((call) => steps.some((step) => isWrite(step) && adds(call, step)));
+
+export const timesIn = (list: readonly Datum[], value: Datum): number =>
+  list.filter((one) => one === value).length;
+
+/** One cas that stored an append several times, with the tries before it. */
+export function whyAddedAgain(scene: Scene, write: MicroOperation): Cause | undefined {
+  const tries = dataCalls(scene.run).filter((call) => adds(call, write));
+  const stored = tries.find(({ isDone }) => isDone);
+  const count = stored ? timesIn(elementsFor(stored, write.key) ?? [], write.value) : 0;
+  if (stored === undefined || count < 2) return undefined;
+  const refused = tries.slice(0, Math.min(tries.indexOf(stored), 3));
+  const messages = [...refused, stored].map(({ answer }) => answer.id);
+  const named = { node: stored.node, key: shown(write.key), value: shown(write.value) };
+  return cause(
+    { kind: "added again", ...named, count, messages },
+    "Does a retry keep the appends of a refused try? Start each try from a fresh copy of what was read.",
   );
+}
 
 /** Undefined unless the try that succeeded found what the answer lacks. */
 export function whyFirstTry(

@@ -9,15 +9,12 @@ import { type Identity, identityOf } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { RW } from "./graph/relation.ts";
-import type { Case } from "./offence.ts";
+import type { Case, Missed } from "./offence.ts";
 import { circleOf } from "./pairs.ts";
-import { isWrite, lastWrite, type MicroOperation, readsOf, type Transaction } from "./transaction.ts";
+import { isWrite, lastWrite, readsOf, type Transaction } from "./transaction.ts";
 
-interface Update {
-  readonly transaction: Transaction;
-  readonly read: MicroOperation;
-  readonly write: MicroOperation;
-}
+/** A transaction with its read of a key, and its write to it. */
+type Update = Omit<Missed, "to">;
 
 /** Every version that more than one committed transaction updated. */
 export const lostUpdates = (transactions: readonly Transaction[]): readonly Case[] =>
@@ -37,7 +34,11 @@ export function updatesIn(transactions: readonly Transaction[]): readonly (reado
       if (write === undefined || steps.indexOf(write) < steps.indexOf(read)) continue;
       if (readsOf(steps, read)[0] !== read) continue;
       const versions = getOrAdd(byKey, read.keyIdentity, () => new Map<Identity, Update[]>());
-      getOrAdd(versions, identityOf(read.value), () => []).push({ transaction, read, write });
+      getOrAdd(versions, identityOf(read.value), () => []).push({
+        from: transaction,
+        fromStep: read,
+        toStep: write,
+      });
     }
   }
   return [...byKey.values()].flatMap((versions) => [...versions.values()]);
@@ -46,18 +47,8 @@ export function updatesIn(transactions: readonly Transaction[]): readonly (reado
 function caseOf(updates: readonly Update[]): readonly Case[] {
   const [first, second] = updates;
   if (first === undefined || second === undefined) return [];
-  const { key, value } = first.read;
-  const missed = (one: Update, other: Update) => ({
-    relation: RW,
-    from: one.transaction,
-    fromStep: one.read,
-    to: other.transaction,
-    toStep: other.write,
-  });
-  return [
-    {
-      record: { key, value, txns: updates.map(({ transaction }) => operationRecord(transaction.completion)) },
-      offence: circleOf([missed(first, second), missed(second, first)]),
-    },
-  ];
+  const { key, value } = first.fromStep;
+  const missed = (one: Update, { from: to, toStep }: Update) => ({ ...one, relation: RW, to, toStep });
+  const record = { key, value, txns: updates.map(({ from }) => operationRecord(from.completion)) };
+  return [{ record, offence: circleOf([missed(first, second), missed(second, first)]) }];
 }

@@ -36,7 +36,8 @@ const REDO =
 const ONE_ORDER = "Nodes with copies must agree on one order, or ask one of them.";
 const STORED = "Store it before it is confirmed.";
 const CHECK =
-  "Lock every key that is read, even a missing one, or refuse the commit if any has changed. If you check that, why did it pass?";
+  "Lock or recheck every key that is read, even a missing one. Does the check cover all commits since the read?";
+const READ_ONLY = `Does it count as read-only because its last step is a read? ${STORED}`;
 const WAIT = "Wait for the answer. If none comes, reply with error 0.";
 const ONE_MESSAGE = "Send each transaction in one message, and apply it all at once.";
 const ONE_CAS = "Store the transaction with one cas, or hold a lock that all nodes share, not a local one.";
@@ -76,6 +77,12 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
   const isRetried = storeCalls(run).some(({ type, isDone }) => type === "cas" && !isDone);
   if (isAlone && write.node === read.node && from !== to && overlap(run, from.completion, to.completion))
     return cause({ kind: "got both at once", node: read.node, ...both }, isRetried ? REDO : AT_ONCE);
+  const sent = journal.sentBy(write.node, journal.arrived(write.request), write.done);
+  const didOnlyRead = sent.every((one) => isClient(one.dest) || bodyField(one, "type") === "read");
+  if (!first && didOnlyRead && to.status === "ok" && call && versions.some(({ by }) => by === write.node)) {
+    const claim = { kind: "not stored", node: write.node, service: node, client: both.other } as const;
+    return cause(claim, to.steps.slice(-1).some(isWrite) ? STORED : READ_ONLY);
+  }
   if (first === undefined) return neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;
@@ -130,7 +137,7 @@ function whyRefused({ run, transactions }: Scene, tries: readonly StoreCall[]): 
 }
 
 /** A transaction's writes went to a node that had what its read had missed, and it succeeded all the same. */
-function whyAccepted(scene: Scene, { from, toStep }: Missed, handling: Handling): Cause | undefined {
+function whyAccepted(scene: Scene, { from, to, toStep }: Missed, handling: Handling): Cause | undefined {
   const knowledge = Knowledge.of(scene.run);
   const own = knowledge.toldIn(handling.request);
   const isCommit = (one: SendEvent) => knowledge.toldIn(one).some((fact) => own.includes(fact));
@@ -140,7 +147,8 @@ function whyAccepted(scene: Scene, { from, toStep }: Missed, handling: Handling)
   const first = versions.find(({ elements }) => elements.includes(toStep.value));
   if (first === undefined || first.at >= knowledge.journal.arrived(commit)) return undefined;
   const named = { ...scene.entry(from, toStep), node: commit.dest, client: scene.clientOf(from) };
-  return cause({ kind: "accepted", ...named, messages: [first.message.id, commit.id, reply.id] }, CHECK);
+  const messages = [first.message.id, commit.id, reply.id];
+  return cause({ kind: "accepted", ...named, other: scene.clientOf(to), messages }, CHECK);
 }
 
 /** A node that passes a transaction on, and answers it by itself when that takes too long. */

@@ -7,6 +7,7 @@ import { Journal } from "../evidence/journal.ts";
 import { listed } from "../finding/phrase.ts";
 import { shown } from "../finding/words.ts";
 import { showsOwn, whyGrown, whyNeverFound, whyNeverOwn } from "./always.ts";
+import { timesIn, whyAddedAgain } from "./first-try.ts";
 import { whyMissed } from "./missed.ts";
 import { whyNameTaken } from "./name-taken.ts";
 import type { Missed, Offence, OffenceOf } from "./offence.ts";
@@ -30,7 +31,7 @@ export interface Plot {
   /** What may help where no cause is found. */
   readonly advice: string;
   /** Whose read shows it, if that is not one of the offence. */
-  readonly witness?: Transaction;
+  readonly witness?: Transaction | undefined;
 }
 
 const ONE_ORDER = "Nodes must agree on one order of appends.";
@@ -40,7 +41,7 @@ const KEEP =
 const SHARED = "Is that the value just written to another key? Do several keys share one object or variable?";
 const IN_ORDER =
   "Carry out the steps in order, with nothing in between, and let each read see the writes before it.";
-const TWICE = "Was an append sent again, and carried out both times?";
+const TWICE = "Was an append resent and carried out again? Does a retry keep the appends of an earlier try?";
 
 /** Of one read; circles are told in circle.ts. */
 export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: "circle" }>): Plot {
@@ -49,8 +50,12 @@ export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: 
   if (offence.kind === "order") return ofOrder(scene, offence);
   const named = { ...scene.entry(reader, step), value: shown(offence.value) };
   const taken = () => whyNameTaken(scene.run, reader.completion.time, step.value);
-  if (offence.kind === "repeated")
-    return { headline: { kind: "shows twice", ...named }, why: taken(), advice: TWICE };
+  if (offence.kind === "repeated") {
+    const times = timesIn(listOf(step.value), offence.value);
+    const kind = scene.writeOf(step, offence.value) ? "shows twice" : "shows nobody's";
+    const why = taken() ?? whyAddedAgain(scene, { ...step, value: offence.value });
+    return { headline: { kind, ...named, times }, why, advice: TWICE };
+  }
   const { writer, value } = offence;
   if (writer.status === "fail") {
     const isEarly = reader.completion.index < writer.completion.index;
@@ -98,12 +103,13 @@ export function ofHalf(scene: Scene, missed: Missed, there: MicroOperation): Plo
 
 /** A read of what its own transaction wrote only later. */
 export function ofLater(scene: Scene, reader: Transaction, write: MicroOperation): Plot {
-  const isTwice = ({ value }: MicroOperation) =>
-    listOf(value).filter((one) => one === write.value).length > 1;
+  const isTwice = scene
+    .readsOf(write)
+    .some(({ fromStep }) => timesIn(listOf(fromStep.value), write.value) > 1);
   return {
     headline: { kind: "shows later", ...scene.entry(reader, write) },
-    why: whyNameTaken(scene.run, reader.completion.time) ?? whyGrown(scene),
-    advice: scene.transactions.some(({ steps }) => readsOf(steps, write).some(isTwice))
+    why: whyNameTaken(scene.run, reader.completion.time) ?? whyGrown(scene) ?? whyAddedAgain(scene, write),
+    advice: isTwice
       ? TWICE
       : "Are writes done first, or does something stay from an earlier try of the transaction?",
   };
@@ -236,19 +242,18 @@ function whyKept(
  * Whether what a transaction wrote stayed when it was refused, though last writes to a key never do. Whoever undoes the first write first
  * puts back what that had written when it undoes the next; who undoes nothing leaves last writes, too.
  */
-function isHalfUndone({ transactions }: Scene, writer: Transaction, write: MicroOperation): boolean {
+function isHalfUndone(scene: Scene, writer: Transaction, write: MicroOperation): boolean {
   const isShown = (failed: Transaction, one: MicroOperation) =>
-    transactions.some(
-      (reader) =>
-        reader.status === "ok" &&
-        isBefore(failed, reader) &&
-        readsOf(reader.steps, one).some((read) => shows(read, one.value)),
-    );
+    scene
+      .readsOf(one)
+      .some(
+        ({ from, fromStep }) => from.status === "ok" && isBefore(failed, from) && shows(fromStep, one.value),
+      );
   const isLast = (step: MicroOperation, _: number, steps: readonly MicroOperation[]) =>
     isWrite(step) && lastWrite(steps, step) === step;
   return (
     isShown(writer, write) &&
-    !transactions.some(
+    !scene.transactions.some(
       (one) => one.status === "fail" && one.askedSteps.filter(isLast).some((step) => isShown(one, step)),
     )
   );

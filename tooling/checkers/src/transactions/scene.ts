@@ -5,7 +5,7 @@ import { shown } from "../finding/words.ts";
 import type { Run } from "../run/run.ts";
 import type { Analysis } from "./analysis.ts";
 import type { Missed } from "./offence.ts";
-import { isWrite, type MicroOperation, type Transaction } from "./transaction.ts";
+import { isWrite, type MicroOperation, readsOf, type Transaction } from "./transaction.ts";
 
 export type Entry = { readonly [name in "node" | "key" | "value"]: string };
 export type Write = Pick<Missed, "to" | "toStep">;
@@ -32,6 +32,13 @@ export class Scene {
   /** A step as claims have it. */
   entry(transaction: Transaction, { key, value }: MicroOperation): Entry {
     return { node: this.who(transaction), key: shown(key), value: shown(value) };
+  }
+
+  /** Every read of the key of a step, with its transaction. */
+  readsOf(step: MicroOperation): readonly Pick<Missed, "from" | "fromStep">[] {
+    return this.transactions.flatMap((from) =>
+      readsOf(from.steps, step).map((fromStep) => ({ from, fromStep })),
+    );
   }
 
   /** Who wrote a value to the key of a step. */

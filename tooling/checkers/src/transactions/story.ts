@@ -117,9 +117,9 @@ function stepFor({ run, isList }: Scene, claim: Claim, message: SendEvent): Stor
   return { ...step, sentence: `${src} sends ${dest} key ${key} with ${values}${fateOf(run, id)}` };
 }
 
-/** Lists are shown whole up to Maelstrom's usual length: the value that a story is about may be anywhere in them. */
+/** Lists are shown whole up to twice Maelstrom's usual length: the value that a story is about may be anywhere in them. */
 const inFull = (value: Datum): string =>
-  isVector(value) && value.length <= 16 ? `[${value.map(shown)}]` : shown(value);
+  isVector(value) && value.length <= 32 ? `[${value.map(shown)}]` : shown(value);
 
 /** What a client asked for, as far as it matters, and what it was told. */
 export function stepsOfOne(
@@ -145,7 +145,9 @@ export function stepsOfOne(
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });
-  const confirmed = reads.length === 0 ? `confirms ${client}'s transaction` : `answers: ${reads.join(", ")}`;
+  const confirms = `confirms ${client}'s transaction`;
+  const answers = askedSteps.filter(isMeant).some(isWrite) ? `${confirms} and answers` : `answers ${client}`;
+  const confirmed = reads.length === 0 ? confirms : `${answers}: ${reads.join(", ")}`;
   const told = status === "fail" ? `refuses ${client}` : confirmed;
   const forwards = handlingOf(run, completion)?.forwards ?? [];
   return [

@@ -106,10 +106,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
         shown.some(([at]) => at === than) &&
         shown.every(([at]) => at !== offset),
     );
-    const since =
-      deed === "received" && raw.nodes.includes(other)
-        ? message.arrived
-        : (raw.replyTo(message)?.sent ?? (deed === "received" ? 0 : END));
+    const since = deed === "received" ? message.arrived : (raw.replyTo(message)?.sent ?? END);
     return (
       raw.nodes.includes(node) &&
       (message.dest === other || !raw.nodes.includes(other)) &&

@@ -31,6 +31,8 @@ const reads = ({ steps, type }: RawTxn, key: unknown): readonly (readonly string
       )
     : [];
 const textsOf = (value: unknown): readonly string[] => [value ?? []].flat().map(String);
+const timesIn = (list: unknown, value: unknown): number =>
+  textsOf(list).filter((one) => one === String(value)).length;
 /** The reads of a key, each with what the transaction had written there in earlier steps. */
 const readsIn = ({ steps }: RawTxn, key: unknown) => {
   const ofKey = steps.filter(([, name]) => String(name) === String(key));
@@ -103,7 +105,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
         lacks(two, otherKey, about(claim).otherValue) &&
         wrote(one, otherKey, about(claim).otherValue),
     ),
-  "wrote after": ({ client, other, key, value }, raw) =>
+  "wrote after": ({ client, other, key, value, otherKey, otherValue, got }, raw) =>
     between(
       raw,
       client,
@@ -111,10 +113,13 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       (one, two) =>
         lacks(one, key, value) &&
         wrote(two, key, value) &&
-        (isOverwritten(raw, two, one) ||
-          changesOf(raw, one).some(
-            (change) => isDone(raw, change) && holds(partOf(change.body.from, key), value),
-          )),
+        wrote(one, otherKey, otherValue) &&
+        wrote(two, otherKey, got),
+    ) &&
+    txnsIn(raw).some((txn) =>
+      reads(txn, otherKey).some(
+        (list) => list.includes(got) && list.indexOf(String(otherValue)) > list.indexOf(got),
+      ),
     ),
   "each built": ({ client, other }, raw) =>
     between(raw, client, other, (one, two) => isBuiltOn(one, two) && isBuiltOn(two, one)),
@@ -124,6 +129,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     return (
       [first, commit].every(({ dest }) => dest === node) &&
       tells(first, key, value) &&
+      writerOf(raw, claim)?.client === claim.other &&
       first.arrived < commit.arrived &&
       some(
         raw,
@@ -170,9 +176,38 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       claim.node,
       (txn) => shows(txn, claim.key, claim.value) && (writerOf(raw, claim)?.began ?? 0) > txn.ended,
     ),
-  "shows twice": ({ node, key, value }, raw) =>
-    some(raw, node, (txn) =>
-      reads(txn, key).some((got) => got.filter((one) => one === String(value)).length > 1),
+  "shows twice": ({ node, key, value, times }, raw) =>
+    times > 1 &&
+    // The append may never have been answered.
+    raw.messages.filter(
+      ({ src, body }) => isClient(src) && text(body.txn ?? []).includes(`["append",${key},${value}]`),
+    ).length === 1 &&
+    some(raw, node, (txn) => reads(txn, key).some((got) => timesIn(got, value) === times)),
+  "added again": (claim, raw) => {
+    const { node, key, value, count } = claim;
+    const change = raw.messages.find((one) => raw.replyTo(one) === raw.message(claim, -1));
+    return (
+      change?.src === node &&
+      isDone(raw, change) &&
+      timesIn(partOf(change.body.from, key), value) === 0 &&
+      timesIn(partOf(change.body.to, key), value) === count
+    );
+  },
+  "not stored": ({ node, service, client }, raw) =>
+    txnsIn(raw).some(
+      (txn) =>
+        txn.client === client &&
+        txn.handler === node &&
+        txn.type === "ok" &&
+        txn.steps.some(([f]) => f !== "r") &&
+        !raw.messages.some(
+          (one) =>
+            one.src === node &&
+            one.dest === service &&
+            isUpdate(one) &&
+            one.sent > (txn.request?.arrived ?? 0) &&
+            one.sent < txn.done,
+        ),
     ),
   "own write unseen": ({ node, key, value, got }, raw) =>
     some(raw, node, (txn) =>
@@ -307,8 +342,11 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       const [early, late] = [value, got].map((one) =>
         txn.steps.findIndex(([f, name, given]) => f !== "r" && `${name} ${given}` === `${key} ${one}`),
       );
-      return txn.client === client && txn.type === "fail" && early !== -1 && (early ?? 0) < (late ?? 0);
-    }) && txnsIn(raw).some((txn) => shows(txn, key, value)),
+      const isKept = txnsIn(raw).some((reader) => reader.began > txn.ended && shows(reader, key, value));
+      return (
+        txn.client === client && txn.type === "fail" && early !== -1 && (early ?? 0) < (late ?? 0) && isKept
+      );
+    }),
   "never its own": ({ count }, raw) => {
     const found = txnsIn(raw).flatMap(({ type, steps }) =>
       steps.flatMap(([f, key, got], place) => {
@@ -552,25 +590,6 @@ function didNotWait(
   );
 }
 
-/** Whether one transaction wrote a key after another: some list has both. Of registers only a service could tell. */
-const isOverwritten = (raw: Raw, one: RawTxn, other: RawTxn): boolean =>
-  one.steps.some(([f, key, early]) =>
-    other.steps.some(([g, name, late]) => {
-      if (f === "r" || g === "r" || String(name) !== String(key)) return false;
-      const lists = [
-        ...txnsIn(raw).flatMap((txn) => reads(txn, key)),
-        ...changesOf(raw, other).flatMap(({ body }) =>
-          holds(partOf(body.to, key), late) ? [[partOf(body.from, key), late].flat().map(String)] : [],
-        ),
-      ];
-      return (
-        f === "w" ||
-        lists.some(
-          (list) => list.includes(String(early)) && list.indexOf(String(late)) > list.indexOf(String(early)),
-        )
-      );
-    }),
-  );
 /** Each cas for a transaction that was to store what it wrote. */
 const changesOf = (raw: Raw, txn: RawTxn): readonly RawMessage[] =>
   raw.messages.filter(
