@@ -1,5 +1,4 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
-
 import { type ExactJson, type Operation, printExactJson } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";

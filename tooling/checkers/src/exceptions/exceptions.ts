@@ -12,7 +12,6 @@ import {
   isExactRecord,
   type Operation,
   printExactJson,
-  type SendEvent,
 } from "@gossip-glomers/history";
 import type { Claim } from "../causes/claims.ts";
 import { type Told, tell } from "../causes/tell.ts";
@@ -66,9 +65,7 @@ function isMalformedReply({ exception }: Operation): boolean {
   return exception?.message.startsWith("Malformed RPC response") === true;
 }
 
-function replyOf({ messages, carriers }: Run, { index }: Operation): SendEvent | undefined {
-  return messages.get(carriers.get(index)?.reply ?? -1);
-}
+const replyOf = (run: Run, { index }: Operation) => run.messages.get(run.carriers.get(index)?.reply ?? -1);
 
 /** Who answered: perhaps another node for the one that was asked. */
 function answererOf(run: Run, operation: Operation): string | undefined {

@@ -1,12 +1,5 @@
 /** Ids as they were given out, and one that was given twice. */
-import {
-  type Datum,
-  isVector,
-  type Nanoseconds,
-  type Operation,
-  printEdn,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { type Datum, isVector, type Nanoseconds, type Operation, printEdn } from "@gossip-glomers/history";
 import type { Cause } from "../causes/cause.ts";
 import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
@@ -23,7 +16,6 @@ export interface Given {
   readonly asked: Nanoseconds;
   /** When the answer went out: the client may have heard it much later. */
   readonly time: Nanoseconds;
-  readonly reply: SendEvent | undefined;
 }
 
 export interface Duplicate {
@@ -45,7 +37,6 @@ export type Why = (duplicate: Duplicate) => Cause | false | undefined;
 
 export function givenBy({ carriers, messages }: Run, { index, value: id, time }: Operation): Given {
   const { node = "", request = -1, reply: answer = -1 } = carriers.get(index) ?? {};
-  const reply = messages.get(answer);
   const text = typeof id === "string" ? id : printEdn(id);
   const asked = messages.get(request)?.at ?? 0;
   // `Date.now().toString(36)` has letters, too.
@@ -53,7 +44,15 @@ export function givenBy({ carriers, messages }: Run, { index, value: id, time }:
     ...text.split(/[^0-9a-z]+/i).map((part) => Number.parseInt(part, 36)),
     ...(text.match(/\d+/g) ?? []).map(Number),
   ]);
-  return { node, id, text, number: numberIn(id, node), numbers, asked, time: reply?.at ?? time, reply };
+  return {
+    node,
+    id,
+    text,
+    number: numberIn(id, node),
+    numbers,
+    asked,
+    time: messages.get(answer)?.at ?? time,
+  };
 }
 
 function numberIn(id: Datum, node: string): number {
