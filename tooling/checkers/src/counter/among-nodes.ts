@@ -7,7 +7,7 @@ import { isBetweenNodes } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
-import { type Add, type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
+import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 import { ENOUGH, tookTotal } from "./merged.ts";
 import { whyMiscounted } from "./miscounted.ts";
 import { keptAnother, lostOwn, tookOlder } from "./own-sums.ts";
@@ -52,8 +52,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const names = [...items.keys()];
   const deltaAt = (nodes: readonly string[], add: Add) => (nodes.includes(add.node) ? add.delta : 0);
   const some = (...nodes: string[]) => ["some", nodes, (add: Add) => deltaAt(nodes, add)] as const;
-  const others = (...nodes: string[]) =>
-    ["others", nodes, (add: Add) => add.delta - deltaAt(nodes, add)] as const;
+  const allBut = (one: string) => ["others", [one], (add: Add) => add.delta - deltaAt([one], add)] as const;
   const parts: readonly (readonly [Part, readonly string[], (add: Add) => number])[] = [
     ["above 0", [], ({ delta }) => Math.max(delta, 0)],
     ["own below 0", [node], (add) => (add.node === node ? add.delta : Math.max(add.delta, 0))],
@@ -61,18 +60,18 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
     ["0 as 1", [], ({ delta }) => delta || 1],
     ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
     some(node),
-    ...names.map((name) => others(name)),
+    ...names.map(allBut),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
   ];
   const answers = (items.get(node) ?? []).filter(({ kind }) => kind === "answer");
-  const areAgreed = [...items.values()].flat().every(({ isFinal, number }) => !isFinal || number === answer);
-  const isOwnBelow0 = ({ isFinal, about, number }: Item) =>
-    !isFinal || number === madeBy(adds.filter((add) => add.delta > 0 || add.node === about));
+  const finals = [...items.values()].flat().filter(({ isFinal }) => isFinal);
+  const areAgreed = finals.every(({ number }) => number === answer);
+  const withOwn = (at: string) => madeBy(adds.filter((add) => add.delta > 0 || add.node === at));
   const found = parts.find(([part, , shareOf]) => {
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
     if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
-    if (part === "own below 0") return [...items.values()].flat().every(isOwnBelow0);
+    if (part === "own below 0") return finals.every(({ about, number }) => number === withOwn(about));
     if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
@@ -91,7 +90,7 @@ const SHARED =
   "Are they one object in memory, as with [[0, 0]] * n, dict.fromkeys, fill or a class attribute?";
 const DIFFER = "Check how nodes encode, resend and merge what they tell each other.";
 const AGREE = "Check how an add is recorded, and how a read computes the sum.";
-const TOO_MUCH = "Does it count its own or resent adds twice, mix up entries, or lose a sign?";
+const TOO_MUCH = "Does it count an add twice, share or mix up entries, or lose a sign?";
 const UNSIGNED = "Are bytes decoded wrongly, for example as unsigned or in the other byte order?";
 const RECEIVER = "Check the merge and the read: is a sum skipped, not stored, or changed?";
 const SAME_ID =
@@ -198,12 +197,9 @@ function toldRightly({ adds, items }: Sums, to: string): Cause | undefined {
     const own = adds.filter((add) => add.node === node);
     const [sum, up] = [madeBy(own), madeBy(own.filter(({ delta }) => delta > 0))];
     const isThere = (part: number) => part !== 0 && last.some(({ number }) => number === part);
-    return {
-      sums: [[up, up - sum], [sum]].find((parts) => parts.every(isThere)) ?? [],
-      id: last[0]?.message?.id,
-    };
+    return { sums: [[up, up - sum], [sum]].find((parts) => parts.every(isThere)) ?? [], last };
   });
   if (nodes.length === 0 || told.some(({ sums }) => sums.length === 0)) return undefined;
-  const [sums, messages] = [told.map((one) => one.sums), told.flatMap(({ id }) => id ?? [])];
+  const [sums, messages] = [told.map((one) => one.sums), told.map(({ last }) => last[0]?.message?.id ?? 0)];
   return cause({ kind: "told rightly", to, nodes, sums, messages }, RECEIVER);
 }

@@ -40,7 +40,7 @@ export const COUNTER_CLAIMS = {
     `${c.number} is just the sum of ${say(PARTS[c.part], c)}.`,
   /** @param c `sum` is the most that the adds made, or the least */
   "beyond all adds": (c: Of<"node" | "number" | "sum"> & { readonly adds: readonly number[] }): string => {
-    const bound = `the adds summed to at ${c.number > 0 ? "most" : "least"} ${c.sum}`;
+    const bound = `the adds so far could make ${c.number > 0 ? "at most" : "no less than"} ${c.sum}`;
     const all = `only ${c.adds.length === 1 ? "an add" : "adds"} of ${c.adds.join(", ")} could count`;
     return `${c.node} answered ${c.number}, when ${c.adds.length === 0 || c.adds.length > 3 ? bound : all}.`;
   },
@@ -77,10 +77,10 @@ export const COUNTER_CLAIMS = {
   "took the total": "{to} had {earlier} when {from} told it {number}, and adopted that value.",
   /** @param c `earlier` is what it was told, and `number` what it told others then */
   "took back": (c: Of<"from" | "to" | "sum" | "earlier" | "number">): string =>
-    `${c.to}'s own adds summed to ${c.sum} when ${c.from} told it ${c.earlier}, and ${c.to} adopted that value.`,
+    `${c.to}'s own adds summed to ${c.sum} when ${c.from} told it ${c.earlier}. Later ${c.to} itself reported ${c.number}.`,
   "lists other adds": "{node} sent a list of {count} numbers that sum to {sum}, but there were {size} adds.",
   "took an older entry":
-    "{to} had {before} under its own name. {from} sent it the older {text}, and {to} adopted it.",
+    "{to} had {before} under its own name. {from} sent it the older {text}, and later {to} itself reported that.",
   "told a wrong sum": "{from} told {to} of {number}, but its own adds summed to {sum} by then.",
   "killed with adds":
     "{node} was killed at {at}, and lost what was in its memory. Its adds until then summed to {sum}.",

@@ -7,7 +7,6 @@ import {
   type ExactJson,
   isExactList,
   isExactRecord,
-  type Operation,
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
@@ -147,8 +146,8 @@ function addsIn(run: Run, journal: Journal): readonly Add[] {
 
 /** What clients were shown, by the nodes that knew it: a leader may answer for the others. */
 function answersIn(run: Run, journal: Journal): readonly Item[] {
-  const isRead = ({ f, type }: Operation) => f === "read" && type === "ok";
-  return run.history.filter(isRead).flatMap((read): readonly Item[] => {
+  const reads = run.history.filter(({ f, type }) => f === "read" && type === "ok");
+  return reads.flatMap((read): readonly Item[] => {
     const { node, request } = handlingOf(run, read) ?? {};
     if (node === undefined || request === undefined) return [];
     const message = run.messages.get(run.carriers.get(read.index)?.reply ?? -1);
@@ -174,7 +173,7 @@ function numbersIn(message: SendEvent, nodes: readonly string[]): readonly Found
     within: ExactJson,
     place: string,
   ): void {
-    const part = text === undefined ? text : unpacked(text);
+    const part = text && unpacked(text);
     if (Number.isInteger(part) && field !== `${typeOf(message)}.msg_id`)
       found.push({ message, field, number: Number(part), about, marks, part: within, place });
     if (!isExactRecord(part) && !isExactList(part)) return;

@@ -53,7 +53,8 @@ const OVERTAKEN = "Messages can overtake each other: keep the newer sum.";
 const AS_TEXT = "Are numbers compared as strings, or not at all?";
 
 const FALLING = "Does it keep the maximum? If a sum can fall, count increments and decrements separately.";
-const KEEP_OWN = "Keep the newer of two entries. Does the merge compare them at all, and as numbers?";
+const KEEP_OWN =
+  "Does an older entry replace a newer one? Merge entry by entry, and compare them as numbers.";
 const AT_ONCE = "Can two adds at once read the same sum? Then one of them is lost.";
 
 export function lostOwn(sums: Sums, answer: number): Cause | undefined {
@@ -89,16 +90,16 @@ function firstWrong({ adds, items }: Sums, node: string, field: string): Cause |
   const { number, at, message } = wrong;
   const error = number - madeUntil(at);
   const told = since.filter((one) => one.kind === "told" && one.message?.src !== node && one.at < at);
-  // It took over the first that was wrong, and has counted on from there.
-  const old = told.find((one) => one.number - madeUntil(one.at) === error);
+  // It has counted on from one of these. Nothing tells which, so the story shows the first and the last.
+  const olds = told.filter((one) => one.number - madeUntil(one.at) === error);
+  const [old] = olds;
   // What its own adds never made is no old sum of its own.
   if (old?.message && own.some((add) => add.at < old.at && madeUntil(add.at) === old.number)) {
     const numbers = { earlier: old.number, sum: madeUntil(old.at), number };
+    const messages = [...new Set([old, olds.at(-1) ?? old].map(idOf)), message.id];
     const smaller = `${old.number}` > `${numbers.sum}` ? AS_TEXT : KEEP_OWN;
-    return cause(
-      { kind: "took back", from: old.message.src, to: node, ...numbers, messages: [idOf(old), message.id] },
-      error < 0 ? smaller : FALLING,
-    );
+    const advice = error < 0 ? smaller : FALLING;
+    return cause({ kind: "took back", from: old.message.src, to: node, ...numbers, messages }, advice);
   }
   const named = { from: node, to: message.dest, number, sum: madeUntil(at), messages: [message.id] };
   return told.length > 0 ? undefined : cause({ kind: "told a wrong sum", ...named }, AT_ONCE);

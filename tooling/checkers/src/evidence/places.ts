@@ -98,7 +98,7 @@ export class Places {
   }
 
   #within(place: Place, step: string | number | Place): Place {
-    return getOrAdd(place.within, step, () => this.#newPlace(place.type));
+    return place.within.get(step) ?? getOrAdd(place.within, step, () => this.#newPlace(place.type));
   }
 
   #part(text: ExactJson, place: Place, see: See, isRow: boolean, keys: readonly Key[]): void {
@@ -132,9 +132,9 @@ export class Places {
     const hasRows = !isTuple && areRows(list);
     const item = this.#within(place, LIST);
     const beside = isTuple && this.#isKeyed ? keys.slice() : null;
-    if (beside !== null)
-      for (const [at, part] of list.entries()) this.#addKeys(beside, part, this.#within(place, at));
     // By number, since a copy of the list or of its entries would be most of the work.
+    for (let at = 0; beside && at < list.length; at++)
+      this.#addKeys(beside, list[at], this.#within(place, at));
     for (let at = 0; at < list.length; at++)
       this.#part(list[at] ?? null, isTuple ? this.#within(place, at) : item, see, hasRows, beside ?? keys);
   }
@@ -153,10 +153,10 @@ export class Places {
   }
 
   /** `9`, `log-9`; of a text with several numbers, as `msg/9/3`, each may be the key. */
-  #addKeys(keys: Key[], part: ExactJson, place: Place): readonly Key[] {
+  #addKeys(keys: Key[], part: ExactJson | undefined, place: Place): readonly Key[] {
     if (typeof part === "number") keys.push({ text: String(part), place });
     if (typeof part !== "string") return keys;
-    for (const [at, text] of (part.match(/\d+/g) ?? [part]).entries())
+    for (const [at, text] of ((part.length > 1 && part.match(/\d+/g)) || [part]).entries())
       keys.push({ text, place: text === part ? place : this.#within(place, at) });
     return keys;
   }
@@ -176,7 +176,7 @@ function numberOf(part: ExactJson): number | null {
 
 /** Whether a text is an integer as JSON would have it, and no life or key that begins with a digit. */
 function isNumeral(text: string): boolean {
-  return text.length < 16 && /^(?:0|-?[1-9]\d*)$/.test(text);
+  return text.length < 16 && text.charCodeAt(0) <= 0x39 && /^(?:0|-?[1-9]\d*)$/.test(text);
 }
 
 function isOfUnlike(list: readonly ExactJson[]): boolean {

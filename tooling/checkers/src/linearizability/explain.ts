@@ -58,11 +58,14 @@ export function explainRegister(run: Run, key: Datum, stuck: number): Explained 
   const putBack = makers.filter(({ node, outcome }) => outcome === "ok" && node === wrong.node);
   const late = meanwhile(run, told, told) ?? meanwhile(run, putBack, told);
   if (late !== null) return story(run, ofKey, told, told.includes(late.cas) ? late.cas : wrong, late.why);
-  // Of two answers, either may be the old one.
-  for (const old of told.length === 2 ? told.toReversed() : []) {
-    const change = makerOf(all, old === wrong ? told[0] : wrong);
+  // Of two answers, either may be the old one. Where the contradiction takes too many, the last confirmed change stands for them.
+  const last = all.findLast(({ outcome, f, to }) => outcome === "ok" && f !== "read" && to < wrong.from);
+  const isStale = told.length === 1 && makers.length > 0 && last && !isSameDatum(last.makes, wrong.needs);
+  const pair = isStale ? [last, wrong] : told;
+  for (const old of pair.length === 2 ? pair.toReversed() : []) {
+    const change = makerOf(all, old === wrong ? pair[0] : wrong);
     const why = change && change.done < old.asked ? whyOld(run, old, change) : null;
-    if (why !== null) return story(run, ofKey, told, old, why);
+    if (why !== null) return story(run, ofKey, pair, old, why);
   }
   return story(run, ofKey, told, wrong, whyReadBack(run, wrong) ?? plainly(run, ofKey, told));
 }
@@ -154,7 +157,8 @@ function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]) {
 /** What is certain where nothing is known of the nodes. */
 function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause {
   const [wrong, other, ...more] = told.toReversed();
-  if (wrong === undefined || other === undefined) return { claims: [] };
+  const isExpected = ofKey.some((one) => one.outcome === "fail" && isSameDatum(one.needs, wrong?.needs));
+  if (!wrong || !other) return { claims: [], advice: isExpected ? "Does a refused cas change the key?" : "" };
   // That two changes began with the same value says enough.
   if (more.length === 0 && other.f === "cas" && isSameDatum(wrong.needs, other.needs)) return { claims: [] };
   if (more.length > 0 || other.to > wrong.from)

@@ -53,8 +53,8 @@ export const TRANSACTION_CLAIMS = {
   "given otherwise": "{service} gave {node} {value} for key {key}, but {node} answered with {got}.",
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
-  "only reads unchecked":
-    "No two of the {count} read-then-write updates started from the same value of a key.",
+  "only reads unchecked": (_: Of<"count">): string =>
+    "No two transactions read the same value of a key and then both wrote it.",
   "got both at once": "{node} received both transactions before it answered either.",
   "wrote meanwhile": "Meanwhile {node} carried out {client}'s transaction, which wrote {value}.",
   "told and lost": "{from} told {to} of {value} in key {key} {times}, but no such message arrived.",

@@ -40,7 +40,7 @@ const CHECK =
 const READ_ONLY = `Does it count as read-only because its last step is a read? ${STORED}`;
 const WAIT = "Wait for the answer. If none comes, reply with error 0.";
 const ONE_MESSAGE = "Send each transaction in one message, and apply it all at once.";
-const ONE_CAS = "Store the transaction with one cas, or hold a lock that all nodes share, not a local one.";
+const ONE_CAS = "Store the transaction with one cas, or hold a lock that all nodes share, until it ends.";
 const SAME_LOCK = "Does each node take a lock of its own? All nodes must use the same one.";
 const ALL_LOCK = "Does every transaction, even one that only reads, hold the lock from start to end?";
 

@@ -304,7 +304,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     );
   },
   "took back": (claim, raw) => {
-    const [told, again] = [raw.message(claim, 0), raw.message(claim, 1)];
+    const [told, again] = [raw.message(claim, 0), raw.message(claim, -1)];
     const until = (place: number) => deltas(raw, claim.to, place);
     const made = until(told.arrived).map((_, place, all) => sum(all.slice(0, place)));
     const since = sum(until(again.sent)) - claim.sum;
