@@ -70,7 +70,7 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const found = parts.find(([part, , shareOf]) => {
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
-    if (part === "0 as 1" && areAgreed) return answer - madeBy(adds) >= ENOUGH;
+    if ((part === "0 as 1" || part === "above 0") && areAgreed) return answer - madeBy(adds) >= ENOUGH;
     if (part === "own below 0") return finals.every(({ about, number }) => number === withOwn(about));
     if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.

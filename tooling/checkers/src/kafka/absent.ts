@@ -4,9 +4,10 @@
 import type { Operation } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Claim } from "../causes/claims.ts";
-import { has } from "../causes/service.ts";
+import { has, oldAnswer } from "../causes/service.ts";
 import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { perRun } from "../run/per-run.ts";
+import { readsFor } from "../transactions/holder.ts";
 import { whyUntold } from "../transactions/told.ts";
 import { shown } from "./cases.ts";
 import { offsetIn } from "./exchanges.ts";
@@ -32,10 +33,11 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
     return { claims: [{ kind: "answered before", ...before }], advice, isInside: true };
   };
   const put = putBy(logs, entry);
+  const read = readsFor(logs.run, asked).findLast(({ key }) => key === put?.key);
   if (put !== undefined)
     return journal.arrived(put.request) > began
       ? early(put.service, "received", put.request.id, put.answer.id)
-      : whyLeftOut(logs, entry, poll);
+      : ((read && !has(read, fact) ? oldAnswer(read) : undefined) ?? whyLeftOut(logs, entry, poll));
   if (given.node === node && given.done > asked.done) return early(node, "acknowledged", given.request.id);
   const hearing = knowledge.firstHeardBy(node).get(fact);
   if (hearing === undefined)
@@ -60,10 +62,7 @@ function whyLeftOut(logs: Logs, { key, offset }: Entry, poll: Operation): Cause 
     return cause({ kind: "begins late", count }, "A poll must include the requested offset.");
   if (typeof from !== "number" || first === undefined || offsetIn(first) <= offset) return UNKNOWN;
   const named = { key: shown(key), offset: offsetIn(first), than: from };
-  return cause(
-    { kind: "begins elsewhere", ...named },
-    "If there is a limit, return the oldest messages first.",
-  );
+  return cause({ kind: "begins elsewhere", ...named }, "Does it return only the newest, or skip a gap?");
 }
 
 /** Changes after which something else came to the same place. */

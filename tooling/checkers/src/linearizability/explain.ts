@@ -166,8 +166,8 @@ function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause
   const { needs = null } = wrong;
   const isAgain = ({ end, wish, from, to, outcome }: Deed) =>
     outcome === "ok" && end !== wrong.end && isSameDatum(wish, needs) && from < wrong.to && to > other.from;
-  const advice =
-    wrong.node === other.node ? `Does ${wrong.node} store every change, and find the newest?` : "";
+  const next = wrong.f === "cas" ? "confirm a cas only if its from matches" : "find the newest";
+  const advice = wrong.node === other.node ? `Does ${wrong.node} store every change, and ${next}?` : "";
   if (ofKey.some(isAgain)) return { claims: [], advice };
   const content = shown(needs);
   const never: Claim = { kind: "nobody wrote it again", content, ...idsOf(other, wrong) };

@@ -94,7 +94,7 @@ function whyUnchecked({ transactions }: Scene): Cause | undefined {
   return updates.length >= ENOUGH && updates.every(({ length }) => length === 1)
     ? cause(
         { kind: "only reads unchecked", count: updates.length },
-        "This looks like write skew: lock or check the keys that a transaction only reads, too.",
+        "This looks like write skew: does a commit lock or check every key, even one that is only read?",
       )
     : undefined;
 }

@@ -54,7 +54,7 @@ export const TRANSACTION_CLAIMS = {
   "name taken": "{node} put a list into {service} as {name}, where {by} had put another one.",
   "never found": "All {count} reads of keys that their transaction had not written found nothing.",
   "only reads unchecked": (_: Of<"count">): string =>
-    "No two transactions read the same value of a key and then both wrote it.",
+    "No two clients were shown the same value of a key that they then changed.",
   "got both at once": "{node} received both transactions before it answered either.",
   "wrote meanwhile": "Meanwhile {node} carried out {client}'s transaction, which wrote {value}.",
   "told and lost": "{from} told {to} of {value} in key {key} {times}, but no such message arrived.",

@@ -41,7 +41,7 @@ test("of more than two transactions that missed each other, it matters whether u
   };
   expect(reasonAfter(0)).toStrictEqual(["No order of them explains that."]);
   expect(reasonAfter(25)).toStrictEqual([
-    expect.stringMatching(/^No two transactions read the same value .*\. This looks like write skew/),
+    expect.stringMatching(/^No two clients were shown the same value .*\. This looks like write skew/),
   ]);
 });
 
