@@ -41,7 +41,7 @@ export const SERVICE_CLAIMS = {
   "never retried":
     "Nodes confirmed {number} updates, but {service} refused {count} of their {size} cas requests.",
   "did not ask":
-    "{node} sent {service} no request during this read. It had last heard from {service} at {at}.",
+    "{node} sent {service} no request while it handled this read. It had last heard from {service} at {at}.",
 
   /** @param c `from` is what a cas expected, `found` what was there, and `gift` what a client had given */
   "ignored a refusal": (

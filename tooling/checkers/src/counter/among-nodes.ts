@@ -56,23 +56,18 @@ export function sumOfSome({ adds, items }: Sums, node: string, answer: number): 
   const parts: readonly (readonly [Part, readonly string[], (add: Add) => number])[] = [
     ["above 0", [], ({ delta }) => Math.max(delta, 0)],
     ["own below 0", [node], (add) => (add.node === node ? add.delta : Math.max(add.delta, 0))],
-    ["without signs", [], ({ delta }) => Math.abs(delta)],
-    ["0 as 1", [], ({ delta }) => delta || 1],
-    ["not below 0", [], (add) => (madeBy(adds.filter((one) => one.node === add.node)) < 0 ? 0 : add.delta)],
     some(node),
     ...names.map(allBut),
     ...names.flatMap((one, place) => names.slice(place + 1).map((other) => some(one, other))),
   ];
   const answers = (items.get(node) ?? []).filter(({ kind }) => kind === "answer");
   const finals = [...items.values()].flat().filter(({ isFinal }) => isFinal);
-  const areAgreed = finals.every(({ number }) => number === answer);
   const withOwn = (at: string) => madeBy(adds.filter((add) => add.delta > 0 || add.node === at));
   const found = parts.find(([part, , shareOf]) => {
     if (sumOf(adds.map(shareOf)) !== answer) return false;
     // Nodes may hear late of adds, so that only the last answers are whole sums.
-    if ((part === "0 as 1" || part === "above 0") && areAgreed) return answer - madeBy(adds) >= ENOUGH;
+    if (part === "above 0" && finals.every(({ number }) => number === answer)) return true;
     if (part === "own below 0") return finals.every(({ about, number }) => number === withOwn(about));
-    if (part === "not below 0") return areAgreed && answers.every(({ number }) => number >= 0);
     // An early answer may be right, and so tells nothing.
     const telling = answers.flatMap(({ number, at }) => {
       const before = adds.filter((add) => add.at < at);

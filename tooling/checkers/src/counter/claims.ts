@@ -17,9 +17,6 @@ interface WrongTotal {
 const PARTS = {
   "above 0": "the adds above 0",
   "own below 0": "the adds above 0 and the negative ones at {nodes}",
-  "without signs": "all adds without their signs",
-  "0 as 1": "all adds if each 0 counts as 1",
-  "not below 0": "all adds if a node's negative balance counts as 0",
   some: "the adds at {nodes}",
   others: "all adds but those at {nodes}",
 } as const;

@@ -173,7 +173,7 @@ function numbersIn(message: SendEvent, nodes: readonly string[]): readonly Found
     within: ExactJson,
     place: string,
   ): void {
-    const part = text && unpacked(text);
+    const part = text && (namedIn(text) ?? unpacked(text));
     if (Number.isInteger(part) && field !== `${typeOf(message)}.msg_id`)
       found.push({ message, field, number: Number(part), about, marks, part: within, place });
     if (!isExactRecord(part) && !isExactList(part)) return;
@@ -197,6 +197,14 @@ function numbersIn(message: SendEvent, nodes: readonly string[]): readonly Found
       );
     }
   }
+}
+
+/** Numbers that were packed into a text with their names, such as `n0=12&n1=7`. */
+function namedIn(text: ExactJson): ExactJson | undefined {
+  if (typeof text !== "string" || !/^([a-z]\w*[=:]-?\d+([&,; ]|$))+$/i.test(text)) return undefined;
+  return Object.fromEntries(
+    text.split(/[&,; ]/).map((pair) => [pair.split(/[=:]/)[0], Number(/-?\d+$/.exec(pair))]),
+  );
 }
 
 /** What names an add has few parts. */

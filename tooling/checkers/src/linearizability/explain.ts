@@ -158,7 +158,8 @@ function meanwhile(run: Run, deeds: readonly Deed[], told: readonly Deed[]) {
 function plainly(run: Run, ofKey: readonly Deed[], told: readonly Deed[]): Cause {
   const [wrong, other, ...more] = told.toReversed();
   const isExpected = ofKey.some((one) => one.outcome === "fail" && isSameDatum(one.needs, wrong?.needs));
-  if (!wrong || !other) return { claims: [], advice: isExpected ? "Does a refused cas change the key?" : "" };
+  const hint = wrong?.f === "read" && isExpected ? "Does a refused cas change the key?" : "";
+  if (!wrong || !other) return { claims: [], advice: wrong?.needs === 0 ? hint || ZERO_IS_FALSE : hint };
   // That two changes began with the same value says enough.
   if (more.length === 0 && other.f === "cas" && isSameDatum(wrong.needs, other.needs)) return { claims: [] };
   if (more.length > 0 || other.to > wrong.from)

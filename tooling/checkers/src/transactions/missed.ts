@@ -6,7 +6,7 @@
 import { printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
-import { neverRetried, oldAnswer } from "../causes/service.ts";
+import { didNotAsk, neverRetried, oldAnswer } from "../causes/service.ts";
 import { type Handling, handlingOf, overlap } from "../evidence/handling.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { mayHold, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
@@ -83,7 +83,7 @@ export function whyMissed(scene: Scene, missed: Missed, there?: MicroOperation):
     const claim = { kind: "not stored", node: write.node, service: node, client: both.other } as const;
     return cause(claim, to.steps.slice(-1).some(isWrite) ? STORED : READ_ONLY);
   }
-  if (first === undefined) return neverTalk(run, node, TELL_ALL);
+  if (first === undefined) return didNotAsk(run, from.completion) ?? neverTalk(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;
   const late = { node, by: first.by, key: shown(key), value: shown(value), at: journal.timeOf(first.at) };

@@ -34,7 +34,7 @@ export interface Plot {
   readonly witness?: Transaction | undefined;
 }
 
-const ONE_ORDER = "Nodes must agree on one order of appends.";
+const ONE_ORDER = "Does every node apply all appends of each transaction, and in the same order?";
 const BETWEEN = "Nothing may come between the steps of a transaction: a lock must last until its end.";
 const KEEP =
   "An append must keep what is there, and belongs at the end. Is the list sorted, or read in another order?";

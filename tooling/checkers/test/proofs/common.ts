@@ -339,7 +339,8 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   },
   "did not ask": ({ node, service, at }, raw) =>
     raw.messages.some((read) => {
-      const answered = read.dest === node && read.body.type === "read" ? raw.replyTo(read)?.sent : undefined;
+      const answered =
+        read.dest === node && /^(read|txn)$/.test(read.body.type) ? raw.replyTo(read)?.sent : undefined;
       if (answered === undefined) return false;
       const own = raw.messages.filter(
         ({ src, sent }) => src === node && sent > read.arrived && sent < answered,

@@ -131,9 +131,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       "own below 0": sum(
         addsAt(raw).flatMap(({ dest, body }) => (body.delta > 0 || nodes.includes(dest) ? body.delta : [])),
       ),
-      "without signs": sum(deltas(raw).map(Math.abs)),
-      "0 as 1": sum(deltas(raw)) + deltas(raw).filter((delta) => delta === 0).length,
-      "not below 0": sum(raw.nodes.map((node) => Math.max(sum(deltas(raw, node)), 0))),
       some,
       others: sum(deltas(raw)) - some,
     }[part];
