@@ -65,6 +65,7 @@ const storedBy = (
   sum(
     between(raw, node, service)
       .filter((one) => /^(cas|write)$/.test(one.body.type) && !isRefused(raw, one) && one.sent <= until)
+      .filter(({ arrived }) => arrived < END)
       .map((one) => {
         const before = storedAt(raw, service, one.body.key, one.arrived);
         const found = one.body.type === "cas" ? one.body.from : before === undefined ? 0 : target(before);
