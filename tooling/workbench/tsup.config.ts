@@ -14,8 +14,9 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
     const filter = /^(node:)?(fs|os|util|buffer|zlib|readline|crypto|child_process|worker_threads)$/;
     // A copy for each importer, as a shared one would become one more file to load.
     const copyFor = (importer: string) => `?${relative(".", importer)}`;
-    build.onResolve({ filter }, ({ path, namespace, importer }) =>
-      namespace === "lazy"
+    // `import()` is lazy already, and would find no named exports in the stand-in.
+    build.onResolve({ filter }, ({ path, namespace, importer, kind }) =>
+      namespace === "lazy" || kind === "dynamic-import"
         ? { path, external: true }
         : { path, namespace: "lazy", suffix: copyFor(importer) },
     );

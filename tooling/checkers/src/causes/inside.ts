@@ -71,7 +71,7 @@ export function whyInside(missing: Missing): Explanation | undefined {
 
 /** Fewer values may form a pattern by chance. */
 const ENOUGH = 3;
-const SIGN_BIT = "Is bit 31 of a 32-bit word lost? It makes the word negative: test `!== 0`, not `> 0`.";
+const SIGN_BIT = "Is bit 31 of a word lost? If the word is a signed int, test `!== 0`, not `> 0`.";
 
 /** What the values in a node's last read, or those that it lacks, have in common. No message needs to be understood for that. */
 export function patternAt({ knowledge, answers, all }: Missing, node: string): Cause | undefined {
