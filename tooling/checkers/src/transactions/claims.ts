@@ -43,6 +43,7 @@ export const TRANSACTION_CLAIMS = {
     "{node} asked {other}, had no answer after {time}, and then answered {client} by itself.",
   "stored without": "{by} stored key {key} at {node} without {value}, which the stored list had.",
   "answered without": "{node} received {value} at {at}, but answered {other} without it.",
+  "arrived last": "{by} told {node} of {got}, and then of {value}, but {got} arrived last.",
   "one by one": "{node} got value {otherValue} from {by} before value {value}, and {other} read in between.",
   "half undone":
     "{client}'s refused transaction asked to write {value} and then {got} to key {key}. Afterwards the key held {value}.",

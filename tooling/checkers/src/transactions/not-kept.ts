@@ -10,7 +10,7 @@ import type { Version } from "./versions.ts";
 /** @param first the version that first had the value */
 export function whyNotKept(
   scene: Scene,
-  { fromStep, toStep: { value } }: Missed,
+  { fromStep, to, toStep: { value } }: Missed,
   { node, asked, asker, versions, call }: Holder,
   first: Version,
 ): Cause | undefined {
@@ -18,13 +18,29 @@ export function whyNotKept(
   const journal = Journal.of(scene.run);
   const named = { node, key: shown(fromStep.key), value: shown(value) };
   if (call === undefined) {
+    const last = versions.findLast(({ at }) => at <= asked);
+    const isOvertaken =
+      !scene.isList &&
+      last?.by === first.by &&
+      last.elements.at(-1) === got &&
+      last.at > first.at &&
+      journal.sent(last.message) < journal.sent(first.message);
+    if (isOvertaken) {
+      const messages = [first.message.id, last.message.id];
+      return cause(
+        { kind: "arrived last", ...named, by: last.by, got: shown(got), messages },
+        scene.writeOf(fromStep, got)?.to === to
+          ? "Send both in one message."
+          : "Keep the newest value, not what comes last: give each a number.",
+      );
+    }
     const told = { at: journal.timeOf(first.at), other: asker, messages: [first.message.id] };
     return {
       claims: [{ kind: "answered without", ...named, ...told }],
       advice:
         !scene.isList && first.elements.some((one) => one === got)
           ? "Of a transaction's writes to one key, the last must win. Are they applied in reverse, or do their versions tie?"
-          : "Did it drop that write, let an older one overtake it, or answer from a cache?",
+          : "Did it drop that write, or answer from a cache or an old copy?",
       isInside: true,
     };
   }

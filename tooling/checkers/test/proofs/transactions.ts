@@ -288,6 +288,19 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       has(before.at(-1))
     );
   },
+  "arrived last": (claim, raw) => {
+    const { node, by, got, value } = claim;
+    const { key } = about(claim);
+    const [first, last] = [raw.message(claim, 0), raw.message(claim, -1)];
+    return (
+      [first, last].every(({ src, dest }) => src === by && dest === node) &&
+      tells(first, key, value) &&
+      tells(last, key, got) &&
+      last.sent < first.sent &&
+      last.arrived > first.arrived &&
+      some(raw, node, (txn) => txn.answered > last.arrived && didRead(txn, key, got))
+    );
+  },
   "answered without": (claim, raw) => {
     const { node, other, value, at } = claim;
     const { key } = about(claim);
