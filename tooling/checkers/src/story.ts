@@ -49,7 +49,7 @@ export type StepRole =
   /** The network was cut, or is whole again. */
   | "cut"
   | "healed"
-  /** What did not happen: "28 more messages reach n0; none tells it of 1". */
+  /** What did not happen: "n0 hears from peers again, but not of 1". */
   | "silence";
 
 export type StoryStep = {

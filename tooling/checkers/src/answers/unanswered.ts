@@ -8,6 +8,7 @@
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { Journal, type Moment } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
+import { KILL_TIME } from "../finding/why-failed.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, isClient, type Run } from "../run/run.ts";
 import { unheardAnswers } from "./unheard-answers.ts";
@@ -39,10 +40,7 @@ export const requestsIn: (run: Run) => readonly Asked[] = perRun((run) => {
 });
 
 /** What waited for a lost message may go on waiting for so long, as a client does. */
-const AFTERMATH: Nanoseconds = 5e9;
-
-/** A kill is noted when it is done. */
-const KILL_TIME: Nanoseconds = 5e8;
+const PATIENCE: Nanoseconds = 5e9;
 
 /** An answer that a node gets later than this is slow. */
 const SLOW: Nanoseconds = 1e9;
@@ -77,12 +75,12 @@ function wasAnswered(run: Run, { node, request }: Asked): boolean {
 /** Whether a node could not answer, or may have waited for somebody who could not. */
 function mayHaveWaited(run: Run, { node, at, until }: Asked): boolean {
   const journal = Journal.of(run);
-  const isNear = (one: { readonly at: Nanoseconds }) => one.at > at - AFTERMATH && one.at < until + KILL_TIME;
+  const isNear = (one: { readonly at: Nanoseconds }) => one.at > at - PATIENCE && one.at < until + KILL_TIME;
   const stops = faultsIn(run).filter((step) => step.node !== undefined);
   const own = stops.filter((step) => step.node === node);
   if (own.some(isNear) || isStopped(own.findLast((step) => step.at <= at)?.role)) return true;
   const isErrand = ({ src, dest }: SendEvent) => !isClient(src) && !isClient(dest);
-  const asked = journal.sentWithin(node, at - AFTERMATH, until + KILL_TIME).filter(isErrand);
+  const asked = journal.sentWithin(node, at - PATIENCE, until + KILL_TIME).filter(isErrand);
   const isSlow = (message: SendEvent) => {
     const reply = journal.replyTo(message);
     return reply !== undefined && (run.deliveries.get(reply.id) ?? until) - message.at > SLOW;

@@ -1,6 +1,7 @@
 import type { Fact } from "../evidence/facts.ts";
 import { Journal } from "../evidence/journal.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
+import { getOrAdd } from "../get-or-add.ts";
 import { isClient, type Run } from "../run/run.ts";
 import { type Box, lossOf } from "./box.ts";
 import { type Explanation, namesOf } from "./missing.ts";
@@ -21,8 +22,7 @@ const known = new WeakMap<Box, Fit | null>();
 
 /** Undefined if no rule parts what came out of the box from what did not. */
 export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "link"> | undefined {
-  if (!known.has(box)) known.set(box, fitOf(box));
-  const fit = known.get(box);
+  const fit = getOrAdd(known, box, () => fitOf(box));
   const entered = box.entered.get(fact)?.message;
   if (!fit || entered === undefined || box.out.has(fact)) return undefined;
   const { name: rule, terms } = fit;

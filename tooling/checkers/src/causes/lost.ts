@@ -6,8 +6,7 @@ import type { SendEvent } from "@gossip-glomers/history";
 import type { Fact } from "../evidence/facts.ts";
 import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
 import type { Knowledge } from "../evidence/knowledge.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { perRun } from "../run/per-run.ts";
+import { getOrAdd, groupBy } from "../get-or-add.ts";
 import type { Claim } from "./claims.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
 import { stepFor } from "./story.ts";
@@ -21,9 +20,7 @@ interface Tries {
 
 /** Of each two nodes, if nobody brought the fact to the second; the first tries first. */
 export function triesIn({ knowledge: { run }, spreadOf }: Missing, fact: Fact): readonly Tries[] {
-  const byLink = new Map<string, SendEvent[]>();
-  for (const message of spreadOf(fact).messages)
-    getOrAdd(byLink, `${message.src} ${message.dest}`, (): SendEvent[] => []).push(message);
+  const byLink = groupBy(spreadOf(fact).messages, ({ src, dest }) => `${src} ${dest}`);
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
   const reached = new Set([...byLink.values()].flat().flatMap((one) => (isLost(one) ? [] : one.dest)));
   return [...byLink.values()].flatMap((messages) => {
@@ -44,7 +41,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const reasons = new Set(messages.map(({ id }) => knowledge.run.drops.get(id)?.reason ?? null));
   const [reason = null] = reasons.size === 1 ? reasons : [];
   const isAll = isAllTold([to]);
-  const habit = isAll ? habitIn(missing) : undefined;
+  const habit = isAll ? getOrAdd(habits, missing.all, () => habitIn(missing)) : null;
   const answer = habit === "stops at any answer" ? answerFromAnother(knowledge, tries) : undefined;
   const told = { from, to, ...namesOf(fact), isSure, times, reason };
   const later = knowledge.journal.from(from).filter((one) => one.id > last.id && isBetweenNodes(one));
@@ -56,6 +53,8 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const claims: Claim[] = [vain];
   if (after !== undefined) claims.push({ kind: "then answered", ...after, from, to, ...namesOf(fact) });
   else if (isCutOff) claims.push({ kind: "then silent", from, to, messages: [last.id] });
+  const isSync = (one: SendEvent) => typeOf(one) !== typeOf(last) && !knowledge.journal.requestOf(one);
+  const hasSync = later.some(isSync);
   const advice =
     answer !== undefined
       ? "Retry until each node has acknowledged it."
@@ -64,7 +63,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
         : habit === "gives up"
           ? `Does it give up after ${times} tries? Retry until it is acknowledged.`
           : times === 1
-            ? "Send it again until it is acknowledged, or make sure that a later sync notices the gap."
+            ? `Send it again until it is acknowledged${hasSync ? ", or make sure that a later sync notices the gap" : ""}.`
             : "What ends the retries: an acknowledgement from another node or for another value, a limit, or a timeout?";
   return {
     link: { kind: "lost", from, to },
@@ -80,28 +79,20 @@ export function whyLost(missing: Missing): Explanation | undefined {
 const MOST_COMPARED = 10;
 const ENOUGH = 3;
 
-type Habit = "stops at any answer" | "gives up" | undefined;
+type Habit = "stops at any answer" | "gives up" | null;
 
-const habitOf = perRun((): { habit?: Habit } => ({}));
+const habits = new WeakMap<readonly Fact[], Habit>();
 
 /** What ended the tries, if it was the same for all facts. */
 function habitIn(missing: Missing): Habit {
-  const known = habitOf(missing.knowledge.run);
-  if (!("habit" in known)) {
-    const { knowledge, all } = missing;
-    const vain = all.slice(0, MOST_COMPARED).flatMap((fact) => triesIn(missing, fact));
-    const [times = 0, ...others] = vain.map(({ messages }) => messages.length);
-    const doesRepeat = knowledge.nodes.some((node) =>
-      knowledge.toldBy(node).some(({ facts, news }) => facts.length > 0 && news.length === 0),
-    );
-    known.habit =
-      doesRepeat && vain.every((one) => answerFromAnother(knowledge, one) !== undefined)
-        ? "stops at any answer"
-        : times > 1 && vain.length >= ENOUGH && others.every((other) => other === times)
-          ? "gives up"
-          : undefined;
-  }
-  return known.habit;
+  const { knowledge, all } = missing;
+  const vain = all.slice(0, MOST_COMPARED).flatMap((fact) => triesIn(missing, fact));
+  const [times = 0, ...others] = vain.map(({ messages }) => messages.length);
+  const doesRepeat = knowledge.nodes.some((node) =>
+    knowledge.toldBy(node).some(({ facts, news }) => facts.length > 0 && news.length === 0),
+  );
+  if (doesRepeat && vain.every((one) => answerFromAnother(knowledge, one))) return "stops at any answer";
+  return times > 1 && vain.length >= ENOUGH && others.every((other) => other === times) ? "gives up" : null;
 }
 
 /** The first acknowledgement of the fact by another node, if it came after the last try: before that it ended nothing. */

@@ -6,7 +6,7 @@ import type { SendEvent } from "@gossip-glomers/history";
 import { countBefore } from "../count-before.ts";
 import { typeOf } from "../evidence/journal.ts";
 import type { Telling } from "../evidence/knowledge.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { getOrAdd, groupBy } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { type Answer, answerWith } from "./box.ts";
 import type { Missing } from "./missing.ts";
@@ -23,9 +23,7 @@ const wordsOf = perRun((): Map<string, readonly Word[]> => new Map());
 export function ownWords(missing: Missing, node: string): readonly Word[] {
   const { knowledge, answers } = missing;
   return getOrAdd(wordsOf(knowledge.run), node, () => {
-    const byType = new Map<string, Telling[]>();
-    for (const telling of knowledge.toldBy(node))
-      getOrAdd(byType, typeOf(telling.message), (): Telling[] => []).push(telling);
+    const byType = groupBy(knowledge.toldBy(node), ({ message }) => typeOf(message));
     const lists = [...byType.values()].filter((messages) => areWhole(missing, node, messages)).flat();
     const told = lists.map(
       ({ message, at, facts }): Word =>

@@ -6,7 +6,7 @@
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Moment } from "../evidence/journal.ts";
 import type { Knowledge } from "../evidence/knowledge.ts";
-import { perRun } from "../run/per-run.ts";
+import { getOrAdd } from "../get-or-add.ts";
 import { isClient } from "../run/run.ts";
 import type { Answer } from "./box.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
@@ -25,7 +25,7 @@ export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "
   const read = all.findLast(({ facts, message }) => facts.has(fact) && !message)?.at ?? 0;
   const early = Math.max(first.at, read, journal.momentAt(journal.timeOf(since) - AT_ONCE));
   const list = listBehind(knowledge, node, word, since) ?? listBehind(knowledge, node, word, early);
-  if (list === undefined || !isHabit(missing)) return undefined;
+  if (list === undefined || !getOrAdd(habits, knowledge, () => isHabit(missing))) return undefined;
   const { id, src } = first.message;
   const brought = { from: isClient(src) ? null : src, node, ...namesOf(fact) };
   const hasMore = word.facts.size > knowledge.toldIn(list).length;
@@ -59,23 +59,21 @@ function listBehind(
 /** A short answer, or a single one, may be the same as a list by chance. */
 const ENOUGH = 3;
 
-const habits = perRun((): { isSo?: boolean } => ({}));
+const habits = new WeakMap<Knowledge, boolean>();
 
 /** Whether answers are often the same as a list, though the node had said or knew more. */
 function isHabit({ knowledge, answers }: Missing): boolean {
-  const known = habits(knowledge.run);
-  known.isSo ??=
-    [...answers].flatMap(([node, all]) =>
-      all.filter((answer, place) => {
-        const { facts, asked: since } = all[place - 1] ?? { facts: [], asked: 0 };
-        const told = knowledge.toldBy(node).filter(({ at }) => at > since && at < answer.asked);
-        const said = [...facts, ...told.flatMap((one) => one.facts)];
-        const heard = [...knowledge.firstHeardBy(node)].flatMap(([fact, { at }]) =>
-          at < answer.asked && answer.facts.size >= ENOUGH ? fact : [],
-        );
-        const hasLost = [...said, ...heard].some((fact) => !answer.facts.has(fact));
-        return hasLost && listBehind(knowledge, node, answer, 0) !== undefined;
-      }),
-    ).length >= ENOUGH;
-  return known.isSo;
+  const alike = [...answers].flatMap(([node, all]) =>
+    all.filter((answer, place) => {
+      const { facts, asked: since } = all[place - 1] ?? { facts: [], asked: 0 };
+      const told = knowledge.toldBy(node).filter(({ at }) => at > since && at < answer.asked);
+      const said = [...facts, ...told.flatMap((one) => one.facts)];
+      const heard = [...knowledge.firstHeardBy(node)].flatMap(([fact, { at }]) =>
+        at < answer.asked && answer.facts.size >= ENOUGH ? fact : [],
+      );
+      const hasLost = [...said, ...heard].some((fact) => !answer.facts.has(fact));
+      return hasLost && listBehind(knowledge, node, answer, 0) !== undefined;
+    }),
+  );
+  return alike.length >= ENOUGH;
 }

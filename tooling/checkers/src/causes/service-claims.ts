@@ -17,7 +17,7 @@ interface Overwriting extends Change, Of<"by"> {
 }
 
 /** `4 over n2's 6` */
-const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
+export const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
   `${said(value, lost)} over ${by === node ? "its own" : `${by}'s`} ${said(lost, value)}`;
 
 export const SERVICE_CLAIMS = {

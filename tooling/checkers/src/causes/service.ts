@@ -11,26 +11,21 @@ import type { Fact } from "../evidence/facts.ts";
 import { isService, Journal } from "../evidence/journal.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import { isClient, type Run } from "../run/run.ts";
+import { exchangeOf, isClient, type Run } from "../run/run.ts";
 import { type Cause, cause } from "./cause.ts";
 import type { Claim } from "./claims.ts";
 import type { Explanation, Missing } from "./missing.ts";
 
-type Lost = Pick<Missing, "knowledge" | "fact" | "origin" | "lacking" | "answers">;
-
-/** @param calls where the fact may be; all if not given */
-export function whyLostAtService(
-  missing: Lost,
-  calls: readonly StoreCall[] = storeCalls(missing.knowledge.run),
-): Explanation | undefined {
-  const { fact, lacking } = missing;
+export function whyLostAtService(missing: Missing): Explanation | undefined {
+  const { knowledge, fact, lacking } = missing;
+  const calls = storeCalls(knowledge.run);
   const last = calls.findLast(({ type, node }) => type === "read" && lacking.includes(node));
   const old = last && has(last.previous, fact) && !has(last, fact) ? oldAnswer(last) : undefined;
   const stale = old && last && blaming(last.answer, last, missing, old);
   return takenAway(calls, missing) ?? refused(calls, missing) ?? stale;
 }
 
-function blaming({ id }: SendEvent, { service }: StoreCall, { origin }: Lost, why: Cause): Explanation {
+function blaming({ id }: SendEvent, { service }: StoreCall, { origin }: Missing, why: Cause): Explanation {
   return { link: { kind: "untold", from: origin, to: service }, guilty: id, ...why };
 }
 
@@ -40,7 +35,7 @@ export function has(call: StoreCall | undefined, fact: Pick<Fact, "value">): boo
 }
 
 /** The last change that took the fact away. */
-function takenAway(calls: readonly StoreCall[], lost: Lost): Explanation | undefined {
+function takenAway(calls: readonly StoreCall[], lost: Missing): Explanation | undefined {
   const over = calls.findLast(
     (call) => call.type !== "read" && call.isDone && has(call.previous, lost.fact) && !has(call, lost.fact),
   );
@@ -83,7 +78,7 @@ export function writtenOver(call: StoreCall): Cause | undefined {
 }
 
 /** Every attempt to store it was refused, and a client was told that all was well. */
-function refused(calls: readonly StoreCall[], lost: Lost): Explanation | undefined {
+function refused(calls: readonly StoreCall[], lost: Missing): Explanation | undefined {
   const tries = calls.filter((call) => call.type !== "read" && has(call, lost.fact));
   const last = tries.at(-1);
   if (last === undefined || tries.some(({ isDone }) => isDone)) return undefined;
@@ -131,8 +126,7 @@ export const REUSED = "Does it answer from a cache, or reuse an earlier reply?";
 /** A node that uses a service, but sent it nothing between a read and its answer. */
 export function didNotAsk(run: Run, read: Operation, ...missed: SendEvent[]): Cause | undefined {
   const journal = Journal.of(run);
-  const { request, reply } = run.carriers.get(read.index) ?? {};
-  const [asked, answered] = [request, reply].map((id) => run.messages.get(id ?? -1));
+  const { request: asked, reply: answered } = exchangeOf(run, read.index);
   if (asked === undefined || answered === undefined) return undefined;
   const [node, until] = [asked.dest, journal.sent(answered)];
   const last = journal.to(node).findLast(({ message, at }) => at < until && isService(message.src));

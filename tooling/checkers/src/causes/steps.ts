@@ -5,6 +5,7 @@ import { messageStep } from "../finding/steps.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import type { Claim } from "./claims.ts";
+import { overText } from "./service-claims.ts";
 
 export function stepsOf(run: Run, claims: readonly Claim[]): readonly StoryStep[] {
   const steps = claims.flatMap((claim) => {
@@ -13,6 +14,8 @@ export function stepsOf(run: Run, claims: readonly Claim[]): readonly StoryStep[
     return messages.flatMap((id, place) => {
       const message = run.messages.get(id);
       if (message === undefined) return [];
+      if (/^wrote over/.test(claim.kind) && "lost" in claim && id === messages.at(-1))
+        return messageStep(run, message, { sentence: `${claim.node} writes ${overText(claim)}` });
       const number = numbers.at(place - messages.length);
       // Of a longer message only the number matters that the claim is about.
       const isLong = isBetweenNodes(message) && contentIn(message) === "";

@@ -5,7 +5,7 @@ import { mentions } from "../evidence/content.ts";
 import { isBetweenNodes, typeOf } from "../evidence/journal.ts";
 import { contentIn, contentStep, fateOf } from "../finding/content-steps.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
-import { count, listed } from "../finding/phrase.ts";
+import { listed } from "../finding/phrase.ts";
 import { answerStep, messageStep } from "../finding/steps.ts";
 import { said } from "../finding/words.ts";
 import type { StoryStep } from "../story.ts";
@@ -55,7 +55,7 @@ export function stepFor(
   const part = isSure ? message.body : partWith(message.body, fact.value);
   const quoted = part === message.body ? "" : `: ${said(part)}`;
   // What a node does with a value may depend on the rest of the message.
-  const content = isQuoted && contentIn(message) !== "" ? `: ${contentIn(message)}` : "";
+  const content = isQuoted && contentIn(message) !== "" ? ` in ${contentIn(message)}` : "";
   const told = isSure ? `tells ${dest}${content}` : `sends ${dest} a message with ${inside} in it${quoted}`;
   return messageStep(run, message, {
     sentence: `${src} ${told}${fateOf(run, id)}`,
@@ -113,7 +113,7 @@ function whatWasNotDone(missing: Missing, { link }: Explanation): readonly Story
   return [{ role: "silence", sentence, at: journal.timeOf(since), node: from, isGuilty: true }];
 }
 
-/** After the last try was lost, the network was whole again, and other messages came: `28 more messages from nodes reach n0; none tells it of 1`. */
+/** After the last try was lost, the network was whole again, and other messages came. */
 function afterwards(missing: Missing, { to }: { readonly to: string }): readonly StoryStep[] {
   const { knowledge, fact, answers, spreadOf } = missing;
   const { run, journal } = knowledge;
@@ -121,16 +121,11 @@ function afterwards(missing: Missing, { to }: { readonly to: string }): readonly
   const lostAt = first?.at ?? 0;
   const healed = faultsIn(run).find(({ role, at }) => role === "healed" && at > lostAt);
   const since = healed?.at ?? lostAt;
-  const later = knowledge.heardBy(to).filter(({ message, at }) => {
+  const next = knowledge.heardBy(to).find(({ message, at }) => {
     const time = journal.timeOf(at);
     return isBetweenNodes(message) && time > since && at < (answers.get(to)?.at(-1)?.asked ?? 0);
   });
-  const [next] = later;
   if (next === undefined || !spreadOf(fact).isAllTold([to])) return healed === undefined ? [] : [healed];
-  const verb = later.length === 1 ? "reaches" : "reach";
-  const sentence = `${count(later.length, "more message")} from nodes ${verb} ${to}; none tells it of ${fact.value}`;
-  return [
-    ...(healed === undefined ? [] : [healed]),
-    { role: "silence", sentence, at: journal.timeOf(next.at), node: to },
-  ];
+  const sentence = `${to} hears from peers again, but not of ${fact.value}`;
+  return [...(healed ? [healed] : []), { role: "silence", sentence, at: journal.timeOf(next.at), node: to }];
 }

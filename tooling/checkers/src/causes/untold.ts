@@ -46,7 +46,7 @@ const boxOf = (knowledge: Knowledge, from: string, to: string): ToldBox =>
 
 /** A node that tells another one facts, but not this one. */
 function notPassedOn(missing: Missing): Explanation | undefined {
-  const { knowledge, fact, lacking } = missing;
+  const { knowledge, fact, lacking, origin } = missing;
   const reasons = holdersOf(missing).flatMap((from) =>
     lacking.flatMap((to): readonly Explanation[] => {
       const box = boxOf(knowledge, from, to);
@@ -56,6 +56,9 @@ function notPassedOn(missing: Missing): Explanation | undefined {
       const guess = isZero ? RULES["all but 0"].advice : guessFrom(knowledge, part);
       const untold = cause({ kind: "never told", from, to, ...namesOf(fact) }, guess);
       const why = whyDropped(knowledge.run, part, fact);
+      // Where each node tells all others itself, nobody needs to pass anything on.
+      const isDirect = from !== origin && boxOf(knowledge, origin, to).out.size > 0;
+      if (isDirect && why?.advice === RULES["only from clients"].advice) return [];
       return [{ link: { kind: "untold", from, to }, ...(why ?? untold) }];
     }),
   );

@@ -25,6 +25,8 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
     // Where a leader counts for all, its mistake is theirs.
     const counter = handlingOf(sums.run, read)?.node ?? node;
     const alike = [counter, ...nodes.filter((one) => one !== counter && finals.get(one) === answer)];
+    const isTooHigh = answer > madeBy(sums.adds) && sums.sent.some(({ number }) => number < 0);
+    const guess = new Set(finals.values()).size > 1 ? DIFFER : isTooHigh ? `${AGREE} ${MAXIMUM}` : AGREE;
     return (
       (nodes.length > 1 ? neverTalk(sums.run, node, "Every node must hear of every add.") : undefined) ??
       whyKilled(sums, alike) ??
@@ -42,7 +44,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
       neverReached(sums, counter) ??
       listsOtherAdds(sums, counter, answer) ??
       beyondAll(sums, answer) ??
-      toldRightly(sums, counter) ?? { claims: [], advice: new Set(finals.values()).size > 1 ? DIFFER : AGREE }
+      toldRightly(sums, counter) ?? { claims: [], advice: guess }
     );
   };
 }

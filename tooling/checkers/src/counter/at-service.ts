@@ -10,6 +10,7 @@ import type { Cause } from "../causes/cause.ts";
 import { afterRestart, didNotAsk, neverRetried, oldAnswer, writtenOver } from "../causes/service.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { exchangeOf } from "../run/run.ts";
 import { sumOfSome, whyKilled } from "./among-nodes.ts";
 import { type Sums, sumOf } from "./heard.ts";
 import { keyOf, numberIn, whyMisstored } from "./misstored.ts";
@@ -56,7 +57,7 @@ export function whyAtService(
 /** The service holds what it should. */
 function whyMisread(sums: Sums, read: Operation, node: string): Cause | undefined {
   const { run, journal } = sums;
-  const since = run.messages.get(run.carriers.get(read.index)?.request ?? -1);
+  const since = exchangeOf(run, read.index).request;
   const from = since === undefined ? 0 : journal.timeOf(journal.arrived(since));
   const asked = storeCalls(run).filter(
     (call) => call.node === node && call.heardAt <= read.time && call.request.at >= from,

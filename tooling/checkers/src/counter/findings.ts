@@ -1,12 +1,10 @@
-/** What there is to say about a counter's reads, in sentences. */
-import type { Operation } from "@gossip-glomers/history";
 import type { Claim } from "../causes/claims.ts";
 import { stepsOf } from "../causes/steps.ts";
 import { tell } from "../causes/tell.ts";
 import { type Anomaly, condense } from "../finding/condense.ts";
 import { count, messagesOf } from "../finding/phrase.ts";
 import { answerStep } from "../finding/steps.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import { pairCalls } from "../run/calls.ts";
 import type { Run } from "../run/run.ts";
 import type { Finding } from "../verdict.ts";
@@ -37,8 +35,7 @@ function undecided(run: Run, { acceptable, indeterminate }: CounterTotals): read
   ]);
 }
 
-/** So many wrong reads are steps of a story, and so many adds of unknown outcome are named. */
-const MOST_READS = 3;
+/** So many adds of unknown outcome are named. */
 const MOST_INDETERMINATE = 8;
 
 /** Reads of the same wrong value are one anomaly: three nodes that agree on 153 tell one story, not three. */
@@ -48,8 +45,7 @@ function wrongTotals(run: Run, { wrong, acceptable, indeterminate }: CounterTota
   const isRight = (total: number) => includes(acceptable ?? [], total);
   const nobody = () => ({ claims: [], advice: "" });
   const causeOf = sums.adds.length === 0 ? nobody : (whyAtService(sums, isRight) ?? whyAmongNodes(sums));
-  const byValue = new Map<string, Operation[]>();
-  for (const read of wrong) getOrAdd(byValue, `${totalOf(read)}`, (): Operation[] => []).push(read);
+  const byValue = groupBy(wrong, (read) => `${totalOf(read)}`);
   const [least, most] = [acceptable?.[0]?.lowest ?? 0, acceptable?.at(-1)?.highest ?? 0];
   const anomalies = [...byValue].flatMap(([total, reads]): readonly Anomaly[] => {
     const [first] = reads;
@@ -62,10 +58,7 @@ function wrongTotals(run: Run, { wrong, acceptable, indeterminate }: CounterTota
       headline,
       claims,
       advice,
-      steps: [
-        ...stepsOf(run, claims),
-        ...reads.slice(0, MOST_READS).map((read) => answerStep(run, read, { isWrong: true })),
-      ],
+      steps: [...stepsOf(run, claims), answerStep(run, first, { isWrong: true })],
       brief: `${nodes.length === 0 ? count(reads.length, "last read") : [...new Set(nodes)].sort().join(", ")} answered ${total}`,
       at: first.time,
     });

@@ -13,9 +13,9 @@ import {
 import { unpacked } from "../evidence/content.ts";
 import { handlingOf } from "../evidence/handling.ts";
 import { isBetweenNodes, Journal, type Moment, typeOf } from "../evidence/journal.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import { pairCalls } from "../run/calls.ts";
-import { bodyField, type Run } from "../run/run.ts";
+import { bodyField, exchangeOf, type Run } from "../run/run.ts";
 import { deltaOf } from "./values.ts";
 
 export interface Item {
@@ -75,12 +75,8 @@ export function sumsOf(run: Run): Sums {
   const deltas = new Map(adds.map(({ request, delta }) => [request.id, delta]));
   const nodes = [...new Set([...run.carriers.values()].flatMap(({ node }) => node ?? []))].sort();
   const sent = byNode(sentIn(run, journal, nodes), nodes, adds);
-  const bySender = new Map<string, Item[]>();
-  const byMessage = new Map<number, Item[]>();
-  for (const one of sent) {
-    getOrAdd(bySender, one.message?.src ?? "", (): Item[] => []).push(one);
-    getOrAdd(byMessage, idOf(one), (): Item[] => []).push(one);
-  }
+  const bySender = groupBy(sent, ({ message }) => message?.src);
+  const byMessage = groupBy(sent, idOf);
   const answers = answersIn(run, journal);
   const itemsAt = (node: string): readonly Item[] => {
     const came = journal.to(node).flatMap(({ message, at }): readonly Item[] => {
@@ -114,9 +110,8 @@ function byNode(sent: readonly Item[], nodes: readonly string[], adds: readonly 
     number !== 0 &&
     nodes[Number(place)] === about &&
     number === madeBy(adds.filter((add) => add.node === about && add.at < at));
-  const lists = new Map<string, Item[]>();
-  for (const item of sent)
-    if (item.field.endsWith("*")) getOrAdd(lists, item.field, (): Item[] => []).push(item);
+  const inLists = sent.filter(({ field }) => field.endsWith("*"));
+  const lists = groupBy(inLists, ({ field }) => field);
   const isByNode = (all: readonly Item[]) =>
     all.every(({ part }) => isExactList(part) && part.length === nodes.length) &&
     new Set(all.filter(isOwn).map(({ about }) => about)).size >= Math.min(nodes.length, 2);
@@ -131,15 +126,14 @@ function byNode(sent: readonly Item[], nodes: readonly string[], adds: readonly 
 function addsIn(run: Run, journal: Journal): readonly Add[] {
   const adds = pairCalls(run.history).flatMap(({ invocation, completion }): readonly Add[] => {
     if (invocation.f !== "add" || completion?.type === "fail") return [];
-    const { node, request: id } = run.carriers.get(invocation.index) ?? {};
-    const request = run.messages.get(id ?? -1);
+    const { request } = exchangeOf(run, invocation.index);
     const at = request === undefined ? Number.POSITIVE_INFINITY : journal.arrived(request);
-    if (node === undefined || request === undefined || !Number.isFinite(at)) return [];
+    if (request === undefined || !Number.isFinite(at)) return [];
     const isDone = completion?.type === "ok";
-    const answer = run.messages.get((isDone && run.carriers.get(completion.index)?.reply) || -1);
+    const answer = isDone ? exchangeOf(run, completion.index).reply : undefined;
     const ended = isDone ? journal.momentAt(completion.time) : Number.POSITIVE_INFINITY;
     const done = answer === undefined ? ended : journal.sent(answer);
-    return [{ node, delta: deltaOf(invocation), request, at, done }];
+    return [{ node: request.dest, delta: deltaOf(invocation), request, at, done }];
   });
   return adds.sort((one, other) => one.at - other.at);
 }
@@ -150,7 +144,7 @@ function answersIn(run: Run, journal: Journal): readonly Item[] {
   return reads.flatMap((read): readonly Item[] => {
     const { node, request } = handlingOf(run, read) ?? {};
     if (node === undefined || request === undefined) return [];
-    const message = run.messages.get(run.carriers.get(read.index)?.reply ?? -1);
+    const message = exchangeOf(run, read.index).reply;
     const shown = { number: Number(read.value), isFinal: read.final === true, message };
     return [{ ...PLAIN, ...shown, kind: "answer", at: journal.arrived(request), about: node }];
   });

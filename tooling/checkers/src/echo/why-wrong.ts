@@ -6,7 +6,7 @@ import { Journal } from "../evidence/journal.ts";
 import { shown } from "../finding/words.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
-import { bodyField, isClient, type Run } from "../run/run.ts";
+import { bodyField, exchangeOf, isClient, type Run } from "../run/run.ts";
 
 export interface Answered {
   readonly invocation: Operation;
@@ -22,21 +22,16 @@ export function echoOf(value: Datum): Datum {
 const requestsByText = perRun((run) => {
   const byText = new Map<Identity, SendEvent[]>();
   for (const operation of run.history) {
-    const request = operation.type === "invoke" ? requestOf(run, operation) : undefined;
+    const request = operation.type === "invoke" ? exchangeOf(run, operation.index).request : undefined;
     if (request) getOrAdd(byText, identityOf(operation.value), (): SendEvent[] => []).push(request);
   }
   return byText;
 });
 
-function requestOf({ carriers, messages }: Run, { index }: Operation): SendEvent | undefined {
-  return messages.get(carriers.get(index)?.request ?? -1);
-}
-
 /** @param areMany whether so many echoes are wrong that what they have in common is no chance */
 export function whyWrong(run: Run, { completion }: Answered, areMany: boolean): Cause {
   const journal = Journal.of(run);
-  const reply = run.messages.get(run.carriers.get(completion.index)?.reply ?? -1);
-  const request = requestOf(run, completion);
+  const { request, reply } = exchangeOf(run, completion.index);
   if (reply === undefined || request === undefined) return { claims: [] };
   const { dest: node } = request;
   const sameText = requestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
@@ -82,7 +77,7 @@ function leftOver(journal: Journal, request: SendEvent, reply: SendEvent): Cause
 function isKnownByNumber(run: Run, node: string): boolean {
   const answers = new Map<string, Identity>();
   const isSame = run.history.every((operation) => {
-    const request = operation.type === "ok" ? requestOf(run, operation) : undefined;
+    const request = operation.type === "ok" ? exchangeOf(run, operation.index).request : undefined;
     if (request?.dest !== node) return true;
     const [number, echo] = [String(bodyField(request, "msg_id")), identityOf(echoOf(operation.value))];
     return getOrAdd(answers, number, () => echo) === echo;

@@ -1,7 +1,7 @@
 /** Which node really did what a client had asked for, and when: nodes may pass requests on to a leader, or to the owner of a key. */
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { perRun } from "../run/per-run.ts";
-import type { Run } from "../run/run.ts";
+import { exchangeOf, type Run } from "../run/run.ts";
 import { type Forward, Forwards } from "./forwards.ts";
 import { Journal, type Moment } from "./journal.ts";
 
@@ -22,10 +22,8 @@ const forwardsIn = perRun((run) => new Forwards(run, Journal.of(run)));
 /** Null if there is no trace that tells. */
 export function handlingOf(run: Run, operation: Operation): Handling | null {
   const journal = Journal.of(run);
-  const carrier = run.carriers.get(operation.index);
-  const asked = run.messages.get(carrier?.request ?? -1);
+  const { request: asked, reply: answer } = exchangeOf(run, operation.index);
   if (asked === undefined) return null;
-  const answer = run.messages.get(carrier?.reply ?? -1);
   const forwards = forwardsIn(run).of(asked);
   const last = forwards.at(-1);
   const to = answer === undefined ? Number.POSITIVE_INFINITY : journal.sent(answer);

@@ -21,21 +21,19 @@ import { a, beginning, messagesOf, quoted, sentence } from "../finding/phrase.ts
 import { answerStep, invocationOf, requestStep } from "../finding/steps.ts";
 import { whyFailed } from "../finding/why-failed.ts";
 import { answeredError, isTimeout } from "../finding/wishes.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { bodyField, type Run } from "../run/run.ts";
+import { groupBy } from "../get-or-add.ts";
+import { bodyField, exchangeOf, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { toldLater, type Verdict } from "../verdict.ts";
 
 /** Counts exceptions by class, most frequent first, with the first of each as an example. Always valid. */
 export function checkExceptions(run: Run): Verdict {
-  const byClass = new Map<string, Operation[]>();
-  for (const operation of run.history)
-    if (operation.exception !== undefined)
-      getOrAdd(byClass, operation.exception.class, (): Operation[] => []).push(operation);
+  const all = run.history.filter(({ exception }) => exception !== undefined);
+  const byClass = groupBy(all, ({ exception }) => exception?.class ?? "");
   if (byClass.size === 0) return { valid: true, result: {}, findings: [] };
   return toldLater({ valid: true, result: { exceptions: exceptionsDatum(byClass) } }, () => {
     const warn = (kind: string, isWanted: boolean, whatIsWrong: typeof unexpected) => {
-      const some = run.history.filter((one) => one.exception && isMalformedReply(one) === isWanted);
+      const some = all.filter((one) => isMalformedReply(one) === isWanted);
       // A read without an answer is not like an add without one.
       const nodeOf = (operation: Operation) => `${answererOf(run, operation)}${isWanted ? "" : operation.f}`;
       const tellOne = (operation: Operation) => tellWith(run, operation, whatIsWrong);
@@ -65,11 +63,9 @@ function isMalformedReply({ exception }: Operation): boolean {
   return exception?.message.startsWith("Malformed RPC response") === true;
 }
 
-const replyOf = (run: Run, { index }: Operation) => run.messages.get(run.carriers.get(index)?.reply ?? -1);
-
 /** Who answered: perhaps another node for the one that was asked. */
 function answererOf(run: Run, operation: Operation): string | undefined {
-  return replyOf(run, operation)?.src ?? run.carriers.get(operation.index)?.node;
+  return exchangeOf(run, operation.index).reply?.src ?? run.carriers.get(operation.index)?.node;
 }
 
 /** What went wrong with an operation, and steps beside the request and its answer. */
@@ -88,7 +84,7 @@ function tellWith(run: Run, operation: Operation, whatIsWrong: typeof unexpected
     ],
     ...words,
     ...{ at, operations: [index], messages: messagesOf(run, index) },
-    ...(replyOf(run, operation) === undefined ? {} : { node }),
+    ...(exchangeOf(run, operation.index).reply === undefined ? {} : { node }),
   });
 }
 
@@ -130,7 +126,7 @@ function unexpected(run: Run, operation: Operation, node: string, message: strin
  * `{:extra disallowed-key}`, `{:id missing-required-key}` or `{:value (not (integer? "3"))}`.
  */
 function malformedReply(run: Run, operation: Operation, node: string, message: string): Words {
-  const reply = replyOf(run, operation);
+  const reply = exchangeOf(run, operation.index).reply;
   const reason = /This is malformed because:?\s+(.+)/.exec(message)?.[1] ?? message;
   const details = [
     reply === undefined ? quoted(message) : `reply ${reply.id}: ${quoted(printExactJson(reply.body))}`,

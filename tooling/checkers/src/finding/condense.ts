@@ -8,7 +8,7 @@
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Claim } from "../causes/claims.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import { lazily } from "../lazily.ts";
 import type { Run } from "../run/run.ts";
 import type { StoryCase, StoryStep } from "../story.ts";
@@ -133,9 +133,7 @@ export function condenseByNode<Case>(
   nodeOf: (one: Case) => string | undefined,
   tell: (one: Case) => Anomaly,
 ): readonly Finding[] {
-  const byNode = new Map<string | undefined, Case[]>();
-  for (const one of cases) getOrAdd(byNode, nodeOf(one), (): Case[] => []).push(one);
-  return [...byNode.values()].flatMap((group) => {
+  return [...groupBy(cases, nodeOf).values()].flatMap((group) => {
     const told = group.slice(0, MOST_TOLD).map((one) => () => tell(one));
     return condense(run, kind, severity, told, "", group.length - told.length);
   });

@@ -6,12 +6,12 @@ import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/h
 import { isError, mentions } from "../evidence/content.ts";
 import { type Arrival, isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
-import { bodyField, isClient, type Run } from "../run/run.ts";
+import { bodyField, exchangeOf, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { messageStep } from "./steps.ts";
 import { said } from "./words.ts";
 
-/** A message with what it says: `n1 sends n0 "ack" {"value":5}`. */
+/** A message with what it says: `n1 sends n0 "ack": value 5`. */
 export function contentStep(run: Run, message: SendEvent, key?: string): StoryStep {
   const { id, src, dest } = message;
   if (isClient(src) || isClient(dest)) return messageStep(run, message);
@@ -31,6 +31,7 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   const name = typeof place === "number" ? `key ${place}` : said(place);
   const change =
     type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
+  if (request === message && type === "write") return `${src} writes ${said(value, null, key)} to ${name}`;
   if (request === message)
     return `${src} asks ${dest} ${type === "read" ? `for ${name}` : `to set ${name} ${change}`}`;
   const start = type === "cas" ? `refuses ${dest}'s cas:` : `tells ${dest} that`;
@@ -51,13 +52,14 @@ function valueIn(message: SendEvent, field: string) {
 /** So much of a message fits into a step. */
 const LONGEST_CONTENT = 64;
 
-/** `"ack" {"value":5}`. A long message is left out, unless it may be cut. */
+/** `"ack": key 1, value 5`. A long message is left out, unless it may be cut. */
 export function contentIn({ body }: SendEvent, mayCut = false): string {
   if (!isExactRecord(body) || typeof body.type !== "string") return "";
   const fields = Object.entries(body).filter(([name]) => !/^(type|msg_id|in_reply_to)$/.test(name));
-  const text = printExactJson(Object.fromEntries(fields));
+  const nameOf = (name: string) => (/^\w+$/.test(name) ? name : printExactJson(name));
+  const text = fields.map(([name, value]) => `${nameOf(name)} ${printExactJson(value)}`).join(", ");
   if (fields.length === 0 || (text.length > LONGEST_CONTENT && !mayCut)) return "";
-  return `"${body.type}" ${text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT)}…` : text}`;
+  return `"${body.type}": ${text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT)}…` : text}`;
 }
 
 export function fateOf({ drops, deliveries }: Run, id: number): string {
@@ -75,8 +77,8 @@ export function exchangeSteps(run: Run, steps: readonly StoryStep[], key?: strin
   // Without a key, the other answers are much like the wrong one.
   const others = answers.filter((step) => step !== wrong && key !== undefined);
   return (wrong === undefined ? [] : [wrong, ...others]).flatMap((step) => {
-    const { request = -1, reply = -1 } = run.carriers.get(step.operation ?? -1) ?? {};
-    const all = exchangesBetween(run, run.messages.get(request), run.messages.get(reply), key);
+    const { request, reply } = exchangeOf(run, step.operation ?? -1);
+    const all = exchangesBetween(run, request, reply, key);
     // Of many, errors say most.
     all.sort((one, other) => Number(isError(one.body)) - Number(isError(other.body)));
     return all.slice(-MOST_EXCHANGES / (step === wrong ? 1 : 2)).map((one) => contentStep(run, one, key));

@@ -37,12 +37,11 @@ export function inOrder(steps: readonly StoryStep[]): readonly StoryStep[] {
 export function withArrivals(steps: readonly StoryStep[]): readonly StoryStep[] {
   return steps.map((step, place) => {
     const { to, arrives = 0, sentence } = step;
-    const isSooner = (next: StoryStep) =>
-      next.to === to
-        ? (next.arrives ?? arrives) < arrives
-        : next.node === to && next.role !== "request" && next.at < arrives;
-    const isLate = to !== undefined && steps.slice(place + 1).some(isSooner);
-    return isLate ? { ...step, sentence: `${sentence}, arriving at ${seconds(arrives)}` } : step;
+    const later = to === undefined ? [] : steps.slice(place + 1);
+    if (later.some((next) => next.node === to && next.role !== "request" && next.at < arrives))
+      return { ...step, sentence: `${sentence}, arriving at ${seconds(arrives)}` };
+    const isOvertaken = later.some((next) => next.to === to && (next.arrives ?? arrives) < arrives);
+    return isOvertaken ? { ...step, sentence: `${sentence}, but it is overtaken` } : step;
   });
 }
 

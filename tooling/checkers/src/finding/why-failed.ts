@@ -8,7 +8,7 @@ import type { ClaimOf } from "../causes/claims.ts";
 import type { Told } from "../causes/tell.ts";
 import { Journal, typeOf } from "../evidence/journal.ts";
 import { MISSING, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { bodyField, isClient, type Run } from "../run/run.ts";
+import { bodyField, exchangeOf, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { beginning, excerpt, messagesOf } from "./phrase.ts";
@@ -34,20 +34,18 @@ export function firstFailure(run: Run, completion: Operation): Omit<Told, "headl
 }
 
 /** A kill is noted when it is done, and the node is down a little before that. */
-const KILL_TIME: Nanoseconds = 5e8;
+export const KILL_TIME: Nanoseconds = 5e8;
 
 /** Why the operation that ended with `completion` did not succeed. */
 export function whyFailed(run: Run, completion: Operation): Reason {
-  const carrier = run.carriers.get(completion.index);
-  const request = run.messages.get(carrier?.request ?? -1);
+  const { request, reply } = exchangeOf(run, completion.index);
   // Where no trace tells who it was, "it" is the operation that was just named.
-  const node = carrier?.node ?? "It";
+  const node = run.carriers.get(completion.index)?.node ?? "It";
   const steps = [requestStep(run, completion), answerStep(run, completion, { isWrong: true })];
   const refusal = refusalOf(run, completion);
   if (refusal !== null) {
-    const { src = node } = run.messages.get(carrier?.reply ?? -1) ?? {};
     const advice = storeCalls(run).some(createsInVain) ? NEVER_CREATED : "";
-    return { ...cause({ kind: "answered so", node: src, text: refusal }, advice), steps };
+    return { ...cause({ kind: "answered so", node: reply?.src ?? node, text: refusal }, advice), steps };
   }
   const drop = run.drops.get(request?.id ?? -1);
   if (drop?.reason === "down") {

@@ -1,6 +1,6 @@
 /** Requests and answers of clients in words: `change key 0 from 3 to 2` for the `[0 [3 2]]` of a history. */
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
-import { bodyField, type Run } from "../run/run.ts";
+import { bodyField, exchangeOf, type Run } from "../run/run.ts";
 import { gist, inBrief } from "./phrase.ts";
 
 /** The longest value that the sentence of a step shows. */
@@ -62,7 +62,7 @@ function said(value: Datum | undefined): string {
  * `error 13, crash: no such file`. Null if the node did not answer with an error.
  */
 export function answeredError(run: Run, { index, exception }: Operation, words = 7): string | null {
-  const reply = run.messages.get(run.carriers.get(index)?.reply ?? -1);
+  const { reply } = exchangeOf(run, index);
   // Our own client says it so: `crash (13): no such file`.
   const [, name, number, said = ""] =
     /^([a-z-]+) \((-?\d+)\)(?:: (.*))?$/s.exec(exception?.message ?? "") ?? [];

@@ -13,7 +13,7 @@ import { shown } from "./cases.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 
-const GAP = "How does a poll move to the next page or segment?";
+const GAP = "Is it lost when the log grows, or when a poll moves to the next page or segment?";
 const OLD = "Does it answer polls from a cache or an old copy, or hold back the newest messages?";
 
 /** @param than an offset behind the message's that the poll showed; undefined if it showed none */
@@ -63,6 +63,15 @@ function whyLeftOut(logs: Logs, { key, offset }: Entry, poll: Operation): Cause 
   if (typeof from !== "number" || first === undefined || offsetIn(first) <= offset) return UNKNOWN;
   const named = { key: shown(key), offset: offsetIn(first), than: from };
   return cause({ kind: "begins elsewhere", ...named }, "Does it return only the newest, or skip a gap?");
+}
+
+/** A node that told a client the offset of a message, and only then asked a service to store it. */
+export function storedLater(logs: Logs, entry: Entry): Cause | undefined {
+  const [put, reply] = [putBy(logs, entry), logs.run.carriers.get(entry.send.index)?.reply];
+  if (put === undefined || reply === undefined || put.request.id < reply) return undefined;
+  const { node, service, request } = put;
+  const claim = { kind: "stored later", node, service, ...named(entry), messages: [request.id] } as const;
+  return cause(claim, "Wait for the cas, and answer with the offset that it got.");
 }
 
 /** Changes after which something else came to the same place. */

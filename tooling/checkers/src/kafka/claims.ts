@@ -41,6 +41,7 @@ export const KAFKA_CLAIMS = {
     "The client had asked for key {key} from offset {than} on, but the answer begins at {offset}.",
   "was at work": "{node} was still handling value {value} when {other} came.",
   "offset refused": "Meanwhile {service} refused {node}'s cas from {before} to {text}.",
+  "stored later": "{node} answered before it sent {service} the request that stored {value}.",
   "each count": "{nodes} each number the messages of key {key} for themselves.",
   "both own": "Nodes pass messages on to the owner of their key, but {nodes} each act as owner of key {key}.",
   "in the wrong order": "{node} put offset {offset} before {than} in one answer.",

@@ -10,6 +10,7 @@ import { isNameOf, type StoreCall } from "../evidence/store-calls.ts";
 import { said } from "../finding/words.ts";
 import { consultedFor } from "../linearizability/copies.ts";
 import { callsFor } from "../transactions/holder.ts";
+import { storedLater } from "./absent.ts";
 import { shown } from "./cases.ts";
 import { advise, type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 
@@ -29,7 +30,9 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
   if (first === undefined || second === undefined) return UNKNOWN;
   // Who takes offsets from a service need not know of other nodes' messages.
   const calls = [second, first].flatMap((taker) => callsFor(run, taker));
-  if (calls.length > 0) return whyAtService(first, calls);
+  const stored = whyAtService(first, calls);
+  if (stored !== UNKNOWN) return stored;
+  if (calls.length > 0) return storedLater(logs, first) ?? storedLater(logs, second) ?? UNKNOWN;
   if (first.node === second.node)
     return second.began < first.done
       ? {

@@ -4,6 +4,7 @@ import type { Operation } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
 import type { Anomaly } from "../finding/condense.ts";
 import { callsFor } from "../transactions/holder.ts";
+import { storedLater } from "./absent.ts";
 import { type LogCase, shown } from "./cases.ts";
 import { whyAtService, whyTwice } from "./clash.ts";
 import { offsetIn } from "./exchanges.ts";
@@ -93,7 +94,7 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
     sender.node === to
       ? `Does ${to} store each message at the offset that it returns, and look it up there?`
       : `Does ${to} append copies as they arrive? Store each at its own offset.`;
-  return tell(stored === UNKNOWN ? advise(advice) : stored);
+  return tell(stored === UNKNOWN ? (storedLater(logs, entry) ?? advise(advice)) : stored);
 }
 
 /** A message to which another node gave the same offset. */

@@ -3,6 +3,7 @@
 import type { Operation } from "@gossip-glomers/history";
 import type { Anomaly } from "../finding/condense.ts";
 import { getOrAdd } from "../get-or-add.ts";
+import { exchangeOf } from "../run/run.ts";
 import { whyAbsent } from "./absent.ts";
 import type { Kinds } from "./cases.ts";
 import { exchangesIn, offsetIn } from "./exchanges.ts";
@@ -61,7 +62,7 @@ function pollWithout(
       continue;
     const after = messages.flatMap((one) => ((one.offset ?? -1) > offset ? (one.offset ?? []) : []));
     if (after.length > 0) return { poll, than: Math.min(...after) };
-    const asked = run.messages.get(run.carriers.get(poll.index)?.request ?? -1)?.at ?? -1;
+    const asked = exchangeOf(run, poll.index).request?.at ?? -1;
     if (asked >= send.time) inVain = poll;
   }
   return inVain && { poll: inVain };

@@ -13,7 +13,7 @@ import { Journal, type Moment } from "../evidence/journal.ts";
 import { lazily } from "../lazily.ts";
 import { pairCalls } from "../run/calls.ts";
 import { perRun } from "../run/per-run.ts";
-import type { Run } from "../run/run.ts";
+import { exchangeOf, type Run } from "../run/run.ts";
 import type { Access } from "./search.ts";
 import { effectOf } from "./uses.ts";
 
@@ -53,12 +53,11 @@ export const deedsIn: (run: Run) => readonly Deed[] = perRun((run) => {
     const [from, to] = [momentOf(invocation), outcome === "ok" ? momentOf(end) : Number.POSITIVE_INFINITY];
     // To find out who passed what on takes time, and most operations are never asked about.
     const handling = lazily(() => handlingOf(run, end));
-    const { request, reply, node } = run.carriers.get(end.index) ?? {};
+    const { node } = run.carriers.get(end.index) ?? {};
     return {
       ...{ f, key, wish, outcome, invocation, end, from, to },
       ...(effectOf(f, content) ?? { needs: undefined, makes: undefined }),
-      request: run.messages.get(request ?? -1),
-      reply: run.messages.get(reply ?? -1),
+      ...exchangeOf(run, end.index),
       get handling() {
         return handling();
       },

@@ -2,18 +2,16 @@
  * Whether a history that is not linearizable is sequentially consistent at least: one order of all operations explains what every client
  * saw, each client's own in their order, though not at the time at which it was seen (Lamport 1979).
  */
-import type { Datum, Process } from "@gossip-glomers/history";
+import type { Datum } from "@gossip-glomers/history";
 import { identityOf, isSameDatum } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import type { Use } from "./uses.ts";
 
 /** So many states are looked at, some 30 ms; if that is too few, nothing is said. */
 const MOST_STATES = 3_000;
 
 export function isSequential(uses: readonly Use[]): boolean {
-  const byClient = new Map<Process, Use[]>();
-  for (const use of uses) getOrAdd(byClient, use.end.process, (): Use[] => []).push(use);
-  const clients = [...byClient.values()];
+  const clients = [...groupBy(uses, ({ end }) => end.process).values()];
   const seen = new Set<string>();
   const open: { value: Datum; places: readonly number[] }[] = [{ value: null, places: clients.map(() => 0) }];
   for (let at = open.pop(); at !== undefined && seen.size < MOST_STATES; at = open.pop()) {

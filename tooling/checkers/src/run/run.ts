@@ -103,6 +103,14 @@ function carriersIn(
   return carriers;
 }
 
+/** The messages that carried an operation, as far as they are known. */
+export function exchangeOf({ carriers, messages }: Run, index: number): Exchange {
+  const { request = -1, reply = -1 } = carriers.get(index) ?? {};
+  return { request: messages.get(request), reply: messages.get(reply) };
+}
+
+type Exchange = { readonly [part in "request" | "reply"]: SendEvent | undefined };
+
 /** Whether an address is a client's: Maelstrom looks at its first letter only (MAELSTROM.md section 17.1). */
 export function isClient(address: string): boolean {
   return address.startsWith("c");

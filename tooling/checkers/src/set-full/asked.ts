@@ -8,7 +8,7 @@ import { type Explanation, holdersOf, type Missing } from "../causes/missing.ts"
 import { areQuestions, ENOUGH, MOST_COMPARED, NEARLY_ALL } from "../causes/questions.ts";
 import { isBetweenNodes, type Moment, typeOf } from "../evidence/journal.ts";
 import { type Hearing, Knowledge } from "../evidence/knowledge.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { bodyField, type Run } from "../run/run.ts";
 import { MEANINGS, type Position } from "./meanings.ts";
@@ -48,9 +48,7 @@ export function whyAskedForTooLittle(missing: Missing): Explanation | undefined 
 
 const positionsIn = perRun((run: Run): readonly Position[] => {
   const knowledge = Knowledge.of(run);
-  const byType = new Map<string, SendEvent[]>();
-  for (const message of run.messages.values())
-    if (isBetweenNodes(message)) getOrAdd(byType, typeOf(message), (): SendEvent[] => []).push(message);
+  const byType = groupBy([...run.messages.values()].filter(isBetweenNodes), typeOf);
   return [...byType.values()].flatMap((all) => {
     const some = all.filter((_, place) => place % Math.ceil(all.length / MOST_COMPARED) === 0);
     return positionAmong(knowledge, some) ?? [];

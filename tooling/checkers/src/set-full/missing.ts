@@ -11,7 +11,7 @@ import { storeCalls } from "../evidence/store-calls.ts";
 import type { Anomaly } from "../finding/condense.ts";
 import { inBrief, seconds } from "../finding/phrase.ts";
 import { answerStep, inOrder, requestStep } from "../finding/steps.ts";
-import type { Run } from "../run/run.ts";
+import { exchangeOf, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { whyLacking } from "./causes.ts";
 import { hasElement, type NodeReads } from "./node-reads.ts";
@@ -86,8 +86,7 @@ function areAllTold(missing: Missing, steps: readonly StoryStep[]): boolean {
 function answersOf(knowledge: Knowledge, reads: NodeReads, node: string): readonly Answer[] {
   const { run, facts, journal } = knowledge;
   return reads.of(node).flatMap(({ completion, values }): readonly Answer[] => {
-    const { request, reply } = run.carriers.get(completion.index) ?? {};
-    const [asked, answered] = [run.messages.get(request ?? -1), run.messages.get(reply ?? -1)];
+    const { request: asked, reply: answered } = exchangeOf(run, completion.index);
     if (asked === undefined) return [];
     const at = answered === undefined ? journal.momentAt(completion.time) : journal.sent(answered);
     return [answerWith(() => values.flatMap((value) => facts.find(value) ?? []), journal.arrived(asked), at)];

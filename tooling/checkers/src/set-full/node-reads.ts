@@ -1,22 +1,19 @@
 /** The reads of each node: what it has shown, and what it lacks in the end. */
-import { type Datum, printEdn } from "@gossip-glomers/history";
+import { type Datum, type Operation, printEdn } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import type { Run } from "../run/run.ts";
 import type { ElementTimeline, SetRead } from "./timeline.ts";
 
 export class NodeReads {
-  readonly #byNode = new Map<string, SetRead[]>();
+  readonly #byNode: ReadonlyMap<string, readonly SetRead[]>;
   /** What the last read of each node has. */
   readonly #last: ReadonlyMap<SetRead | undefined, ReadonlySet<Identity>>;
 
   /** Without a trace nobody knows which node a read was of, and each process stands for one. */
   constructor(run: Run, reads: readonly SetRead[]) {
-    for (const read of reads) {
-      const { index, process } = read.completion;
-      const node = run.carriers.get(index)?.node ?? `process ${process}`;
-      getOrAdd(this.#byNode, node, (): SetRead[] => []).push(read);
-    }
+    const nodeOf = ({ index, process }: Operation) => run.carriers.get(index)?.node ?? `process ${process}`;
+    this.#byNode = groupBy(reads, ({ completion }) => nodeOf(completion));
     const last = [...this.#byNode.values()].map((ofNode) => ofNode.at(-1));
     this.#last = new Map(last.map((read) => [read, new Set(read?.values.map(identityOf))]));
   }

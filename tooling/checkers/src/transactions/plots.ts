@@ -59,9 +59,10 @@ export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: 
   const { writer, value } = offence;
   if (writer.status === "fail") {
     const isEarly = reader.completion.index < writer.completion.index;
+    const isLast = lastWrite(writer.askedSteps, step)?.value === value;
     const advice = isEarly
       ? "Show nothing of a transaction before it has succeeded."
-      : "A refused request must have no effect.";
+      : `A refused request must have no effect.${isLast ? "" : " Are all its writes undone, the last one first?"}`;
     return { headline: { kind: "shows refused", ...named }, why: whyKept(scene, offence) ?? taken(), advice };
   }
   const toStep = lastWrite(writer.askedSteps, step) ?? step;

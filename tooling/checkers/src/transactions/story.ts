@@ -140,7 +140,7 @@ export function stepsOfOne(
     .map(({ key, value }) => `key ${shown(key)} is ${listOf(value).length === 0 ? "empty" : inFull(value)}`)
     .filter((text, at, all) => text !== all[at - 1]);
   const client = scene.clientOf(transaction);
-  const more = askedSteps.every(isMeant) ? "" : ", and uses other keys";
+  const more = askedSteps.every(isMeant) ? "" : ", …";
   const sentence = `${client} ${askedSteps.filter(isMeant).map(wish).join(", ")}${more}`;
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];

@@ -13,7 +13,7 @@ import {
 import { isBetweenNodes, type Moment } from "../evidence/journal.ts";
 import { Knowledge } from "../evidence/knowledge.ts";
 import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { getOrAdd, groupBy } from "../get-or-add.ts";
 import { perRun } from "../run/per-run.ts";
 import { isClient, type Run } from "../run/run.ts";
 
@@ -78,10 +78,10 @@ function versionsByKey(run: Run, node: string): ReadonlyMap<string, readonly Ver
   const versions = new Map<string, Version[]>();
   for (const { message, at, facts } of Knowledge.of(run).heardBy(node)) {
     if (!(isClient(message.src) || isBetweenNodes(message))) continue;
-    const elements = new Map<string, number[]>();
-    for (const { key = "", value } of facts) getOrAdd(elements, key, (): number[] => []).push(value);
-    for (const [key, values] of elements)
-      getOrAdd(versions, key, (): Version[] => []).push({ at, by: message.src, elements: values, message });
+    for (const [key, ofKey] of groupBy(facts, ({ key = "" }) => key)) {
+      const elements = ofKey.map(({ value }) => value);
+      getOrAdd(versions, key, (): Version[] => []).push({ at, by: message.src, elements, message });
+    }
   }
   return versions;
 }

@@ -6,11 +6,11 @@ import { type Datum, type Operation, printEdn } from "@gossip-glomers/history";
 import { stepsOf } from "../causes/steps.ts";
 import { tell } from "../causes/tell.ts";
 import { compareData } from "../datum/compare.ts";
-import { type Identity, identityOf } from "../datum/identity.ts";
+import { identityOf } from "../datum/identity.ts";
 import { condense } from "../finding/condense.ts";
 import { beginning, messagesOf } from "../finding/phrase.ts";
 import { answerStep, requestStep } from "../finding/steps.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import { lazily } from "../lazily.ts";
 import type { CheckOptions } from "../run/checker.ts";
 import type { Run } from "../run/run.ts";
@@ -28,9 +28,7 @@ const MOST_TOLD = 3;
 export function checkUniqueIds(run: Run, options: CheckOptions): Verdict {
   const generations = run.history.filter(({ f, process }) => f === "generate" && process !== "nemesis");
   const acknowledged = generations.filter(({ type }) => type === "ok");
-  const holders = new Map<Identity, Operation[]>();
-  for (const operation of acknowledged)
-    getOrAdd(holders, identityOf(operation.value), (): Operation[] => []).push(operation);
+  const holders = groupBy(acknowledged, ({ value }) => identityOf(value));
   const duplicates = [...holders.values()].filter((operations) => operations.length > 1);
   const { ends, unlike } = rangeOf(acknowledged);
   if (unlike !== null && options.maelstromCompat) {

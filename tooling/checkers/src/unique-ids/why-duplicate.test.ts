@@ -49,7 +49,7 @@ test("nodes that take turns, but fewer than there are", () => {
 
 test("a node that repeats itself", () => {
   expect(reason([10, "n0", "n0-5"], [20, "n0", "n0-6"], [30, "n0", "n0-6"])).toBe(
-    "Around then, n0 gave out n0-5, n0-6, n0-6. What makes each id new? Is a counter never advanced, or is it a msg_id, which clients share?",
+    "Around then, n0 gave out n0-5, n0-6, n0-6. Does a counter stand still, do two numbers give the same text, or does it use msg_id, which clients share?",
   );
 });
 

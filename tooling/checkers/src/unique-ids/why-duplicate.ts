@@ -4,20 +4,20 @@ import { overwriting } from "../causes/service.ts";
 import { storeCalls } from "../evidence/store-calls.ts";
 import { faultsIn } from "../finding/fault-steps.ts";
 import { beginning } from "../finding/phrase.ts";
-import { getOrAdd } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import type { Run } from "../run/run.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
 import { areDrawn, areFloats, holdTime } from "./made-of.ts";
 
 /** The first that has something to say is told. */
-const CAUSES: readonly Why[] = [areFloats, takenTwice, holdTime, areDrawn, killedBetween];
+const CAUSES: readonly Why[] = [areFloats, takenTwice, lackName, holdTime, areDrawn, killedBetween];
 
 /** What holds for all ids is found out once, as there may be a hundred duplicates to explain. */
 export function whyDuplicates(run: Run, all: readonly Given[]): (first?: Given, second?: Given) => Cause {
-  const [byText, byNode] = [new Map<string, string[]>(), new Map<string, Given[]>()];
-  for (const { text, node } of all) getOrAdd(byText, text, (): string[] => []).push(node);
-  for (const one of all.toSorted((a, b) => a.time - b.time)) getOrAdd(byNode, one.node, () => []).push(one);
-  const givers = [...byText.values()].filter((nodes) => nodes.length > 1);
+  const byText = groupBy(all, ({ text }) => text);
+  const inTurn = all.toSorted((one, other) => one.time - other.time);
+  const byNode = groupBy(inTurn, ({ node }) => node);
+  const givers = [...byText.values()].filter((ids) => ids[1]).map((ids) => ids.map(({ node }) => node));
   return (first, second) => {
     if (first === undefined || second === undefined || first.node === "") return { claims: [] };
     if (all.length > 2 && byText.size === 1)
@@ -57,6 +57,13 @@ function takenTwice({ run, first, second }: Duplicate): Cause | undefined {
   return undefined;
 }
 
+function lackName({ first: { id }, isOne }: Duplicate): Cause | undefined {
+  const unset = typeof id === "string" && /(null|None|undefined|NaN|nil)|(^|[-_:.])[-_:.]\d+$/.exec(id);
+  if (!unset || isOne) return undefined;
+  const question = unset[1] ? `Is "${unset[1]}" meant to be the node's name?` : "Is the node's name empty?";
+  return { claims: [], advice: `${question} The name is known only after init.` };
+}
+
 function killedBetween({ run, first: { node, time }, second, isOne }: Duplicate): Cause | false {
   const kill = faultsIn(run).find(
     (step) => step.role === "killed" && step.node === node && step.at > time && step.at < second.time,
@@ -93,7 +100,7 @@ function gaveBefore({ ones, first, second }: Duplicate): Cause {
           ? ones.every(({ number }) => number >= 2 ** 24 && Math.fround(number) === number)
             ? "Is the id a 32-bit float at some point? Those cannot hold every integer above 2^24."
             : "Does a counter wrap, or do bits overlap? In JavaScript, << and | keep only 32 bits."
-          : "What makes each id new? Is a counter never advanced, or is it a msg_id, which clients share?";
+          : "Does a counter stand still, do two numbers give the same text, or does it use msg_id, which clients share?";
   return cause({ kind: "gave before", node: second.node, before }, question);
 }
 
@@ -123,8 +130,6 @@ function shareIds({ all, givers, ones, others, first, second }: Duplicate): Caus
   const isSeeded = before === text && first.text.length > LONGEST && falls.length > ones.length / 4;
   const shared = { kind: "share ids", nodes: [...new Set(givers.flat())], count: givers.length } as const;
   const seen = isShown ? [rows] : [];
-  if (typeof first.id === "string" && /null|None|undefined|NaN|nil|(^|[-_:.])[-_:.]\d+$/.test(first.text))
-    return { claims: seen, advice: "Should the node's name be in it? It is known only after init." };
   const guess = isSeeded
     ? "Do all nodes start from the same seed or number?"
     : "What keeps two nodes from making the same id?";

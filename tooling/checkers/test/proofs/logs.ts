@@ -153,6 +153,16 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       `${said(body.from ?? null)} ${said(body.to ?? null)}` === `${claim.before} ${claim.text}`
     );
   },
+  "stored later": (claim, raw) => {
+    const [change, reply] = [raw.message(claim, 0), sendOf(raw, about(claim))?.reply];
+    const isStored = raw.replyTo(change)?.body.type === `${change.body.type}_ok`;
+    return (
+      [change.src, change.dest, reply?.src].join() === [claim.node, claim.service, claim.node].join() &&
+      isStored &&
+      holds(change.body, Number(claim.value)) &&
+      (reply?.sent ?? END) < change.sent
+    );
+  },
   "each count": ({ nodes, key }, raw) =>
     nodes.every((node) =>
       logsOf(raw).sends.some(

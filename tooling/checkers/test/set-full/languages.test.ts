@@ -79,10 +79,10 @@ function lieIn({ run, carried }: Gossip, { value, text, steps }: Told): string |
   const arrived = holding.filter(({ id }) => run.deliveries.has(id));
   for (const { role, message, node, sentence } of steps) {
     // A message that is quoted speaks for itself.
-    const isTelling = (role === "told" || role === "lost") && !/^\w+ sends \w+ "\w+" \{/.test(sentence);
+    const isTelling = (role === "told" || role === "lost") && !/^\w+ sends \w+ "\w+": /.test(sentence);
     if (isTelling && !holding.some(({ id }) => id === message)) return `${sentence} (message ${message})`;
     const mute =
-      role === "silence" && /none tells/.test(sentence) && arrived.some(({ dest }) => dest === node);
+      role === "silence" && /hears from peers/.test(sentence) && arrived.some(({ dest }) => dest === node);
     const quiet = /tells no other node/.test(sentence) && holding.some(({ src }) => src === node);
     if (mute || quiet) return sentence;
   }

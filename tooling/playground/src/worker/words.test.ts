@@ -62,7 +62,7 @@ test("messages that overtake each other are named, and the line that sends them 
   const { because, source, steps } = await storyOf("6c", ({ start }) => start);
   expect(because).toMatch(/^n0 told n1 of (\d+), and then of \d+, but \1 arrived last\./);
   expect(steps?.find(({ isGuilty }) => isGuilty)?.sentence).toMatch(
-    /^n0 sends n1 "news" \{"key":\d+,"value":\d+\}, arriving at [\d.]+ s$/,
+    /^n0 sends n1 "news": key \d+, value \d+, but it is overtaken$/,
   );
   expect(source).toContain("node.send");
 });
