@@ -82,7 +82,7 @@ export const COMMON_CLAIMS = {
   logged: "{node} logged: {text}.",
   "only its own": "{node}'s last read contains only values from its own clients.",
   "lacks a range": ({ node, earlier, number }: Of<"node" | "earlier" | "number">): string =>
-    `${node}'s last read lacks only ${earlier === number ? number : `values from ${earlier} to ${number}`}.`,
+    `${node}'s last read lacks ${earlier === number ? `only ${number}` : `values only between ${earlier} and ${number}`}.`,
   "all fell silent": "No node sent another node anything after {at}.",
   "overtaken on its way": "A later message from {from} had overtaken it.",
   "never told": "{from} knew of {value} and told {to} of other values, but never of this one.",

@@ -1,5 +1,5 @@
 /** Why a node that had a fact does not show it: the rule by which it keeps what it does, if one fits. */
-import type { SendEvent } from "@gossip-glomers/history";
+import { printExactJson, type SendEvent } from "@gossip-glomers/history";
 import type { Fact } from "../evidence/facts.ts";
 import type { Moment } from "../evidence/journal.ts";
 import { getOrAdd } from "../get-or-add.ts";
@@ -61,12 +61,21 @@ export function whyInside(missing: Missing): Explanation | undefined {
     const order: Claim = { kind: "overtaken on its way", from, messages: [...messages, ahead.id] };
     return { link, claims: [claim, order], advice: "Does it drop what arrives out of order?" };
   }
-  const pattern = patternAt(missing, node);
+  const pattern = endOfRange(first, fact) ?? patternAt(missing, node);
   const advice =
     shown === undefined
       ? "Does it drop the value, overwrite it, hold it back, or answer from an old copy?"
       : "Was it overwritten, or only left out of the answer?";
   return { link, claims: [claim, ...(pattern?.claims ?? [])], advice: pattern?.advice ?? advice };
+}
+
+/** A value that came as the last of a range: 35 in `[[26,31],[34,35]]`. */
+function endOfRange(message: SendEvent | undefined, { value }: Fact): Cause | undefined {
+  const pairs = printExactJson(message?.body ?? null).match(/\[\d+,\d+\]/g) ?? [];
+  const ends = pairs.flatMap((pair) => pair.slice(1, -1).split(",").map(Number));
+  const range = pairs.find((pair) => pair.endsWith(`,${value}]`));
+  if (!range || pairs.length < 2 || ends.some((end, at) => end < (ends[at - 1] ?? 0))) return undefined;
+  return { claims: [], advice: `If ${range} is a range, does the receiver include its last value?` };
 }
 
 /** Fewer values may form a pattern by chance. */

@@ -27,7 +27,7 @@ export const SERVICE_CLAIMS = {
   "wrote over newer": (c: Overwriting & { readonly read: ExactJson }): string => {
     const read =
       c.read === null ? `found nothing in ${c.service}` : `read ${said(c.read, c.lost)} from ${c.service}`;
-    return `${c.node} ${read}, and later stored ${said(c.value, c.read)}. By then, ${c.by === c.node ? "it" : c.by} had stored ${said(c.lost, c.read)} there.`;
+    return `${c.node} ${read}, and later stored ${said(c.value, c.read)}. By then, ${c.service} held ${said(c.lost, c.read)} from ${c.by}.`;
   },
   overtaken: (c: Overwriting): string =>
     `${c.node} asked ${c.service} to store ${said(c.value)}, and then ${c.by === c.node ? "" : `${c.by} asked for `}${said(c.lost)}. The older request was carried out last.`,

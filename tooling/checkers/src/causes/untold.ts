@@ -98,10 +98,8 @@ function silent(missing: Missing): Explanation {
     return { link, ...cause({ kind: "all fell silent", at, messages: [id] }, ONCE) };
   if (told !== undefined) {
     const reached = { kind: "none told", holders: holdersOf(missing), lacking, ...namesOf(fact) } as const;
-    return {
-      link,
-      ...cause(reached, "Does each send to all its neighbours? A closure in a loop may see only the last."),
-    };
+    const advice = "Does each send to all its neighbours? A closure in a loop may see only the last.";
+    return { link, ...cause(reached, advice) };
   }
   const empty = alwaysEmpty(knowledge.run, origin, request);
   const guilty = empty?.claims[0]?.messages?.[0];

@@ -45,18 +45,12 @@ export function nemesisSteps(run: Run, { f, value, time: at, index }: Operation)
   const known = NODE_FAULTS[f];
   if (known !== undefined && value instanceof Map) {
     const { role, deed } = known;
-    return [...value.keys()].map((node) => ({
-      role,
-      sentence: `${node} ${deed}`,
-      at,
-      node: String(node),
-      operation: index,
-    }));
+    const nodes = [...value.keys()].map(String);
+    return nodes.map((node) => ({ role, sentence: `${node} ${deed}`, at, node, operation: index }));
   }
   const grudge = Array.isArray(value) && value[1] instanceof Map ? value[1] : null;
   if (grudge !== null) {
     const sides = sidesOf(grudge);
-    const isCut = [...grudge.values()].some((dropped) => dropped instanceof Set && dropped.size > 0);
     const split = sides.map((side) => side.join(" ")).join(" | ");
     const deaf = [...grudge].flatMap(([receiver, dropped]) =>
       dropped instanceof Set && dropped.size > 0
@@ -65,7 +59,7 @@ export function nemesisSteps(run: Run, { f, value, time: at, index }: Operation)
     );
     const links = deaf.length > MOST_LINKS ? "some links of the network are cut" : deaf.join(", ");
     const sentence = sides.length > 1 ? `the network is cut: ${split}` : links;
-    return isCut ? [{ role: "cut", sentence, at, operation: index, sides }] : [];
+    return deaf.length > 0 ? [{ role: "cut", sentence, at, operation: index, sides }] : [];
   }
   const isHealed = (f === "stop-partition" || f === "stop-one-way") && value !== null;
   return isHealed && wasCut(run, f, index)

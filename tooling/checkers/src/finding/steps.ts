@@ -102,7 +102,7 @@ function answered(run: Run, completion: Operation): string {
   const { type, value, error, exception } = completion;
   if (exception !== undefined) {
     const text = answeredError(run, completion);
-    return text === null ? "gives an answer that breaks its schema" : `answers with ${text}`;
+    return text === null ? "gives a malformed answer" : `answers with ${text}`;
   }
   if (type !== "ok") return `refuses${error === undefined ? "" : `: ${refusalText(error)}`}`;
   const isConfirmed = isSameDatum(invocationOf(run, completion).value, value);

@@ -102,7 +102,7 @@ export function refusalOf(run: Run, completion: Operation): string | null {
   if (isTimeout(completion)) return null;
   if (exception !== undefined) {
     const text = answeredError(run, completion);
-    return text === null ? "gave an answer that breaks its schema" : `answered with ${text}`;
+    return text === null ? "gave a malformed answer" : `answered with ${text}`;
   }
   // `[:temporarily-unavailable "try later"]`; `:net-timeout` is no answer.
   const [kind = null, text] = isVector(error) ? error : [];

@@ -37,10 +37,11 @@ export interface Plot {
 const ONE_ORDER = "Does every node apply all appends of each transaction, and in the same order?";
 const BETWEEN = "Nothing may come between the steps of a transaction: a lock must last until its end.";
 const KEEP =
-  "An append must keep what is there, and belongs at the end. Is the list sorted, or read in another order?";
+  "An append must keep what is there, and belongs at the end. Is the list sorted, or are steps applied in reverse?";
 const SHARED = "Is that the value just written to another key? Do several keys share one object or variable?";
 const IN_ORDER =
   "Carry out the steps in order, with nothing in between, and let each read see the writes before it.";
+const IN_PLACE = "Does it change shared or cached data before it commits, and not undo that?";
 const TWICE = "Was an append resent and carried out again? Does a retry keep the appends of an earlier try?";
 
 /** Of one read; circles are told in circle.ts. */
@@ -62,7 +63,7 @@ export function ofRead(scene: Scene, offence: Exclude<Offence, { readonly kind: 
     const isLast = lastWrite(writer.askedSteps, step)?.value === value;
     const advice = isEarly
       ? "Show nothing of a transaction before it has succeeded."
-      : `A refused request must have no effect.${isLast ? "" : " Are all its writes undone, the last one first?"}`;
+      : `A refused request must have no effect. ${isLast ? IN_PLACE : "Are all its writes undone, the last one first?"}`;
     return { headline: { kind: "shows refused", ...named }, why: whyKept(scene, offence) ?? taken(), advice };
   }
   const toStep = lastWrite(writer.askedSteps, step) ?? step;

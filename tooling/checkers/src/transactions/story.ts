@@ -140,13 +140,13 @@ export function stepsOfOne(
     .map(({ key, value }) => `key ${shown(key)} is ${listOf(value).length === 0 ? "empty" : inFull(value)}`)
     .filter((text, at, all) => text !== all[at - 1]);
   const client = scene.clientOf(transaction);
-  const more = askedSteps.every(isMeant) ? "" : ", …";
-  const sentence = `${client} ${askedSteps.filter(isMeant).map(wish).join(", ")}${more}`;
+  const meant = askedSteps.filter(isMeant);
+  const sentence = `${client} ${meant.map(wish).join(", ")}`;
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });
   const confirms = `confirms ${client}'s transaction`;
-  const answers = askedSteps.filter(isMeant).some(isWrite) ? `${confirms} and answers` : `answers ${client}`;
+  const answers = meant.some(isWrite) ? `${confirms} and answers` : `answers ${client}`;
   const confirmed = reads.length === 0 ? confirms : `${answers}: ${reads.join(", ")}`;
   const told = status === "fail" ? `refuses ${client}` : confirmed;
   const forwards = handlingOf(run, completion)?.forwards ?? [];

@@ -26,7 +26,11 @@ const ACKNOWLEDGEMENT =
 
 export function valuesIn({ body }: SendEvent): readonly number[] {
   if (!isExactRecord(body)) return [];
-  const { world = {} } = body;
+  const { world = {}, runs } = body;
+  if (isExactList(runs) && runs.every(isExactList))
+    return runs.flatMap(([first, last]) =>
+      Array.from({ length: Number(last) - Number(first) + 1 }, (_, place) => Number(first) + place),
+    );
   const parts = Object.entries({ ...body, ...(isExactRecord(world) ? world : {}) }).flatMap(
     ([name, part]) => {
       // One node calls its value a number. Others number their messages, or the values in them.
