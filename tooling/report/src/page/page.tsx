@@ -101,7 +101,7 @@ export function Page({ data, unpacked, address, choose, isBrief = false, point }
         {way !== null && (
           <>
             <p class="after choices">
-              <span>{wayText(way)}</span>
+              <span>Follow one value:</span>
               {choices.map(({ name, value: one }) => (
                 <button
                   type="button"
@@ -110,10 +110,11 @@ export function Page({ data, unpacked, address, choose, isBrief = false, point }
                   aria-pressed={String(one) === value}
                   onClick={() => choose({ value: String(one), window: null, follow: null })}
                 >
-                  {name}: value {one}
+                  {name} ({one})
                 </button>
               ))}
             </p>
+            <p class="after">{wayText(way)} Nodes are ordered by who told whom.</p>
             <WayPicture way={way} data={data} />
           </>
         )}

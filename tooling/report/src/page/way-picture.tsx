@@ -30,13 +30,13 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
   const lanes = [...new Set([...told, ...nodes, ...senders])];
   const lane = lanes.length > 10 ? 18 : 44;
   const height = TOP + lane * lanes.length;
-  const layout = { left: 44, right: width - 8, lane, height };
+  // The first lane's name ends this sentence, where no arrow can cross it. A letter has about 6.5 pixels.
+  const beginning = `${client} gives ${value} to`;
+  const layout = { left: beginning.length * 6.5 + 40, right: width - 8, lane, height };
   const span: Span = { from, to: to + Math.max((to - from) * 0.12, 1e5) };
   const x = (at: number): number => timeToX(layout, span, Math.min(Math.max(at, from), span.to));
   const y = (node: string): number => TOP + lane * (lanes.indexOf(node) + 0.5);
-  const beginning = `0 s: ${client} gives ${value} to ${first}`;
-  /** Between what is said of the beginning and of the end. A letter has 7 pixels at most. */
-  const isFree = (place: number): boolean => place > beginning.length * 7 + 20 && place < x(to) - 95;
+  const ending = Math.min(x(to), width - 76);
   /** How far a lost message gets. */
   const endOf = ({ src, dest }: SendEvent): number => y(src) + lane * 0.45 * Math.sign(y(dest) - y(src));
   const [firstLost] = lost;
@@ -48,10 +48,12 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
         <marker id={`${id}head`} orient="auto" refX="6" refY="2.5" markerWidth="6" markerHeight="5">
           <path fill="var(--good)" stroke="none" d="M0 0L6 2.5L0 5z" />
         </marker>
-        {momentsBetween({ from: 0, to: span.to - from }, width / 130).map(([at, text]) => (
+        {momentsBetween({ from: 0, to: span.to - from }, width / 200).map(([at]) => (
           <g key={at}>
             <path stroke="var(--hairline)" d={`M${x(from + at)} ${TOP - 6}V${height}`} />
-            {isFree(x(from + at)) && <text x={x(from + at)} y={14}>{`${text} s`}</text>}
+            <text x={x(from + at)} y={14}>
+              {at === 0 ? "0" : x(from + at) < ending - 100 && duration(at)}
+            </text>
           </g>
         ))}
         <path
@@ -71,7 +73,7 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
         )}
         {lanes.map((node) => (
           <g key={node}>
-            <text class="name" style={lane > 20 ? "" : "font-size:13px"} x={16} y={y(node) + 5}>
+            <text class="name" style={lane > 20 ? "" : "font-size:13px"} x={layout.left - 24} y={y(node) + 5}>
               {node}
             </text>
             <path stroke="var(--life)" d={`M${layout.left} ${y(node)}H${layout.right}`} />
@@ -101,10 +103,10 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
           </text>
         )}
         <circle cx={x(from)} cy={y(first)} r={5.5} fill="var(--ink)" />
-        <text text-anchor="start" x={0} y={14}>
+        <text text-anchor="end" x={layout.left - 40} y={y(first) + 5}>
           {beginning}
         </text>
-        <text style="fill:var(--good);font-weight:600" x={Math.min(x(to), width - 70)} y={14}>
+        <text style="fill:var(--good);font-weight:600" x={ending} y={14}>
           everywhere after {duration(to - from)}
         </text>
       </svg>
