@@ -10,6 +10,7 @@ import { duration } from "../text.ts";
 
 export interface Row {
   readonly step: StoryStep;
+  readonly sentence: string;
   /** The middle of what is drawn for the step, and the edges of its row. */
   readonly y: number;
   readonly top: number;
@@ -50,10 +51,10 @@ const SILENCE = 0.12;
 const SHORTEST_SILENCE = 10e6;
 const NARROW = 620;
 /** The pane with the message is beside the story if there is so much room for it and for the sentences, and else below. */
-const PANE = 250;
-const SENTENCES = 220;
+const PANE = 226;
+const SENTENCES = 240;
 /** Room before the first column, and between the last one and the sentences. */
-const [LEFT, GAP] = [100, 44];
+const [LEFT, GAP] = [84, 32];
 /** Columns may stand closer than they should, but not closer than this. */
 const CLOSEST = 48;
 
@@ -96,11 +97,13 @@ export function planOf(
       bottom += TEAR;
     }
     const top = bottom;
-    const lines = linesOf(step.sentence, (text) => widthOf(text, step) / textWidth);
+    // A unit stays with its number.
+    const sentence = step.sentence.replaceAll(/(?<=\d) (?=[mµ]?s\b)/g, "\u00a0");
+    const lines = linesOf(sentence, (text) => widthOf(text, step) / textWidth);
     bottom += height + (lines - 1 + Number(isNarrow)) * LINE;
     const y = isNarrow ? bottom - height / 2 : top + height / 2;
-    const time = seconds(step.at);
-    rows.push({ step, top, bottom, y, time: last !== undefined && seconds(last.at) === time ? "" : time });
+    const time = last !== undefined && seconds(last.at) === seconds(step.at) ? "" : seconds(step.at);
+    rows.push({ step, sentence, top, bottom, y, time });
   }
   const text = { x: textX, width: textWidth };
   const width = isNarrow ? room : textX + textWidth;

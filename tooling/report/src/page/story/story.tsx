@@ -29,7 +29,7 @@ export function Story(props: Props): JSX.Element {
     <div class={`story ${isNarrow ? "narrow" : ""}`} style={`width:${width}px;height:${height}px`}>
       <Picture plan={plan} kills={data.kills} chosen={rows[chosen]} />
       <ol onMouseLeave={() => point(null)}>
-        {rows.map(({ step, top, bottom, time }, index) => (
+        {rows.map(({ step, sentence, top, bottom, time }, index) => (
           <li
             key={index}
             style={`top:${top}px;height:${bottom - top}px`}
@@ -43,7 +43,7 @@ export function Story(props: Props): JSX.Element {
               onFocus={() => point(index)}
               onClick={() => choose(index)}
             >
-              <span style={isNarrow ? "" : `left:${text.x}px;width:${text.width}px`}>{step.sentence}</span>
+              <span style={isNarrow ? "" : `left:${text.x}px;width:${text.width}px`}>{sentence}</span>
             </button>
             {time !== "" && (
               <button
