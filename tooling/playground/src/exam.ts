@@ -4,6 +4,7 @@
  * everything only once.
  */
 import { table } from "@gossip-glomers/engine";
+import type { PageData } from "@gossip-glomers/report";
 import type { Step } from "./lessons/steps.ts";
 import { withOption } from "./options.ts";
 import type { Order, Outcome } from "./worker/outcome.ts";
@@ -13,7 +14,7 @@ export interface ExamRun extends Pick<Order, "options" | "seed"> {
   readonly isCut: boolean;
 }
 
-const SEEDS = [1, 2];
+export const SEEDS = [1, 2];
 
 export function examOf({ id, options }: Step): readonly ExamRun[] {
   const official = SEEDS.map((seed) => ({ options: argsOf(id), seed, isCut: false }));
@@ -31,9 +32,15 @@ function argsOf(id: string): string {
 /** Why a run is not good enough, in a sentence; null if it is. */
 export function shortfallOf(outcome: Outcome): string | null {
   if (!("data" in outcome)) return outcome.headline;
-  const { data, limits, error } = outcome;
+  const { data } = outcome;
   if (data.valid !== true)
     return data.findings[0]?.story.headline ?? "Nobody can say whether the run is valid.";
-  const missed = limits.find(({ shortfall }) => shortfall !== null)?.shortfall ?? null;
-  return missed === null ? null : (error?.text ?? missed);
+  return missedIn(outcome)?.headline ?? null;
+}
+
+/** The first limit that a valid run missed, and why. An error in the code is the likelier cause. */
+export function missedIn(outcome: Outcome): PageData["praise"] | null {
+  if (!("data" in outcome) || outcome.data.valid !== true) return null;
+  const { shortfall = null, cause = "" } = outcome.limits.find((limit) => limit.shortfall !== null) ?? {};
+  return shortfall === null ? null : { headline: shortfall, because: outcome.error?.text ?? cause };
 }

@@ -10,7 +10,7 @@ inBrowser("a node fails, a solution is accepted by the official run, and the nex
   const { page, errors } = await open(`${ADDRESS}#3b`);
   await said(page, /4 of 5 nodes never heard of/).waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await page.locator(".grade", { hasText: "Solved. The official run accepts this node." }).waitFor();
+  await page.locator(".grade", { hasText: "Solved. This node passes the official run" }).waitFor();
   await said(page, /^Solved/).waitFor({ state: "attached" });
   await page.getByRole("button", { name: "slowest (" }).click();
   await page.locator(".way", { hasText: /everywhere after \d+ ms/ }).waitFor();
@@ -71,7 +71,7 @@ inBrowser("a fast node that loses values in a cut: the run that shows it is ther
   const step = stepOf("3d");
   if (step === null) throw new Error("there is no step 3d");
   const { page, errors } = await open(`${ADDRESS}#3d`);
-  await said(page, /this must be less than 30/).waitFor({ state: "attached" });
+  await said(page, /the limit is 30/).waitFor({ state: "attached" });
   // The last result is gone while a slow one is awaited.
   await page.getByRole("button", { name: "Another seed" }).click();
   const running = page.locator(".account", { hasText: /^Running 25 nodes for 3 seconds …$/ });

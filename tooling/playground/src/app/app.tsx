@@ -152,15 +152,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
         {dropped !== null && <StoredRun opened={dropped} runner={runner} close={close} />}
         {dropped === null && (
           <Result {...running} work={work} change={change} point={point}>
-            {exam === null ? (
-              isCurrent && shortfall !== null && isValid(shown) ? (
-                <p class="grade">
-                  <span>
-                    <b class="bad">Not good enough yet:</b> {shortfall}
-                  </span>
-                </p>
-              ) : null
-            ) : (
+            {exam === null ? null : (
               <Grade
                 exam={exam}
                 step={step}
@@ -203,10 +195,6 @@ export function App({ start, work: first, known }: Props): JSX.Element {
 function spoken(exam: Exam | null): string {
   if (exam?.failed != null) return `The run is valid, but not the official one: ${exam.failed.why}`;
   return exam !== null && exam.passed === exam.of ? "Solved." : "The run is valid.";
-}
-
-function isValid({ outcome }: Shown): boolean {
-  return "data" in outcome && outcome.data.valid === true;
 }
 
 /** What went wrong, at the line that did it: in the words of the story, or an error that the code threw. */

@@ -1,5 +1,6 @@
 /** What the official runs say of the node, above the story of the run that is shown. */
 import type { JSX } from "preact";
+import { SEEDS } from "../exam.ts";
 import { nextOf, type Step } from "../lessons/steps.ts";
 import { Tick } from "./tick.tsx";
 import type { Exam, Failed } from "./use-exam.ts";
@@ -29,7 +30,9 @@ export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): 
     return (
       <p class="grade">
         <span>
-          <b class="bad">Not good enough yet.</b> {isFailed ? reason : `${before}: ${failed.why}`}
+          <b class="bad">Not good enough yet.</b>{" "}
+          {isFailed ? reason : <strong>{`${before}: ${failed.why}`}</strong>}
+          {!isFailed && failed.cause !== "" && <span class="cause">{failed.cause}</span>}
         </span>
         {!isFailed && (
           <button type="button" class="button" onClick={() => see(failed)}>
@@ -59,9 +62,8 @@ export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): 
         <b class="good">
           <Tick /> Solved.
         </b>{" "}
-        {isGood
-          ? "The official run accepts this node."
-          : "The official run accepts this node. The run below asks more of it."}
+        This node passes the official run with {SEEDS.length} seeds.
+        {!isGood && " The run below asks more of it."}
       </span>
       {next !== null && (
         <button type="button" class="primary" onClick={() => go(next)}>

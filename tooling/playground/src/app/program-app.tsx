@@ -2,7 +2,6 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Dropped } from "../dropped.ts";
-import { shortfallOf } from "../exam.ts";
 import { limitsBefore } from "../lessons/limits.ts";
 import { type Step, stepOf } from "../lessons/steps.ts";
 import { cutIn, numberIn, withCut, withOption } from "../options.ts";
@@ -79,7 +78,6 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
   const told = outcome !== undefined && "data" in outcome ? outcome : null;
   const command = told?.data.again?.command;
   const isCurrent = ran?.step === step.id;
-  const shortfall = isCurrent && told?.data.valid === true ? shortfallOf(told) : null;
   return (
     <>
       <header class="top">
@@ -108,17 +106,7 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
           )}
         </section>
         {dropped !== null && <StoredRun opened={dropped} runner={runner} close={() => setDropped(null)} />}
-        {dropped === null && (
-          <Result {...running} work={work} change={change} point={() => {}}>
-            {shortfall === null ? null : (
-              <p class="grade">
-                <span>
-                  <b class="bad">Not solved yet:</b> {shortfall}
-                </span>
-              </p>
-            )}
-          </Result>
-        )}
+        {dropped === null && <Result {...running} work={work} change={change} point={() => {}} />}
       </main>
     </>
   );

@@ -15,7 +15,7 @@ interface Props extends Running {
   readonly change: (change: Partial<Pick<Work, "options" | "seed">>) => void;
   /** Tells which line sent what is pointed at in the story. */
   readonly point: (line: number | null) => void;
-  readonly children: JSX.Element | null;
+  readonly children?: JSX.Element | null;
 }
 
 export function Result({

@@ -3,6 +3,7 @@ import type { Run } from "@gossip-glomers/checkers";
 import { type Address, Page } from "@gossip-glomers/report/page";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { missedIn } from "../exam.ts";
 import { keyOf, type Outcome } from "../worker/outcome.ts";
 
 interface Props {
@@ -51,6 +52,7 @@ export function Story({ outcome, run, point, isRead }: Props): JSX.Element {
       unpacked={{ run, cases: data.findings.map(({ story }) => story.others) }}
       address={address}
       choose={(change) => setAddress((now) => ({ ...now, ...change }))}
+      missed={missedIn(outcome)}
       isBrief={!isCalm}
       point={(step) => point(step === null ? null : (lines[keyOf(step)] ?? null))}
     />

@@ -1,6 +1,6 @@
 /** Takes the official runs in the background, once a short run went well. What comes out belongs to a step and to the code that ran. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import { type ExamRun, examOf, shortfallOf } from "../exam.ts";
+import { type ExamRun, examOf, missedIn, shortfallOf } from "../exam.ts";
 import { keep, kept } from "../kept.ts";
 import { type Step, stepOf } from "../lessons/steps.ts";
 import type { Runner } from "../runner.ts";
@@ -20,6 +20,8 @@ export interface Exam {
 export interface Failed {
   readonly run: ExamRun;
   readonly why: string;
+  /** Of a missed limit; empty if none is known. */
+  readonly cause: string;
   /** Null of a valid run that missed a limit. Its story would tell nothing of that. */
   readonly shown: Shown | null;
 }
@@ -67,6 +69,7 @@ async function take(runner: Runner, step: Step, code: string, tell: (exam: Exam)
     const outcome = await runner.run({ ...order, isExam: true });
     if (outcome === null) return;
     const why = shortfallOf(outcome);
+    const cause = missedIn(outcome)?.because ?? "";
     const isValid = "data" in outcome && outcome.data.valid === true;
     const limits = isValid && !run.isCut ? outcome.limits : exam.limits;
     exam =
@@ -75,7 +78,12 @@ async function take(runner: Runner, step: Step, code: string, tell: (exam: Exam)
         : {
             ...exam,
             limits,
-            failed: { run, why, shown: isValid ? null : shownOf(work, outcome, performance.now() - began) },
+            failed: {
+              run,
+              why,
+              cause,
+              shown: isValid ? null : shownOf(work, outcome, performance.now() - began),
+            },
           };
     if (exam.passed === exam.of) keep("solved", step.id, code);
     tell(exam);

@@ -10,16 +10,16 @@ interface Words {
 /** Maelstrom measures until when some read still missed a number, which may be long before or after the last node had it. */
 export const limitWords: { readonly [measure in MeasureName]?: Words } = {
   "msgs/op": {
-    limit: (most) => `fewer than ${most} messages between nodes per operation`,
+    limit: (most) => `under ${most} messages between nodes per operation`,
     missed: (value) => `${value} messages per operation`,
   },
   "median latency": {
-    limit: (most) => `half of the numbers in every read in less than ${most}`,
-    missed: (value) => `${value} until half of the numbers are in every read`,
+    limit: (most) => `median latency under ${most} (until every read has a number)`,
+    missed: (value) => `The median latency is ${value}`,
   },
   "max latency": {
-    limit: (most) => `all of them in less than ${most}`,
-    missed: (value) => `${value} until all numbers are in every read`,
+    limit: (most) => `maximum latency under ${most}`,
+    missed: (value) => `The maximum latency is ${value}`,
   },
 };
 
@@ -28,6 +28,8 @@ export function limitsBefore(id: string): readonly Limit[] {
   return limits.flatMap((demand) => {
     const words = limitWords[demand.measure];
     if (words === undefined || !("than" in demand)) return [];
-    return [{ text: words.limit(withUnit(demand.measure, demand.than)), value: null, shortfall: null }];
+    return [
+      { text: words.limit(withUnit(demand.measure, demand.than)), value: null, shortfall: null, cause: "" },
+    ];
   });
 }

@@ -1,6 +1,6 @@
 /** All steps in the engine of the page, without a browser: how each begins, and how it is solved. */
 import { expect, test } from "vitest";
-import { examOf, shortfallOf } from "../exam.ts";
+import { examOf, missedIn, shortfallOf } from "../exam.ts";
 import { withOption } from "../options.ts";
 import { orderOf } from "../order.ts";
 import { freshWork, type Work } from "../work.ts";
@@ -16,12 +16,12 @@ const FAULTS: { readonly [step: string]: RegExp } = {
   "3a": /never showed \d+, although it was acknowledged/,
   "3b": /never heard of \d+/,
   "3c": /never heard of \d+/,
-  "3d": /messages per operation; this must be less than 30/,
-  "3e": /messages per operation; this must be less than 20.* Each message carried one value/,
+  "3d": /messages per operation; the limit is 30/,
+  "3e": /messages per operation; the limit is 20.* Each message carried one value/,
   "4": /but the adds sum to/,
   "5a": /offset/,
   "5b": /offset/,
-  "5c": /messages per operation; this must be less than the [\d.]+ of step 5b/,
+  "5c": /messages per operation; (the limit is|you need less than) the [\d.]+ of step 5b/,
   "6a": /has no value/,
   "6b": /failed, though every one must succeed/,
   "6c": /half a transaction/,
@@ -30,7 +30,9 @@ const FAULTS: { readonly [step: string]: RegExp } = {
 async function shortfall(work: Work, change: Partial<Order> = {}): Promise<string | null> {
   const order = orderOf(work);
   if ("text" in order) throw new Error(order.text);
-  return shortfallOf(await run({ ...order, ...change }, () => {}));
+  const outcome = await run({ ...order, ...change }, () => {});
+  const missed = missedIn(outcome);
+  return missed === null ? shortfallOf(outcome) : `${missed.headline} ${missed.because}`;
 }
 
 /** A tenth of its length is enough for a node that is right. */

@@ -42,16 +42,20 @@ export async function limitsOf(
     const value = measures.get(measure);
     const words = limitWords[measure];
     if (value == null || than === undefined || words === undefined) continue;
-    // Two figures that differ must not look the same.
-    const digits = value !== than && withUnit(measure, value) === withUnit(measure, than) ? 9 : undefined;
+    // Messages have as many digits as in the run's summary. But two figures that differ must not look the same.
+    const usual = measure === "msgs/op" ? 3 : 4;
+    const isAlike = value !== than && withUnit(measure, value, usual) === withUnit(measure, than, usual);
+    const digits = isAlike ? 9 : usual;
     const [most, figure] = [withUnit(measure, than, digits), withUnit(measure, value, digits)];
     const bound = "than" in demand ? most : `the ${most} of step ${demand.lessThanRow}`;
-    const why = (workload === "broadcast" && REASONS[measure]?.(run, nodes)) || "";
-    const shortfall = `${words.missed(figure)}; this must be less than ${bound}. ${why}`.trimEnd();
+    // "30; the limit is 30" would sound like a pass.
+    const rule = value === than ? `you need less than ${bound}` : `the limit is ${bound}`;
+    const isMissed = isWhole && value >= than;
     limits.push({
       text: words.limit(most),
       value: isWhole ? figure : null,
-      shortfall: isWhole && value >= than ? shortfall : null,
+      shortfall: isMissed ? `${words.missed(figure)}; ${rule}.` : null,
+      cause: (isMissed && workload === "broadcast" && REASONS[measure]?.(run, nodes)) || "",
     });
   }
   return limits;

@@ -35,8 +35,10 @@ export interface Limit {
   readonly text: string;
   /** Null where it does not count: the limits are for a network that is whole. */
   readonly value: string | null;
-  /** By how much it was missed, and why if the trace tells; null if it was kept. */
+  /** By how much it was missed; null if it was kept. */
   readonly shortfall: string | null;
+  /** Why it was missed; empty if the trace does not tell. */
+  readonly cause: string;
 }
 
 /** A run that was given up: an endless loop, a flood of messages, a program that does not start. */

@@ -27,6 +27,8 @@ interface Props {
   readonly unpacked: Unpacked | null;
   readonly address: Address;
   readonly choose: (change: Partial<Address>) => void;
+  /** A limit that a valid run missed, which is said in place of the praise. */
+  readonly missed?: PageData["praise"] | null;
   /** Leaves out what is below the first screen. */
   readonly isBrief?: boolean;
   /** Is told which step of a story is pointed at. */
@@ -38,7 +40,8 @@ const VERDICTS = { true: "Valid", false: "Invalid", unknown: "Unknown" };
 /** The workloads whose clients give values that every node should have. */
 const VALUES: ReadonlySet<string> = new Set(["broadcast", "g-set"]);
 
-export function Page({ data, unpacked, address, choose, isBrief = false, point }: Props): JSX.Element {
+export function Page(props: Props): JSX.Element {
+  const { data, unpacked, address, choose, missed = null, isBrief = false, point } = props;
   const { settings, seed, workload, nodes, findings, valid, praise } = data;
   const run = unpacked?.run ?? null;
   const ways = useMemo(() => (run !== null && VALUES.has(workload) ? waysOf(run) : null), [run, workload]);
@@ -76,7 +79,8 @@ export function Page({ data, unpacked, address, choose, isBrief = false, point }
     const finding = cases.find(({ subject }) => subject === wanted)?.finding ?? null;
     choose({ value: wanted, finding, other: null, follow: null });
   };
-  const { headline, because } = story ?? praise;
+  const { headline, because } = story ?? missed ?? praise;
+  const verdict = missed === null ? VERDICTS[`${valid}`] : "Valid, but not good enough yet";
   return (
     <>
       <header>
@@ -84,7 +88,7 @@ export function Page({ data, unpacked, address, choose, isBrief = false, point }
         {seed !== null && <span>seed {seed}</span>}
       </header>
       <section>
-        <p class={`verdict ${valid === true ? "good" : "bad"}`}>{VERDICTS[`${valid}`]}</p>
+        <p class={`verdict ${verdict === "Valid" ? "good" : "bad"}`}>{verdict}</p>
         <h1>{headline}</h1>
         {because !== "" && <p class="because">{because}</p>}
         {story !== null && (

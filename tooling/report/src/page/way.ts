@@ -141,7 +141,7 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
     .filter(([, count]) => count >= between.length * RARE)
     .sort(([, one], [, other]) => other - one)
     .map(([type, count]) => `${Number((count / values).toPrecision(2))} ${type}`);
-  const cost = `On average, each value took ${kinds.join(" and ")} messages`;
+  const cost = `On average, each value cost ${kinds.join(" and ")} messages`;
   const hasty = countHasty(run, requests);
   if (hasty >= requests.length * RARE)
     return `${cost}. ${hasty} of all ${requests.length} requests were sent again before a reply could arrive. Wait longer before you resend.`;
@@ -150,7 +150,7 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   // One value at a time, fewer messages cannot reach all nodes.
   if (isEachAlone && requests.length <= values * others * (1 + RARE))
     return `${cost}. Each message carried one value. Put several into one message.`;
-  return `${cost}; ${others} are enough for ${others} nodes, or fewer with several values in each.`;
+  return `${cost}. Just ${others} would reach the other ${others} nodes, or fewer if values are batched.`;
 }
 
 /** Messages that repeat an earlier one before a reply to that could have arrived, if it takes as long as the message did. */
