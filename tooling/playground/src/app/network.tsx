@@ -10,6 +10,8 @@ interface Props {
   readonly nodes: readonly string[];
   /** How many messages each link carried. */
   readonly traffic: ReadonlyMap<string, number>;
+  /** The links on which a message was lost. */
+  readonly lossy: ReadonlySet<string>;
   readonly cut: readonly string[];
   readonly change: (links: readonly string[]) => void;
 }
@@ -18,7 +20,7 @@ const WIDTH = 150;
 const HEIGHT = 132;
 const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 + 3 };
 
-export function Network({ nodes, traffic, cut, change }: Props): JSX.Element {
+export function Network({ nodes, traffic, lossy, cut, change }: Props): JSX.Element {
   const group = useRef<SVGSVGElement>(null);
   const [active, activate] = useState(0);
   const isLarge = nodes.length > 8;
@@ -31,8 +33,6 @@ export function Network({ nodes, traffic, cut, change }: Props): JSX.Element {
   const most = Math.max(...traffic.values(), 1);
   const thick = (count: number): string =>
     count === 0 ? "" : `stroke-width:${(isLarge ? 0.4 : 1) + (isLarge ? 1 : 2) * Math.sqrt(count / most)}`;
-  // Of many cut links, only those matter on which something was lost.
-  const isSilent = !cut.some((link) => traffic.has(link));
   const services = [...new Set([...traffic.keys()].flatMap((link) => link.split(" ")))].filter(
     // While the number of nodes changes, the traffic is still that of the run before.
     (name) => !/^n\d+$/.test(name),
@@ -99,7 +99,7 @@ export function Network({ nodes, traffic, cut, change }: Props): JSX.Element {
           >
             <title>{`${a.name} and ${b.name}: ${count} messages. Click to ${isCut ? "heal" : "cut"} this link.`}</title>
             <path class="line" d={line} style={isCut ? "" : thick(count)} />
-            {isCut && (count > 0 || isSilent) && (
+            {isCut && lossy.has(link) && (
               <path class="x" d={`M${(a.x + b.x) / 2 - 3.5} ${(a.y + b.y) / 2 - 3.5}l7 7m0 -7l-7 7`} />
             )}
             <path class="grip" d={line} />

@@ -6,6 +6,8 @@ export interface Picture {
   readonly bars: Bars;
   /** How many messages each link carried, those to services included. */
   readonly traffic: ReadonlyMap<string, number>;
+  /** The links on which a message was lost. */
+  readonly lossy: ReadonlySet<string>;
 }
 
 export interface Bars {
@@ -31,14 +33,17 @@ export function pictureOf(
   };
   const isKnown = (name: string): boolean => nodes.includes(name) || SERVICES.includes(name);
   const traffic = new Map<string, number>();
+  const lossy = new Set<string>();
   for (const { id, src, dest, at } of messages.values()) {
     if (!isKnown(src) || !isKnown(dest)) continue;
     const link = linkOf(src, dest);
     traffic.set(link, (traffic.get(link) ?? 0) + 1);
     count(sent, at);
-    if (drops.has(id)) count(lost, at);
+    if (!drops.has(id)) continue;
+    count(lost, at);
+    lossy.add(link);
   }
   const isQuiet = traffic.size === 0;
   if (isQuiet) for (const { type, time = 0 } of history) if (type === "invoke") count(sent, time);
-  return { bars: { sent, lost, isQuiet }, traffic };
+  return { bars: { sent, lost, isQuiet }, traffic, lossy };
 }

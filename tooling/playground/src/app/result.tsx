@@ -67,6 +67,7 @@ export function Result({
         <Network
           nodes={nodes}
           traffic={picture?.traffic ?? NONE}
+          lossy={picture?.lossy ?? new Set()}
           cut={cut?.links ?? []}
           change={(links) => set({ ...(cut ?? first), links })}
         />
@@ -136,5 +137,5 @@ const NONE: ReadonlyMap<string, number> = new Map();
 
 function tookText(seconds: number, took: number): string {
   const time = took < 1000 ? `${Math.round(took)}\u00a0ms` : `${(took / 1000).toFixed(1)}\u00a0s`;
-  return `${seconds} seconds${took > 0 ? ` in ${time}` : ""}`;
+  return `${seconds}\u00a0s simulated${took > 0 ? ` in\u00a0${time}` : ""}`;
 }

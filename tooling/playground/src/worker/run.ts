@@ -51,20 +51,35 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   };
   // The engine tells why a node did not start, but not where.
   let broken: string | null = null;
-  const turn = (line: number, headline = "This loop never ends."): void => {
-    if (since !== events) [turns, since] = [0, events];
-    if (++turns < MOST_TURNS) return;
-    halt({
-      headline,
-      because: `Line ${line} was reached again and again, and no time passed in between. Nothing else can happen meanwhile.`,
-      line,
-    });
+  /** By line, how many of the turns were those of a loop that begins there. */
+  const loops = new Uint32Array(order.code.split("\n").length + 1);
+  const isEndless = (): boolean => {
+    if (since !== events) {
+      [turns, since] = [0, events];
+      loops.fill(0);
+    }
+    return ++turns >= MOST_TURNS;
   };
   const equip = serverOf(order.code, {
-    turn,
+    turn(line) {
+      const isOver = isEndless();
+      const count = (loops[line] ?? 0) + 1;
+      loops[line] = count;
+      if (!isOver) return;
+      halt({
+        headline: "This loop never ends.",
+        because: `Line ${line} ran ${count.toLocaleString("en")} times without a pause, so the run was stopped. End the loop, or await a timer inside it.`,
+        line,
+      });
+    },
     at(node, line) {
       // A function that starts itself again is no loop, but may be as endless.
-      turn(line, "This never ends.");
+      if (isEndless())
+        halt({
+          headline: "This never ends.",
+          because: `The code took ${MOST_TURNS / 1e6} million steps without a pause, so the run was stopped in line ${line}. End the loop or the recursion, or await a timer inside it.`,
+          line,
+        });
       lines.reached(node, line);
     },
     caught(reason) {
