@@ -1,10 +1,12 @@
 import { broadcast, message } from "@gossip-glomers/protocol";
 
+// Nodes send each other news, a message type of their own.
+// So a broadcast always comes from a client.
 const news = message("news");
 
 export function server(node) {
   const seen = new Set();
-  let neighbours = [];
+  let neighbours = []; // node.peers lists all other nodes.
 
   async function tell(other, number) {
     try {

@@ -121,7 +121,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
         <section class="code" aria-label="Code" tabIndex={-1} ref={code}>
           <div class="file">
             <b>node.ts</b>
-            <span class="leave">Esc, then Tab leaves the editor</span>
+            <span class="leave">Esc, then Tab to leave</span>
             {others.map(
               ([name, code]) =>
                 code !== null &&

@@ -34,9 +34,12 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
     section.current?.focus();
   }, [step]);
   const siblings = steps.filter(({ challenge }) => challenge === step.challenge);
+  // A challenge without parts has room for it beside the tabs.
+  const title = <h2>{step.title}</h2>;
   return (
     <section class="lesson" aria-label={`Lesson: ${step.title}`} tabIndex={-1} ref={section}>
       <div class="bar">
+        {siblings.length === 1 && title}
         {siblings.length > 1 && (
           <nav class="steps" aria-label="Steps">
             {siblings.map((one) => (
@@ -60,6 +63,7 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
           ))}
         </nav>
       </div>
+      {tab === "Task" && siblings.length > 1 && title}
       {tab === "Task" && <Task step={step} limits={limits} go={go} isOwnProgram={isOwnProgram} />}
       {tab === "Task" && children}
       {tab === "Reference" && <Reference step={step} />}
@@ -72,13 +76,18 @@ function Task({ step, limits, go, isOwnProgram = false }: Omit<Props, "isSolved"
   const demonstration = steps.find(({ id }) => id === "3c");
   return (
     <>
-      <h2>{step.title}</h2>
       {(isOwnProgram ? step.text.slice(0, 1) : step.text).map((paragraph) => (
         <p key={paragraph}>
           <Marked text={paragraph} />
         </p>
       ))}
-      {step.example !== undefined && !isOwnProgram && <pre>{step.example}</pre>}
+      {step.example !== undefined && !isOwnProgram && (
+        <pre>
+          {step.example.split("\n").map((line, index) => (
+            <span key={index}>{`${line}\n`}</span>
+          ))}
+        </pre>
+      )}
       {limits.length > 0 && (
         <ul class="limits">
           {limits.map(({ text, value, shortfall }) => (

@@ -75,14 +75,12 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Survive a partition",
     text: [
-      "For a while, n0 and n3 are cut off from the rest. When this partition is over, every node must still get every number. [Drag the partition to move it.]",
-      "Have `tell` try again until it gets an answer. `node.rpc` waits for one:",
+      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a link to cut it.]",
+      "Make `tell` retry until it gets a reply. `node.rpc` throws if none comes:",
     ],
     example: `try {
-  await node.rpc(name, hello, { text: "Hi" });
-} catch {
-  // No answer within a second.
-}`,
+  await node.rpc(other, broadcast.broadcast, { message });
+} catch { /* No reply after one second. */ }`,
     help: ["node.rpc"],
     options: `${broadcast} 5 --at '2-6s cut n0 n3'`,
   },
@@ -91,8 +89,8 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Fast, with few messages",
     text: [
-      "Now there are 25 nodes, and each message takes 100 ms. From neighbour to neighbour, a number takes too long, and most messages tell a node what it already knows.",
-      "Clients still send `broadcast`, but nodes now tell each other `news`, a type of message of their own. So a node knows where a number comes from. `node.peers` lists all other nodes. If one node tells them all, who has to pass it on?",
+      "Now there are 25 nodes, and each message takes 100 ms. Passing numbers from neighbour to neighbour is slow, and most messages tell a node what it already knows.",
+      "If one node tells all the others, who has to pass the number on?",
     ],
     help: ["node.peers", "message", "node.on"],
     options: `${large} --rate 50`,
@@ -124,9 +122,11 @@ node.on(hello, ({ text }) => {
     challenge: "Counter",
     title: "Count every add",
     text: [
-      "Clients add to a counter at three nodes. In the end, every node must know the total. The nodes share `seq-kv`, a *store*: a service that keeps a value for each key.",
-      'This node reads the total, then writes a larger one. If two nodes do so at once, one add is lost. `store.update("total", (total = 0) => …)` notices that, and starts over with the new total. What should stand in place of `…`?',
+      "Clients add to a counter on three nodes. In the end, every node must know the total. They share `seq-kv`, a *store* with one value per key.",
+      "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost.",
+      "`store.update` notices the conflict and retries. Fill in the new total:",
     ],
+    example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],
     options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 20 --recovery 5",
   },
