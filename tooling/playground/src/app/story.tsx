@@ -5,6 +5,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { missedIn } from "../exam.ts";
 import { keyOf, type Outcome } from "../worker/outcome.ts";
+import { OverTime } from "./over-time.tsx";
 
 interface Props {
   readonly outcome: Outcome;
@@ -46,6 +47,8 @@ export function Story({ outcome, run, point, isRead }: Props): JSX.Element {
     );
   }
   const { data, lines } = outcome;
+  const first = data.findings[address.finding ?? 0]?.story;
+  const told = first?.others[(address.other ?? 0) - 1] ?? first;
   return (
     <Page
       data={data}
@@ -55,6 +58,10 @@ export function Story({ outcome, run, point, isRead }: Props): JSX.Element {
       missed={missedIn(outcome)}
       isBrief={!isCalm}
       point={(step) => point(step === null ? null : (lines[keyOf(step)] ?? null))}
-    />
+    >
+      {isCalm && data.valid === false && told !== undefined && (
+        <OverTime run={run} workload={data.workload} story={told} />
+      )}
+    </Page>
   );
 }

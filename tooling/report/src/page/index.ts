@@ -2,4 +2,5 @@
 export type { Address } from "./address.ts";
 export { Hatching } from "./hatching.tsx";
 export { Page } from "./page.tsx";
+export { momentsBetween } from "./text.ts";
 export { useWidth } from "./use-width.ts";

@@ -5,7 +5,7 @@
  * in sight.
  */
 import { type Run, type StoryStep, type Ways, waysOf } from "@gossip-glomers/checkers";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageData } from "../page-data.ts";
 import type { Address } from "./address.ts";
@@ -33,6 +33,8 @@ interface Props {
   readonly isBrief?: boolean;
   /** Is told which step of a story is pointed at. */
   readonly point?: (step: StoryStep | null) => void;
+  /** What stands right below the story. */
+  readonly children?: ComponentChildren;
 }
 
 const VERDICTS = { true: "Valid", false: "Invalid", unknown: "Unknown" };
@@ -41,7 +43,7 @@ const VERDICTS = { true: "Valid", false: "Invalid", unknown: "Unknown" };
 const VALUES: ReadonlySet<string> = new Set(["broadcast", "g-set"]);
 
 export function Page(props: Props): JSX.Element {
-  const { data, unpacked, address, choose, missed = null, isBrief = false, point } = props;
+  const { data, unpacked, address, choose, missed = null, isBrief = false, point, children } = props;
   const { settings, seed, workload, nodes, findings, valid, praise } = data;
   const run = unpacked?.run ?? null;
   const ways = useMemo(() => (run !== null && VALUES.has(workload) ? waysOf(run) : null), [run, workload]);
@@ -133,6 +135,7 @@ export function Page(props: Props): JSX.Element {
           </p>
         )}
       </section>
+      {children}
       {possession !== null && !isBrief && (
         <Grid possession={possession} value={value ?? told?.subject ?? null} tell={tellValue} />
       )}
