@@ -98,18 +98,16 @@ export function TimeLine({ seconds, bars, cut, change }: Props): JSX.Element {
         >
           <Hatching id={hatch} />
           <rect class="ground" width={room} height={BOTTOM} />
-          {cut !== null &&
-            ["cut", ""].map((look) => (
-              <rect
-                key={look}
-                class={look}
-                {...(look === "" && { fill: `url(#${hatch})` })}
-                x={x(cut.from)}
-                y={TOP}
-                width={Math.max(x(cut.to) - x(cut.from), 0)}
-                height={BOTTOM - TOP}
-              />
-            ))}
+          {cut !== null && (
+            <rect
+              class="cut"
+              fill={`url(#${hatch})`}
+              x={x(cut.from)}
+              y={TOP}
+              width={Math.max(x(cut.to) - x(cut.from), 0)}
+              height={BOTTOM - TOP}
+            />
+          )}
           {bars?.sent.map((sent, index) => {
             const whole = height(sent);
             const bad = sent === 0 ? 0 : (whole * (bars.lost[index] ?? 0)) / sent;
