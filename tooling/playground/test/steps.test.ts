@@ -12,7 +12,7 @@ inBrowser("a node fails, a solution is accepted by the official run, and the nex
   await page.getByRole("button", { name: "Show a solution" }).click();
   await page.locator(".grade", { hasText: "Solved. This node passes the official run" }).waitFor();
   await said(page, /^Solved/).waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "slowest (" }).click();
+  await page.getByRole("button", { name: "(slowest)" }).click();
   await page.locator(".way", { hasText: /everywhere after \d+ ms/ }).waitFor();
   await page.getByRole("button", { name: "Next: 3c" }).click();
   await said(page, /n0 and n3 never heard of/).waitFor({ state: "attached" });

@@ -14,7 +14,7 @@ export const limitWords: { readonly [measure in MeasureName]?: Words } = {
     missed: (value) => `${value} messages per operation`,
   },
   "median latency": {
-    limit: (most) => `median latency under ${most} (until every read has a number)`,
+    limit: (most) => `median latency under ${most} (until a number is in every read)`,
     missed: (value) => `The median latency is ${value}`,
   },
   "max latency": {

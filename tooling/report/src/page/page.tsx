@@ -82,7 +82,7 @@ export function Page(props: Props): JSX.Element {
     choose({ value: wanted, finding, other: null, follow: null });
   };
   const { headline, because } = story ?? missed ?? praise;
-  const verdict = missed === null ? VERDICTS[`${valid}`] : "Valid, but not good enough yet";
+  const verdict = missed === null ? VERDICTS[`${valid}`] : "Valid, but over a limit";
   return (
     <>
       <header>
@@ -116,11 +116,12 @@ export function Page(props: Props): JSX.Element {
                   aria-pressed={String(one) === value}
                   onClick={() => choose({ value: String(one), window: null, follow: null })}
                 >
-                  {name} ({one})
+                  {one} ({name})
                 </button>
               ))}
+              <span style="margin-left:auto">Nodes are ordered by who told whom.</span>
             </p>
-            <p class="after">{wayText(way)} Nodes are ordered by who told whom.</p>
+            <p class="after">{wayText(way)}</p>
             <WayPicture way={way} data={data} />
           </>
         )}

@@ -51,7 +51,7 @@ const SILENCE = 0.12;
 const SHORTEST_SILENCE = 10e6;
 const NARROW = 620;
 /** The pane with the message is beside the story if there is so much room for it and for the sentences, and else below. */
-const PANE = 226;
+const PANE = 234;
 const SENTENCES = 240;
 /** Room before the first column, and between the last one and the sentences. */
 const [LEFT, GAP] = [84, 32];
