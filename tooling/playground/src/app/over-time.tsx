@@ -23,7 +23,9 @@ const [LABELS, LINE] = [130, 16];
 function Chart({ series: { key, written, reads } }: { readonly series: Series }): JSX.Element {
   const [ref, width] = useWidth();
   const all = [...written, ...reads];
-  const [from, to] = extentOf(all.map(({ at }) => at));
+  const [first, to] = extentOf(all.map(({ at }) => at));
+  // A register is in use for a short part of the run only.
+  const from = key === null ? 0 : first;
   const [least, most] = extentOf(all.map(({ value }) => value));
   const right = Math.max(width - LABELS, LEFT);
   const x = (at: number): number => LEFT + ((at - from) / (to - from || 1)) * (right - LEFT);
@@ -54,9 +56,9 @@ function Chart({ series: { key, written, reads } }: { readonly series: Series })
     <section ref={ref}>
       <h2>{key === null ? "The total" : `Key ${key}`} over time</h2>
       <p class="legend">
-        Grey: {key === null ? "the sum of all acknowledged adds" : "the last acknowledged write"}. Blue: each
-        node's last answer to a read.
-        {reads.some(({ isWrong }) => isWrong) && " Red dot: wrong in the story above."}
+        Grey: {key === null ? "the sum of acknowledged adds" : "the last acknowledged write"}. Blue: what each
+        node answered.
+        {reads.some(({ isWrong }) => isWrong) && " Red: a wrong answer."}
       </p>
       <svg class="over-time" width={width} height={Math.max(BOTTOM, ...places) + 8} aria-hidden="true">
         {momentsBetween({ from, to }, right / 130).map(([at, text]) => (
