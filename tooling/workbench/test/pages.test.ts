@@ -150,7 +150,7 @@ describe.runIf(hasBrowser)("the page", () => {
   it("shows what 25 nodes did", async () => {
     await open(await pageOf(patientBroadcast, `-w broadcast --node-count 25 ${PARTITIONS}`));
     expect(await headline()).toMatch(/^Every value reached all 25 nodes, through/);
-    await page.getByRole("button", { name: /^fastest/ }).click();
+    await page.getByRole("button", { name: "(fastest)" }).click();
     await page.waitForURL(/#value=/);
     expect(await faults()).toEqual([]);
   });
