@@ -9,7 +9,6 @@ export function server(node) {
     broadcast({ message }) {
       seen.add(message);
     },
-
     read() {
       return { messages: [...seen] };
     },

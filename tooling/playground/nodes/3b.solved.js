@@ -8,7 +8,6 @@ export function server(node) {
     topology({ topology }) {
       neighbours = topology[node.id];
     },
-
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
@@ -16,7 +15,6 @@ export function server(node) {
         node.send(other, broadcast.broadcast, { message });
       }
     },
-
     read() {
       return { messages: [...seen] };
     },

@@ -8,11 +8,9 @@ export function server(node) {
     topology({ topology }) {
       neighbours = topology[node.id];
     },
-
     broadcast({ message }) {
       seen.add(message);
     },
-
     read() {
       return { messages: [...seen] };
     },

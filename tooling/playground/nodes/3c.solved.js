@@ -16,13 +16,11 @@ export function server(node) {
     topology({ topology }) {
       neighbours = topology[node.id];
     },
-
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
       for (const other of neighbours) tell(other, message);
     },
-
     read() {
       return { messages: [...seen] };
     },

@@ -5,14 +5,6 @@ const news = message("news");
 export function server(node) {
   const seen = new Set();
 
-  async function tell(other, number) {
-    try {
-      await node.rpc(other, news, { number });
-    } catch {
-      tell(other, number);
-    }
-  }
-
   // From another node.
   node.on(news, ({ number }) => {
     seen.add(number);
@@ -27,9 +19,16 @@ export function server(node) {
       seen.add(message);
       for (const other of node.peers) tell(other, message);
     },
-
     read() {
       return { messages: [...seen] };
     },
   });
+
+  async function tell(other, number) {
+    try {
+      await node.rpc(other, news, { number });
+    } catch {
+      tell(other, number);
+    }
+  }
 }

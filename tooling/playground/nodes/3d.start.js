@@ -1,20 +1,11 @@
 import { broadcast, message } from "@gossip-glomers/protocol";
 
-// Nodes send each other news, a message type of their own.
-// So a broadcast always comes from a client.
+// Nodes send each other news. Only clients send broadcast.
 const news = message("news");
 
 export function server(node) {
   const seen = new Set();
   let neighbours = []; // node.peers lists all other nodes.
-
-  async function tell(other, number) {
-    try {
-      await node.rpc(other, news, { number });
-    } catch {
-      tell(other, number);
-    }
-  }
 
   // From another node.
   node.on(news, ({ number }) => {
@@ -28,15 +19,21 @@ export function server(node) {
     topology({ topology }) {
       neighbours = topology[node.id];
     },
-
     // From a client.
     broadcast({ message }) {
       seen.add(message);
       for (const other of neighbours) tell(other, message);
     },
-
     read() {
       return { messages: [...seen] };
     },
   });
+
+  async function tell(other, number) {
+    try {
+      await node.rpc(other, news, { number });
+    } catch {
+      tell(other, number);
+    }
+  }
 }

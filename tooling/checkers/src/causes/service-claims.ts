@@ -22,7 +22,7 @@ export const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">
 
 export const SERVICE_CLAIMS = {
   "wrote over": (c: Overwriting & { readonly isBlind: boolean }): string =>
-    `${c.node} wrote ${overText(c)} at ${c.service}${c.isBlind ? ", without reading first what was there" : ""}.`,
+    `${c.node} wrote ${overText(c)}${c.isBlind ? ` at ${c.service}, without reading first what was there` : ""}.`,
 
   "wrote over newer": (c: Overwriting & { readonly read: ExactJson }): string => {
     const read =

@@ -130,10 +130,11 @@ export function stepsOfOne(
 ): readonly StoryStep[] {
   const { run, isList } = scene;
   const { invocation, completion, process, status, steps, askedSteps } = transaction;
-  const wish = (step: MicroOperation): string =>
-    isWrite(step)
-      ? `${isList ? "appends" : "writes"} ${shown(step.value)} to key ${shown(step.key)}`
-      : `reads key ${shown(step.key)}`;
+  const wish = (step: MicroOperation, at: number, all: readonly MicroOperation[]): string => {
+    const key = all[at - 1]?.keyIdentity === step.keyIdentity ? "" : `key ${shown(step.key)}`;
+    const write = `${isList ? "appends" : "writes"} ${shown(step.value)}${key && ` to ${key}`}`;
+    return isWrite(step) ? write : `reads ${key || "it"}`;
+  };
   const isMeant = ({ keyIdentity }: MicroOperation): boolean => keys.has(keyIdentity);
   const reads = steps
     .filter((step) => isMeant(step) && !isWrite(step))
@@ -145,9 +146,8 @@ export function stepsOfOne(
   const request = requestStep(run, invocation, { sentence });
   if (completion === invocation) return [request];
   const answer = answerStep(run, completion, { isWrong });
-  const confirms = `confirms ${client}'s transaction`;
-  const answers = meant.some(isWrite) ? `${confirms} and answers` : `answers ${client}`;
-  const confirmed = reads.length === 0 ? confirms : `${answers}: ${reads.join(", ")}`;
+  const content = `${meant.some(isWrite) ? "ok, " : ""}${reads.join(", ")}`;
+  const confirmed = reads.length === 0 ? `confirms ${client}'s transaction` : `answers ${client}: ${content}`;
   const told = status === "fail" ? `refuses ${client}` : confirmed;
   const forwards = handlingOf(run, completion)?.forwards ?? [];
   return [
