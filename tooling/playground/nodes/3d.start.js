@@ -7,7 +7,10 @@ export function server(node) {
   const seen = new Set();
   let neighbours = []; // node.peers lists all other nodes.
 
-  // From another node.
+  function tell(to, number) {
+    node.rpc(to, news, { number }).catch(() => tell(to, number));
+  }
+
   node.on(news, ({ number }) => {
     if (seen.has(number)) return {};
     seen.add(number);
@@ -16,24 +19,15 @@ export function server(node) {
   });
 
   node.serve(broadcast, {
-    topology({ topology }) {
-      neighbours = topology[node.id];
-    },
-    // From a client.
     broadcast({ message }) {
       seen.add(message);
       for (const other of neighbours) tell(other, message);
+    },
+    topology({ topology }) {
+      neighbours = topology[node.id];
     },
     read() {
       return { messages: [...seen] };
     },
   });
-
-  async function tell(other, number) {
-    try {
-      await node.rpc(other, news, { number });
-    } catch {
-      tell(other, number);
-    }
-  }
 }

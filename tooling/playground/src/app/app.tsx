@@ -48,6 +48,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
   }, [runner]);
   const [pointed, point] = useState<number | null>(null);
   const [dropped, setDropped] = useState<Promise<Dropped> | null>(null);
+  const [hasTabbed, setHasTabbed] = useState(false);
   const [pane, setPane] = useState<keyof typeof PANES>("lesson");
   if (step === undefined) throw new Error("there are no steps");
 
@@ -118,10 +119,16 @@ export function App({ start, work: first, known }: Props): JSX.Element {
             )}
           </div>
         </Lesson>
-        <section class="code" aria-label="Code" tabIndex={-1} ref={code}>
+        <section
+          class="code"
+          aria-label="Code"
+          tabIndex={-1}
+          ref={code}
+          onKeyDown={({ key }) => key === "Tab" && setHasTabbed(true)}
+        >
           <div class="file">
             <b>node.ts</b>
-            <span class="leave">Esc, then Tab to leave</span>
+            <span class="leave">{hasTabbed && "Esc, then Tab leaves the editor"}</span>
             {others.map(
               ([name, code]) =>
                 code !== null &&
@@ -201,6 +208,5 @@ function spoken(exam: Exam | null): string {
 function noteOf({ outcome }: Shown): Note | null {
   if (!("data" in outcome))
     return outcome.line === null ? null : { line: outcome.line, text: outcome.headline };
-  const { data, error, mark = null } = outcome;
-  return error ?? (data.valid === true ? null : mark);
+  return outcome.error ?? outcome.mark ?? null;
 }

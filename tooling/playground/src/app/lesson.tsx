@@ -34,6 +34,12 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
     section.current?.focus();
   }, [step]);
   const siblings = steps.filter(({ challenge }) => challenge === step.challenge);
+  // The task needs no tab while it is shown.
+  const tabs = TABS.filter((one) => (one === "Task" ? tab !== one : !isOwnProgram || one !== "Reference"));
+  const choose = (one: typeof tab): void => {
+    show(one);
+    if (one === "Task") section.current?.focus();
+  };
   // A challenge without parts has room for it beside the tabs.
   const title = <h2>{step.title}</h2>;
   return (
@@ -55,9 +61,9 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
             ))}
           </nav>
         )}
-        <nav class="tabs" aria-label="Help">
-          {TABS.filter((one) => !isOwnProgram || one !== "Reference").map((one) => (
-            <button type="button" key={one} aria-pressed={one === tab} onClick={() => show(one)}>
+        <nav class={tab === "Task" ? "tabs links" : "tabs"} aria-label="Help">
+          {tabs.map((one) => (
+            <button type="button" key={one} aria-pressed={one === tab} onClick={() => choose(one)}>
               {one}
             </button>
           ))}

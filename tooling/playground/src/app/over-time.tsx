@@ -16,7 +16,7 @@ export function OverTime({ run, workload, story }: Props): JSX.Element | null {
   return series === null ? null : <Chart series={series} />;
 }
 
-const [TOP, BOTTOM, LEFT] = [28, 138, 14];
+const [TOP, BOTTOM, LEFT] = [28, 158, 14];
 /** The room for the labels at the right, and for each of their lines. */
 const [LABELS, LINE] = [130, 16];
 
@@ -41,7 +41,7 @@ function Chart({ series: { key, written, reads } }: { readonly series: Series })
     return {
       name: names.length > 3 ? `${names.length} nodes` : names.join(", "),
       value,
-      fill: "var(--good)",
+      fill: reads.some((one) => one.isWrong && one.value === value) ? "var(--bad)" : "var(--good)",
     };
   });
   const labels = [

@@ -28,8 +28,7 @@ export function limitsBefore(id: string): readonly Limit[] {
   return limits.flatMap((demand) => {
     const words = limitWords[demand.measure];
     if (words === undefined || !("than" in demand)) return [];
-    return [
-      { text: words.limit(withUnit(demand.measure, demand.than)), value: null, shortfall: null, cause: "" },
-    ];
+    const { measure, than } = demand;
+    return [{ measure, text: words.limit(withUnit(measure, than)), value: null, shortfall: null, cause: "" }];
   });
 }

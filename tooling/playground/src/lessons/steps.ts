@@ -76,11 +76,9 @@ export const steps: readonly Step[] = [
     title: "Survive a partition",
     text: [
       "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a link to cut it.]",
-      "Make `tell` retry until it gets a reply. `node.rpc` throws if none comes:",
+      "Make `tell` retry until it gets a reply. Replace `node.send` with `node.rpc`, which throws after one second without a reply:",
     ],
-    example: `try {
-  await node.rpc(other, broadcast.broadcast, { message });
-} catch { /* No reply after one second. */ }`,
+    example: "await node.rpc(other, broadcast.broadcast, { message });",
     help: ["node.rpc"],
     options: `${broadcast} 5 --at '2-6s cut n0 n3'`,
   },
@@ -89,7 +87,7 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Fast, with few messages",
     text: [
-      "Now there are 25 nodes, and each message takes 100 ms. Passing numbers from neighbour to neighbour is slow, and most messages tell a node what it already knows.",
+      "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
       "If one node tells all the others, who has to pass the number on?",
     ],
     help: ["node.peers", "message", "node.on"],

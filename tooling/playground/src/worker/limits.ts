@@ -52,6 +52,7 @@ export async function limitsOf(
     const rule = value === than ? `you need less than ${bound}` : `the limit is ${bound}`;
     const isMissed = isWhole && value >= than;
     limits.push({
+      measure,
       text: words.limit(most),
       value: isWhole ? figure : null,
       shortfall: isMissed ? `${words.missed(figure)}; ${rule}.` : null,

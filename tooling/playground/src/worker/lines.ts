@@ -75,6 +75,17 @@ export class Lines {
     return { line, text: value ? `${value} came here, but ${node} never showed it` : step.sentence };
   }
 
+  /** The line that sent most requests, for a node that sends too many. */
+  busiest(run: Run): Note | null {
+    const counts = new Map<number, number>();
+    for (const { id, body } of run.messages.values()) {
+      const line = isExactRecord(body) && body.in_reply_to === undefined ? this.of(id) : null;
+      if (line !== null) counts.set(line, (counts.get(line) ?? 0) + 1);
+    }
+    const [[line, count] = []] = [...counts].sort(([, one], [, other]) => other - one);
+    return line && count ? { line, text: `this line sent ${count.toLocaleString("en")} messages` } : null;
+  }
+
   /** The handler that was given a value on a node. */
   #whereItCame(value: string, node: string, run: Run): number | undefined {
     const isValue = new RegExp(`\\b${value}\\b`);

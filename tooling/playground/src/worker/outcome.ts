@@ -1,4 +1,5 @@
 /** What the page asks of the worker, and what comes back. */
+import type { MeasureName } from "@gossip-glomers/engine";
 import type { PageData } from "@gossip-glomers/report";
 
 export interface Order {
@@ -32,6 +33,7 @@ export interface Told {
 }
 
 export interface Limit {
+  readonly measure: MeasureName;
   readonly text: string;
   /** Null where it does not count: the limits are for a network that is whole. */
   readonly value: string | null;

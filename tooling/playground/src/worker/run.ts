@@ -68,7 +68,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
       if (!isOver) return;
       halt({
         headline: "This loop never ends.",
-        because: `Line ${line} ran ${count.toLocaleString("en")} times without a pause, so the run was stopped. End the loop, or await a timer inside it.`,
+        because: `Line ${line} ran about ${count.toLocaleString("en", { notation: "compact", compactDisplay: "long" })} times without a pause, so the run was stopped. End the loop, or await a timer inside it.`,
         line,
       });
     },
@@ -142,6 +142,9 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   }));
   const ofSteps = lines.ofStories(findings, judged.run);
   const [first, ...others] = findings;
+  const isChatty = limits.some(({ measure, shortfall }) => measure === "msgs/op" && shortfall !== null);
+  const ofStory = page.valid === true || !first ? null : lines.markOf(first.story, ofSteps, judged.run);
+  const mark = page.valid === true && isChatty ? lines.busiest(judged.run) : ofStory;
   const data = {
     ...page,
     findings: first === undefined ? [] : [{ ...first, story: withError(first.story, note) }, ...others],
@@ -155,6 +158,6 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
     lines: ofSteps,
     limits,
     error: note,
-    mark: first === undefined ? null : lines.markOf(first.story, ofSteps, judged.run),
+    mark,
   };
 }

@@ -111,3 +111,10 @@ test.each([
   expect(headline).toBe(words);
   expect(source).toContain("node.rpc(");
 });
+
+test("a node that sends too many messages: the line that sends them is marked", async () => {
+  expect(await storyOf("3d", ({ start }) => start)).toMatchObject({
+    note: "this line sent 6,400 messages",
+    source: expect.stringContaining("node.rpc("),
+  });
+});

@@ -119,7 +119,6 @@ export function Page(props: Props): JSX.Element {
                   {one} ({name})
                 </button>
               ))}
-              <span style="margin-left:auto">Nodes are ordered by who told whom.</span>
             </p>
             <p class="after">{wayText(way)}</p>
             <WayPicture way={way} data={data} />

@@ -19,7 +19,7 @@ const TOP = 28;
 export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
   const [ref, width] = useWidth();
   const id = useId();
-  const { value, from, to, arrivals, lost } = way;
+  const { from, to, arrivals, lost } = way;
   const { src: client, dest: first = "" } = arrivals[0]?.message ?? {};
   // Each beside the one that told it, which may be a service. Only the first has such neighbours above, too.
   const senders = arrivals.slice(1).map(({ message }) => message.src);
@@ -30,9 +30,7 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
   const lanes = [...new Set([...told, ...nodes, ...senders])];
   const lane = lanes.length > 10 ? 18 : 44;
   const height = TOP + lane * lanes.length;
-  // The first lane's name ends this sentence, where no arrow can cross it. A letter has about 6.5 pixels.
-  const beginning = `${client} gives ${value} to`;
-  const layout = { left: beginning.length * 6.5 + 40, right: width - 8, lane, height };
+  const layout = { left: 96, right: width - 8, lane, height };
   const span: Span = { from, to: to + Math.max((to - from) * 0.12, 1e5) };
   const x = (at: number): number => timeToX(layout, span, Math.min(Math.max(at, from), span.to));
   const y = (node: string): number => TOP + lane * (lanes.indexOf(node) + 0.5);
@@ -41,6 +39,7 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
   const endOf = ({ src, dest }: SendEvent): number => y(src) + lane * 0.45 * Math.sign(y(dest) - y(src));
   const [firstLost] = lost;
   const healed = cuts.map((cut) => cut.to).find((at) => at > from && at < to);
+  const isEarly = x(healed ?? 0) < width / 2;
   return (
     <div ref={ref}>
       <svg class="way" width={width} height={height + 20} text-anchor="middle" aria-hidden="true">
@@ -65,8 +64,8 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
         />
         {healed !== undefined && (
           <g>
-            <path stroke="var(--soft)" stroke-dasharray="2 3" d={`M${x(healed)} ${TOP - 6}V${height + 2}`} />
-            <text x={Math.min(x(healed), width - 80)} y={height + 14}>
+            <path stroke="var(--soft)" stroke-dasharray="2 3" d={`M${x(healed)} ${TOP - 6}V${height + 18}`} />
+            <text text-anchor={isEarly ? "start" : "end"} x={x(healed) + (isEarly ? 6 : -6)} y={height + 14}>
               the network is whole again
             </text>
           </g>
@@ -104,7 +103,7 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
         )}
         <circle cx={x(from)} cy={y(first)} r={5.5} fill="var(--ink)" />
         <text text-anchor="end" x={layout.left - 40} y={y(first) + 5}>
-          {beginning}
+          starts at
         </text>
         <text style="fill:var(--good);font-weight:600" x={ending} y={14}>
           everywhere after {duration(to - from)}

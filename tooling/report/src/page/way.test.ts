@@ -45,7 +45,7 @@ it("tells which messages a value costs", () => {
   const tell = { type: "tell", msg_id: 1, values: [7] };
   const ok = { type: "ok", in_reply_to: 1 };
   expect(whyMany(runWith([tell, tell, tell, ok]), nodes)).toMatch(
-    /^On average, each value cost 3 tell and 1 ok messages\. Just 2 would reach the other 2 nodes/,
+    /^On average, each value cost 3 tell and 1 ok messages\. One per node is enough/,
   );
   const idle = { type: "tell", msg_id: 2, from: "n0", values: [] };
   expect(whyMany(runWith([tell, idle, idle, ok]), nodes)).toMatch(

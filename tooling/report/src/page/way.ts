@@ -150,7 +150,7 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   // One value at a time, fewer messages cannot reach all nodes.
   if (isEachAlone && requests.length <= values * others * (1 + RARE))
     return `${cost}. Each message carried one value. Put several into one message.`;
-  return `${cost}. Just ${others} would reach the other ${others} nodes, or fewer if values are batched.`;
+  return `${cost}. One per node is enough.`;
 }
 
 /** Messages that repeat an earlier one before a reply to that could have arrived, if it takes as long as the message did. */
