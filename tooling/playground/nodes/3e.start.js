@@ -5,29 +5,21 @@ const news = message("news");
 export function server(node) {
   const seen = new Set();
 
-  async function tell(other, numbers) {
-    try {
-      await node.rpc(other, news, { numbers });
-    } catch {
-      tell(other, numbers);
-    }
+  function tell(to, numbers) {
+    node.rpc(to, news, { numbers }).catch(() => tell(to, numbers));
   }
 
-  // From another node.
   node.on(news, ({ numbers }) => {
     for (const number of numbers) seen.add(number);
     return {};
   });
 
   node.serve(broadcast, {
-    topology() {},
-
-    // From a client.
     broadcast({ message }) {
       seen.add(message);
       for (const other of node.peers) tell(other, [message]);
     },
-
+    topology() {},
     read() {
       return { messages: [...seen] };
     },

@@ -1,7 +1,6 @@
 /**
  * The official runs of a step. A short run that went well may have been lucky; these decide whether a step is solved: the command of the
- * challenge's own page with several seeds. In 3d and 3e, the network of the short run is cut first, as a node may be fast because it says
- * everything only once.
+ * challenge's own page with several seeds. Some steps first try a mistake that the official run lets pass.
  */
 import { table } from "@gossip-glomers/engine";
 import type { PageData } from "@gossip-glomers/report";
@@ -10,17 +9,41 @@ import { withOption } from "./options.ts";
 import type { Order, Outcome } from "./worker/outcome.ts";
 
 export interface ExamRun extends Pick<Order, "options" | "seed"> {
-  /** Whether it is the short run with a cut, in which people can go on to work. */
-  readonly isCut: boolean;
+  /** Set for a harder form of the short run, in which people can go on to work. */
+  readonly hardship: Hardship | null;
 }
+
+interface Hardship {
+  readonly option: readonly [name: string, value: string];
+  /** Stands before the headline of a failure. */
+  readonly when: string;
+  /** Stands above the run that failed. */
+  readonly reason: string;
+}
+
+/** A node may be fast because it says everything only once. */
+const CUT: Hardship = {
+  option: ["--at", "0.5-2.5s cut n0"],
+  when: "When the network breaks",
+  reason: "Your node is fast enough, but the network may also break, as in this run.",
+};
+
+/** The official run has no latency, so its adds never overlap. */
+const SLOW: Hardship = {
+  option: ["--latency", "100"],
+  when: "When adds overlap",
+  reason: "The short run went well, but on a slower network adds overlap, as in this run.",
+};
+
+const HARDSHIPS: { readonly [step: string]: Hardship } = { "3d": CUT, "3e": CUT, "4": SLOW };
 
 export const SEEDS = [1, 2];
 
 export function examOf({ id, options }: Step): readonly ExamRun[] {
-  const official = SEEDS.map((seed) => ({ options: argsOf(id), seed, isCut: false }));
-  if (id !== "3d" && id !== "3e") return official;
-  const [seed = 1] = SEEDS;
-  return [{ options: withOption(options, "--at", "0.5-2.5s cut n0"), seed, isCut: true }, ...official];
+  const official = SEEDS.map((seed) => ({ options: argsOf(id), seed, hardship: null }));
+  const [hardship, [seed = 1]] = [HARDSHIPS[id], SEEDS];
+  if (hardship === undefined) return official;
+  return [{ options: withOption(options, ...hardship.option), seed, hardship }, ...official];
 }
 
 function argsOf(id: string): string {

@@ -20,7 +20,7 @@ const ENOUGH = 2;
 /** Many facts are dropped by one box, and its rule is the same for all. */
 const known = new WeakMap<Box, Fit | null>();
 
-/** Undefined if no rule parts what came out of the box from what did not. */
+/** Undefined if no rule explains which facts came out of the box. */
 export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "link"> | undefined {
   const fit = getOrAdd(known, box, () => fitOf(box));
   const entered = box.entered.get(fact)?.message;
@@ -48,7 +48,7 @@ export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "l
   };
 }
 
-/** The rule that parts what came out of a box from what did not; of several the first. */
+/** The first rule whose model lets out the same facts as the node did. */
 function fitOf(box: Box): Fit | null {
   const names = Object.keys(RULES).filter((name): name is RuleName => name in RULES);
   const missing = [...box.entered.keys()].filter((fact) => !box.out.has(fact)).length;

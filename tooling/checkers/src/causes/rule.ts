@@ -18,7 +18,7 @@ export interface Rule {
   readonly what?: (terms: Terms, to: string | null) => string;
   /** All that follows "n2", where "shows" or "tells n0" would be no good English. */
   readonly deed?: (terms: Terms, to: string | null) => string;
-  /** How to mend it, or a question that leads there. It states nothing about the run. */
+  /** How to fix it, or a question that leads there. It states nothing about the run. */
   readonly advice: string;
   /** Whether it does not matter in which message or when a fact came, so that messages need not be understood. */
   readonly isOfValues?: boolean;

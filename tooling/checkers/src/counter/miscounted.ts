@@ -131,11 +131,11 @@ function lost({ run, sent, adds, items }: Sums, counting: Counting, to: string):
     ({ field, message }) =>
       field === counting.field && message?.dest === to && !run.deliveries.has(message.id),
   );
-  const [first] = all;
+  const first = all.find(({ number }) => number !== 0);
   const { total } = play(to, items.get(to) ?? [], counting);
   if (first?.message === undefined || total + sumOf(all.map(({ number }) => number)) !== madeBy(adds))
     return undefined;
   const { id, src: from } = first.message;
   const named = { from, to, number: first.number, reason: run.drops.get(id)?.reason ?? null, messages: [id] };
-  return cause({ kind: "number lost", ...named }, "Send each add again until it is acknowledged.");
+  return cause({ kind: "number lost", ...named }, "Resend until it is acknowledged, and count it only once.");
 }

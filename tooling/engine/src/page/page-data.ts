@@ -55,7 +55,7 @@ const DEBUG_NOTE =
 /** How exactly a seed repeats a run, by the clock of the run. */
 export const AGAIN_NOTES = {
   virtual: "The same seed gives the same run, byte for byte.",
-  wall: "The same seed gives the same operations and faults; only the timing differs.",
+  wall: "The same seed repeats operations and faults, but timing may lead to another failure.",
 };
 
 /** When nodes lost their memory: the nemesis killed them, or they ended by themselves. */

@@ -81,7 +81,7 @@ export function praiseOf(workload: string, nodes: number, cuts: number, results:
     case "broadcast":
     case "g-set": {
       const values = grouped(number("workload", "stable-count"));
-      const where = nodes === 1 ? "its node" : nodes === 0 ? "all nodes" : `all ${nodes} nodes`;
+      const where = nodes === 1 ? "the node" : nodes === 0 ? "all nodes" : `all ${nodes} nodes`;
       return praise(`Every value reached ${where}${through}.`, `${values} values${cost}.`);
     }
     case "echo":

@@ -5,7 +5,7 @@ import { traceHeader } from "../options/test-options.ts";
 import { type Row, table } from "./table.ts";
 
 /** How a run is judged, and where seq-kv is kinder than Maelstrom's, changes nothing of what was asked for. */
-const OF_NO_MATTER = ["maelstrom-compat", "seq-kv"];
+const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv"];
 
 /** The rows of a challenge page; those with faults added are ours. */
 export function rowsLike({ workload, nodes, options }: TraceHeader): readonly Row[] {
@@ -20,6 +20,6 @@ export function rowsLike({ workload, nodes, options }: TraceHeader): readonly Ro
 }
 
 function essence(workload: string, nodes: readonly string[], options: TraceHeader["options"]): string {
-  const entries = Object.entries(options).filter(([name]) => !OF_NO_MATTER.includes(name));
+  const entries = Object.entries(options).filter(([name]) => !IGNORED_OPTIONS.includes(name));
   return JSON.stringify([workload, nodes, entries.sort(([one], [other]) => (one < other ? -1 : 1))]);
 }

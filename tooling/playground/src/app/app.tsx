@@ -64,9 +64,9 @@ export function App({ start, work: first, known }: Props): JSX.Element {
     go(to);
   };
   useDrop(open);
-  const see = ({ run: { isCut, options, seed }, shown }: Failed): void => {
+  const see = ({ run: { hardship, options, seed }, shown }: Failed): void => {
     if (shown !== null) running.show(shown);
-    (isCut ? change : visit)({ options, seed });
+    (hardship ? change : visit)({ options, seed });
   };
   // What keeps a step from being solved is shown at once, and not the run that went well.
   const failed = exam?.failed ?? null;
@@ -150,7 +150,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
                 change({ code });
               }}
               run={running.again}
-              note={mistake ?? (isCurrent ? noteOf(shown) : null)}
+              note={mistake ?? (isCurrent && dropped === null ? noteOf(shown) : null)}
               isOld={running.isOld}
               pointed={isCurrent ? pointed : null}
             />

@@ -18,15 +18,16 @@ interface Props {
   readonly leave: (() => void) | null;
 }
 
+const OFFICIAL = {
+  when: "In the official run",
+  reason: "The short run went well, but not this one, the official run.",
+};
+
 export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): JSX.Element {
   const { passed, failed, of } = exam;
   const next = nextOf(step);
   if (failed !== null) {
-    const { isCut } = failed.run;
-    const reason = isCut
-      ? "Your node is fast enough, but the network may also break, as in this run."
-      : "The short run went well, but not this one, the official run.";
-    const before = isCut ? "When the network breaks" : "In the official run";
+    const { when: before, reason } = failed.run.hardship ?? OFFICIAL;
     return (
       <p class="grade">
         <span>

@@ -58,7 +58,7 @@ function Chart({ series: { key, written, reads } }: { readonly series: Series })
       <p class="legend">
         Grey: {key === null ? "the sum of acknowledged adds" : "the last acknowledged write"}. Blue: what each
         node answered.
-        {reads.some(({ isWrong }) => isWrong) && " Red: a wrong answer."}
+        {reads.some(({ isWrong }) => isWrong) && " Red: the answer shown above."}
       </p>
       <svg class="over-time" width={width} height={Math.max(BOTTOM, ...places) + 8} aria-hidden="true">
         {momentsBetween({ from, to }, right / 130).map(([at, text]) => (

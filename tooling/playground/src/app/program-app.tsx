@@ -106,7 +106,7 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
           )}
         </section>
         {dropped !== null && <StoredRun opened={dropped} runner={runner} close={() => setDropped(null)} />}
-        {dropped === null && <Result {...running} work={work} change={change} point={() => {}} />}
+        {dropped === null && <Result {...running} work={work} change={change} point={() => {}} isReal />}
       </main>
     </>
   );

@@ -15,6 +15,8 @@ interface Props extends Running {
   readonly change: (change: Partial<Pick<Work, "options" | "seed">>) => void;
   /** Tells which line sent what is pointed at in the story. */
   readonly point: (line: number | null) => void;
+  /** Whether a program runs in real time. */
+  readonly isReal?: boolean;
   readonly children?: JSX.Element | null;
 }
 
@@ -28,6 +30,7 @@ export function Result({
   isOld,
   mistake,
   again,
+  isReal = false,
   children,
 }: Props): JSX.Element {
   const { options, seed } = work;
@@ -77,7 +80,10 @@ export function Result({
               Run
             </button>
             <span class="took">
-              {isRunning ? "Running" : current?.run != null && tookText(seconds, current.took)}
+              {isRunning
+                ? "Running"
+                : current?.run != null &&
+                  (isReal ? `${seconds}\u00a0s in real time` : tookText(seconds, current.took))}
             </span>
             {nodes.length > 1 && (
               <button type="button" class="quiet" onClick={() => set(cut === null ? first : null)}>

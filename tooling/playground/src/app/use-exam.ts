@@ -71,7 +71,7 @@ async function take(runner: Runner, step: Step, code: string, tell: (exam: Exam)
     const why = shortfallOf(outcome);
     const cause = missedIn(outcome)?.because ?? "";
     const isValid = "data" in outcome && outcome.data.valid === true;
-    const limits = isValid && !run.isCut ? outcome.limits : exam.limits;
+    const limits = isValid && run.hardship === null ? outcome.limits : exam.limits;
     exam =
       why === null
         ? { ...exam, limits, passed: exam.passed + 1 }

@@ -10,7 +10,7 @@ interface Words {
 /** Maelstrom measures until when some read still missed a number, which may be long before or after the last node had it. */
 export const limitWords: { readonly [measure in MeasureName]?: Words } = {
   "msgs/op": {
-    limit: (most) => `under ${most} messages between nodes per operation`,
+    limit: (most) => `under ${most} messages between nodes per operation (client request)`,
     missed: (value) => `${value} messages per operation`,
   },
   "median latency": {

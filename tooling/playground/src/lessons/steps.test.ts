@@ -40,7 +40,7 @@ const shorter = (options: string): string => withOption(options, "--time-limit",
 
 test.each(steps)("$id $title", async (step) => {
   expect(await shortfall(freshWork(step))).toMatch(FAULTS[step.id] ?? /^$/);
-  const official = examOf(step).find(({ isCut }) => !isCut);
+  const official = examOf(step).find(({ hardship }) => hardship === null);
   if (official === undefined) throw new Error("there is no official run");
   const { options, seed } = official;
   const work = { step: step.id, code: solutionOf(step), options: shorter(options), seed };
@@ -62,3 +62,13 @@ test.each(["3d", "3e"])(
     expect(await shortfall({ step: id, code: solutionOf(step), options, seed }, { isExam: true })).toBeNull();
   },
 );
+
+test("a counter that syncs before it reads and writes still loses adds, and does not solve step 4", async () => {
+  const step = stepOf("4");
+  const [slow] = step === null ? [] : examOf(step);
+  if (step === null || slow === undefined) throw new Error("there is no step 4");
+  const code = freshWork(step).code.replace("const total =", "await store.sync();\nconst total =");
+  const work = { step: step.id, options: slow.options, seed: slow.seed };
+  expect(await shortfall({ ...work, code }, { isExam: true })).toMatch(/but the adds sum to/);
+  expect(await shortfall({ ...work, code: solutionOf(step) }, { isExam: true })).toBeNull();
+});

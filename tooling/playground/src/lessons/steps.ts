@@ -42,7 +42,7 @@ export const steps: readonly Step[] = [
     challenge: "Unique ids",
     title: "Never the same id twice",
     text: [
-      "Clients ask three nodes for ids. No two ids may ever be equal. A node must answer even while it is cut off from the others, as n0 is here for two seconds. This is called a *partition*.",
+      "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while it is cut off from the others, as n0 is here for two seconds. This is called a *partition*.",
       "This node counts: 1, 2, 3. So do the other two. What does a node know that no other node has?",
     ],
     help: ["node.id"],
@@ -65,7 +65,7 @@ export const steps: readonly Step[] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them, and soon all five must have it.",
-      "This node keeps each number to itself. It should pass it on to each of its `neighbours`: `node.send(name, broadcast.broadcast, { message })`. They do the same. When should a node not pass a number on again?",
+      "This node keeps each number to itself. It should pass it on to each of its `neighbours`, the nodes next to it: `node.send(name, broadcast.broadcast, { message })`. They do the same. When should a node not pass a number on again?",
     ],
     help: ["node.send"],
     options: `${broadcast} 5`,
@@ -75,10 +75,11 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Survive a partition",
     text: [
-      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a link to cut it.]",
-      "Make `tell` retry until it gets a reply. Replace `node.send` with `node.rpc`, which throws after one second without a reply:",
+      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a line to cut it.]",
+      "Make `tell` retry until it gets a reply. `node.rpc` waits a second for one:",
     ],
-    example: "await node.rpc(other, broadcast.broadcast, { message });",
+    example: `try { await node.rpc(other, broadcast.broadcast, { message }); }
+catch { /* No reply came. */ }`,
     help: ["node.rpc"],
     options: `${broadcast} 5 --at '2-6s cut n0 n3'`,
   },
@@ -98,19 +99,13 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Even fewer messages",
     text: [
-      "The same 25 nodes. Numbers may take longer to arrive, but with a third fewer messages.",
-      "This node sends each number at once, in a list of its own. Collect numbers for a while, then send them together. This example does the same with texts, and logs them once a second:",
+      "The same 25 nodes, with a third fewer messages. Numbers may take longer to arrive.",
+      "This node sends each number at once. Have `broadcast` collect the numbers in a list instead, and send that list once a second:",
     ],
-    example: `let lines = [];
+    example: `let waiting = [];
 node.every(1000, () => {
-  if (lines.length === 0) return;
-  node.log.info(lines.join());
-  lines = [];
-});
-
-node.on(hello, ({ text }) => {
-  lines.push(text);
-  return {};
+  if (waiting.length === 0) return;
+  // Tell all peers, then start a new list.
 });`,
     help: ["node.every", "node.rpc", "node.on"],
     options: `${large} --rate 100`,
@@ -126,7 +121,7 @@ node.on(hello, ({ text }) => {
     ],
     example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],
-    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 20 --recovery 5",
+    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 50 --recovery 5",
   },
   {
     id: "5a",

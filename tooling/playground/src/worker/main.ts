@@ -21,6 +21,8 @@ Reflect.deleteProperty(globalThis, "name");
 
 /** Answers the request that is being served. Only the first answer counts. */
 let reply: (outcome: Outcome) => void = () => {};
+/** The code that is being run. */
+let running = "";
 
 addEventListener("message", async ({ data: { id, ...order } }: MessageEvent<Request>) => {
   let isOpen = true;
@@ -30,6 +32,7 @@ addEventListener("message", async ({ data: { id, ...order } }: MessageEvent<Requ
   };
   try {
     if ("files" in order) return reply(judgeStored(order));
+    running = order.code;
     const outcome = await run(order, reply);
     const line = "headline" in outcome && outcome.line === null ? await misspeltLine(order.code) : null;
     reply(line === null ? outcome : { ...outcome, line, isUnfinished: true });
@@ -64,5 +67,14 @@ addEventListener("unhandledrejection", (event) => {
   const { headline, ...rest } = crash(
     reason instanceof Error ? (reason.stack ?? reason.message) : String(reason),
   );
-  reply({ headline: `A rejected promise that nobody handles: ${headline}`, ...rest });
+  const unanswered = /^RpcError: timeout .*?: rpc (\S+) to (\S+): /.exec(headline);
+  if (unanswered === null)
+    return reply({ headline: `A rejected promise that nobody handles: ${headline}`, ...rest });
+  // A timer rejects the promise, so its stack has no line of the node.
+  const calls = running.split("\n").flatMap((text, at) => (text.includes("node.rpc(") ? at + 1 : []));
+  reply({
+    headline: `${unanswered[2]} did not reply to “${unanswered[1]}”, and nothing caught the error.`,
+    because: "node.rpc throws if no reply comes in time. Catch the error, and send the message again.",
+    line: calls.length === 1 ? (calls[0] ?? null) : null,
+  });
 });

@@ -81,7 +81,7 @@ export function Grid({ possession: { values, nodes, missing }, value, tell }: Pr
       <h2>Values by node</h2>
       <p class="lead">
         One column per value, in the order in which clients sent them. <span class="bad">Red</span> means that
-        the node lacks it in the end, which befell {missing} of {values.length} values. Click one to see why.
+        the node lacks it in the end ({missing} of {values.length} values). Click one to see why.
       </p>
       <div
         class="values"

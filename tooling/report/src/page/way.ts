@@ -85,7 +85,7 @@ function vainTellings(lost: readonly SendEvent[]): string | null {
   const [pair, count] = greatest(pairs, ([, times]) => times) ?? [];
   if (pair === undefined || count === undefined) return null;
   // A digit beside a node's name would be hard to read.
-  const times = ["", "", " twice", " three times", " four times"][count] ?? " more than four times";
+  const times = ["", "", " twice", " three times", " four times"][count] ?? " many times";
   return `${pair}${times} in vain`;
 }
 
@@ -148,9 +148,9 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   const others = nodes.length - 1;
   const isEachAlone = requests.every((request) => ways.toldIn(request).length === 1);
   // One value at a time, fewer messages cannot reach all nodes.
-  if (isEachAlone && requests.length <= values * others * (1 + RARE))
-    return `${cost}. Each message carried one value. Put several into one message.`;
-  return `${cost}. One per node is enough.`;
+  if (requests.length > values * others * (1 + RARE)) return `${cost}. One per node is enough.`;
+  if (isEachAlone) return `${cost}. Each message carried one value. Put several into one message.`;
+  return `${cost}. Collect values for longer, so that more of them share a message.`;
 }
 
 /** Messages that repeat an earlier one before a reply to that could have arrived, if it takes as long as the message did. */

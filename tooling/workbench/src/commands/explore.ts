@@ -28,7 +28,7 @@ export const explore = command({
   description:
     "Repeats a few operations on two or three nodes, in virtual time, until it has tried every order of arrivals, losses and " +
     "timers. Skips orders that lead to a known state, and prints the number of states. A failing run " +
-    "that fails is shrunk.",
+    "is shrunk.",
   usage: "-w WORKLOAD --module FILE [options] [-- ARGUMENTS]",
   options: {
     workload,

@@ -98,7 +98,7 @@ Answers     after 13 ms (median), 13 ms (99 %), 13 ms (max)
 Messages    102 with clients, 0 between servers, 0 per operation
 Store       store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
-            The same seed gives the same operations and faults; only the timing differs.
+            The same seed repeats operations and faults, but timing may lead to another failure.
 Debug       glomers debug store/echo/20260101T000000.000Z
 
 Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
