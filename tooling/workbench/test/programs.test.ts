@@ -102,6 +102,34 @@ describe.concurrent("a program", () => {
   });
 });
 
+// Only the built program can show that its bundle reads these: the parser is imported when there is a flag.
+it("a module is given the flags after --", async () => {
+  const test = [
+    "test",
+    "-w",
+    "broadcast",
+    "--node-count",
+    "1",
+    "--time-limit",
+    "1",
+    "--rate",
+    "20",
+    "--seed",
+    "1",
+  ];
+  const { code, out, err } = await apart(
+    place().path,
+    ...test,
+    "--module",
+    fixture("told.mjs"),
+    "--",
+    "--mode",
+    "silent",
+  );
+  expect([code, err]).toEqual([1, ""]);
+  expect(out).toMatch(/^INVALID .* although it was acknowledged/m);
+});
+
 describe.concurrent("a program that cannot be started", () => {
   it.each<[file: string, prepare: (path: string) => void, complaint: RegExp]>([
     ["gone", () => {}, /^Failed to validate "--bin gone": .*does not exist/],
