@@ -48,7 +48,15 @@ describe("a sweep", () => {
 
   it("fails a server to which no client ever succeeds in giving a value, whatever the faults", async () => {
     const args = ["-w", "g-set", "--module", fixture("gossip.mjs"), "--time-limit", "2", "--seeds", "2"];
-    const { code, out } = await glomers(place().path, "sweep", ...args, "--faults", "partition");
+    const { code, out } = await glomers(
+      place().path,
+      "sweep",
+      ...args,
+      "--faults",
+      "partition",
+      "--budget",
+      "0",
+    );
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^INVALID {2}n\d answered an add with error 10/m);
     expect(out).toContain("2 seeds: 0 valid, 2 invalid, 0 unknown.");
@@ -99,7 +107,7 @@ describe("a sweep", () => {
 
   it("of a program runs several at a time, and makes the first failure small", async () => {
     const { path } = place();
-    const program = ["-w", "unique-ids", "--bin", fixture("five-ids.mjs"), "--node-counts", "1"];
+    const program = ["-w", "unique-ids", "--bin", fixture("five-ids.sh"), "--node-counts", "1"];
     const short = ["--time-limit", "1", "--recovery", "0", "--jobs", "2", "--budget", "2"];
     const { code, out } = await glomers(path, "sweep", ...program, ...short);
     expect(code).toBe(exitCode.invalid);
