@@ -1,11 +1,20 @@
-/** `glomers maelstrom install` as processes of its own: several at once, interrupted, killed, behind a proxy, without a network. */
+/** `glomers maelstrom install` as a user runs it: several at once, interrupted, killed, behind a proxy, without a network. */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, utimesSync } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type Finished, fixture, type Running, type Scratch, scratch, start } from "./glomers.ts";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import {
+  type Finished,
+  fixture,
+  glomers,
+  glomersIn,
+  type Running,
+  type Scratch,
+  scratch,
+  start,
+} from "./glomers.ts";
 
 const archive = readFileSync(fixture("maelstrom.tar.bz2"));
 const checksum = createHash("sha256").update(archive).digest("hex");
@@ -16,6 +25,9 @@ let servers: Server[];
 beforeEach(() => {
   place = scratch();
   servers = [];
+  // No proxy of the machine's own is in the way.
+  for (const name of ["no_proxy", "NO_PROXY"]) vi.stubEnv(name, "*");
+  vi.stubEnv("HOME", place.path);
 });
 afterEach(async () => {
   for (const server of servers) {
@@ -23,6 +35,7 @@ afterEach(async () => {
     await new Promise((resolve) => server.close(resolve));
   }
   place.remove();
+  vi.unstubAllEnvs();
 });
 
 /** @returns its address */
@@ -33,16 +46,17 @@ async function listen(listener: RequestListener): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** Starts an installation of the archive that the tests have. No proxy of the machine's own is in the way. */
-function install(from: string, env: NodeJS.ProcessEnv = {}): Running {
-  const args = ["maelstrom", "install", "--from", from, "--version", "9.9.9", "--sha256", checksum];
-  const own = {
-    HOME: place.path,
-    XDG_CACHE_HOME: join(place.path, "cache"),
-    NO_PROXY: "*",
-    GLOMERS_MAELSTROM: "",
-  };
-  return start(place.path, args, undefined, { ...own, ...env });
+const INSTALL = ["maelstrom", "install", "--version", "9.9.9", "--sha256", checksum, "--from"];
+const home = () => ({ HOME: place.path, XDG_CACHE_HOME: join(place.path, "cache"), GLOMERS_MAELSTROM: "" });
+
+/** Installs the archive that the tests have, in this process. */
+function install(from: string): Promise<Finished> {
+  return glomersIn(home(), place.path, ...INSTALL, from);
+}
+
+/** The same in a process of its own, which can get signals and have a proxy. */
+function startInstall(from: string, env: NodeJS.ProcessEnv = {}): Running {
+  return start(place.path, [...INSTALL, from], undefined, { ...home(), NO_PROXY: "*", ...env });
 }
 
 const cache = (): string => join(place.path, "cache", "glomers", "maelstrom");
@@ -57,8 +71,8 @@ function expectInstalled({ code, out, err }: Finished): void {
 
 describe("an installation", () => {
   it("that is done says so, and the second time that it was done", async () => {
-    expectInstalled(await install(fixture("maelstrom.tar.bz2")).finished);
-    const { code, out } = await install("http://nobody.invalid/").finished;
+    expectInstalled(await install(fixture("maelstrom.tar.bz2")));
+    const { code, out } = await install("http://nobody.invalid/");
     expect([code, out]).toEqual([0, `Maelstrom 9.9.9 is already installed and intact: ${launcher()}\n`]);
   });
 
@@ -71,11 +85,11 @@ describe("an installation", () => {
       response.writeHead(200, { "content-length": archive.length });
       response.write(archive.subarray(0, half));
       // The first one has the lock, and is not going to get on until the second one has found that out.
-      second = install(address);
+      second = startInstall(address);
       finished.push(second.finished);
       second.said("Waiting for another installation").then(() => response.end(archive.subarray(half)));
     });
-    const first = await install(address).finished;
+    const first = await install(address);
     // When the first one ends, the second one takes its lock to look at what is there.
     const [other] = await Promise.all(finished);
     expectInstalled(first);
@@ -99,7 +113,7 @@ describe("an installation", () => {
           "To resume the download, run the command again\n",
       );
       expect(cached()).toEqual([".download"]);
-      expectInstalled(await install(address).finished);
+      expectInstalled(await install(address));
       expect(ranges).toEqual([undefined, `bytes=${half}-`]);
     },
   );
@@ -112,7 +126,7 @@ describe("an installation", () => {
     expect(cached()).toEqual([".download", ".lock"]);
     // What would take twenty seconds otherwise.
     utimesSync(join(cache(), ".lock"), 0, 0);
-    expectInstalled(await install(address).finished);
+    expectInstalled(await install(address));
     expect(ranges).toEqual([undefined, `bytes=${half}-`]);
   });
 
@@ -123,7 +137,7 @@ describe("an installation", () => {
       response.end(archive);
     });
     const address = "http://release.invalid/maelstrom.tar.bz2";
-    expectInstalled(await install(address, { http_proxy: proxy, no_proxy: "", NO_PROXY: "" }).finished);
+    expectInstalled(await startInstall(address, { http_proxy: proxy, no_proxy: "", NO_PROXY: "" }).finished);
     expect(asked).toEqual([address]);
   });
 
@@ -131,7 +145,7 @@ describe("an installation", () => {
     const address = await listen(() => {});
     const [server] = servers.splice(0);
     await new Promise((resolve) => server?.close(resolve));
-    const { code, err } = await install(address).finished;
+    const { code, err } = await install(address);
     expect(code).toBe(1);
     expect(err).toMatch(/^install: .* cannot be fetched: connect ECONNREFUSED .* \(4 tries\)\.$/m);
     for (const way of ["--from FILE", "GLOMERS_MAELSTROM_MIRROR=URL", "GLOMERS_MAELSTROM=FOLDER"]) {
@@ -140,7 +154,7 @@ describe("an installation", () => {
   });
 
   it("of something else is refused", async () => {
-    const { code, err } = await install(fixture("echo.py")).finished;
+    const { code, err } = await install(fixture("echo.py"));
     expect(code).toBe(1);
     expect(err).toMatch(
       /^install: .*echo\.py is not the archive of Maelstrom 9\.9\.9: its SHA-256 is [0-9a-f]{64}/,
@@ -159,7 +173,7 @@ describe("an installation", () => {
       if (range === undefined) response.writeHead(200, rest).write(archive.subarray(0, half));
       else response.writeHead(206, { ...rest, "content-range": contentRange }).end(archive.subarray(half));
     });
-    const running = install(address);
+    const running = startInstall(address);
     const part = join(cache(), ".download", `${checksum}.part`);
     await expect.poll(() => sizeOf(part), { timeout: 20_000 }).toBe(half);
     return { address, running };
@@ -176,15 +190,14 @@ function sizeOf(path: string): number {
 
 describe("doctor", () => {
   it("finds what was installed, and what became of it", async () => {
-    const env = { HOME: place.path, XDG_CACHE_HOME: join(place.path, "cache"), GLOMERS_MAELSTROM: "" };
     const maelstrom = async () => {
-      const { out } = await start(place.path, ["maelstrom", "doctor", "--json"], undefined, env).finished;
+      const { out } = await glomersIn(home(), place.path, "maelstrom", "doctor", "--json");
       const { ok, sections } = JSON.parse(out);
       const finding = sections[0].findings.find(({ check }: { check: string }) => check === "Maelstrom");
       return { ok, state: finding.state, remedy: finding.remedies[0]?.command };
     };
     expect(await maelstrom()).toEqual({ ok: false, state: "failed", remedy: "glomers maelstrom install" });
-    expectInstalled(await install(fixture("maelstrom.tar.bz2")).finished);
+    expectInstalled(await install(fixture("maelstrom.tar.bz2")));
     expect((await maelstrom()).state).toBe("ok");
   });
 
@@ -194,7 +207,7 @@ describe("doctor", () => {
     expect(fine.out).toMatch(
       /^glomers\n✓ Node .*✓ bin .*\n\nthe real Maelstrom \(for glomers maelstrom only\)\n/s,
     );
-    const ill = await start(place.path, ["doctor", "--bin", "gone"]).finished;
+    const ill = await glomers(place.path, "doctor", "--bin", "gone");
     expect(ill.code).toBe(1);
     expect(ill.out).toContain("does not exist");
   });

@@ -1,14 +1,14 @@
 /** Whatever a node does wrong is named in the verdict, with the exact line, its time and its last words. */
 import { afterAll, describe, expect, it } from "vitest";
-import { fixture, glomersWith, type Scratch, scratch } from "./glomers.ts";
+import { fixture, glomers, glomersWith, type Scratch, scratch } from "./glomers.ts";
 
 const places: Scratch[] = [];
 afterAll(() => {
   for (const place of places) place.remove();
 });
 
-/** In processes of their own: in this one they would hold each other up, and a client that gives up late gets a late answer in time. */
-const glomers = glomersWith.bind(null, {});
+/** In a process of its own. In this one a flood would hold up the other runs, and a client that gives up late gets a late answer in time. */
+const apart = glomersWith.bind(null, {});
 
 interface Misdeed {
   readonly mode: string;
@@ -16,6 +16,7 @@ interface Misdeed {
   /** What the verdict must say, line by line or in one. */
   readonly verdict: readonly (string | RegExp)[];
   readonly options?: readonly string[];
+  readonly run?: typeof glomers;
 }
 
 /** The guilty step has its time in front of it. */
@@ -29,7 +30,7 @@ const misdeeds: readonly Misdeed[] = [
   },
   { mode: "exit-quietly", code: 255, verdict: ["n0 exited with status 0", time] },
   { mode: "hang", code: 0, verdict: ["WARNING  n0 stopped answering", time] },
-  { mode: "flood", code: 1, verdict: ["n0", time, "noise noise"] },
+  { mode: "flood", code: 1, verdict: ["n0", time, "noise noise"], run: apart },
   { mode: "not-json", code: 1, verdict: ["n0 printed text to stdout", '"got an echo, answering"', time] },
   { mode: "unknown-node", code: 1, verdict: ['n0 sent a message to "n99"', time, '"dest":"n99"'] },
   {
@@ -38,6 +39,7 @@ const misdeeds: readonly Misdeed[] = [
     verdict: [/n0 took \d\.\d s to answer an echo\./, time, "echo_ok"],
     // Long enough for the late answer to meet a client that has given up.
     options: ["--time-limit", "8", "--concurrency", "2"],
+    run: apart,
   },
   {
     mode: "in-reply-to-string",
@@ -50,11 +52,11 @@ const misdeeds: readonly Misdeed[] = [
 ];
 
 describe.concurrent("a node", () => {
-  it.each(misdeeds)("that does this: $mode", async ({ mode, code, verdict, options = [] }) => {
+  it.each(misdeeds)("that does this: $mode", async ({ mode, code, verdict, options = [], run = glomers }) => {
     const place = scratch();
     places.push(place);
     const base = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "2", "--rate", "20", ...options];
-    const result = await glomers(place.path, ...base, "--bin", fixture("misbehave.mjs"), "--", mode);
+    const result = await run(place.path, ...base, "--bin", fixture("misbehave.mjs"), "--", mode);
     expect(result.err).toBe("");
     for (const part of verdict) expect(result.out).toMatch(part);
     expect(result.code).toBe(code);
