@@ -1,3 +1,4 @@
+import { pathWithPython } from "@gossip-glomers/config/python";
 import { preset, readOnce } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
@@ -19,6 +20,7 @@ export default defineConfig({
     // Most tests wait for nodes that run in real time.
     maxWorkers: 4,
     pool: "forks",
+    env: { PATH: pathWithPython() },
     sequence: { sequencer: LongestFirst },
     // Nodes are imported as `glomers` does it, without a compiler.
     server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
