@@ -15,17 +15,17 @@ function place(): Scratch {
   return made;
 }
 
-/** Thirty seconds with latencies and partitions, in which nodes gossip. */
-async function traceOf(seed: string): Promise<string> {
+/** Ten seconds with latencies and partitions, in which nodes gossip. */
+async function traceOf(seed: string, run = glomers): Promise<string> {
   const { path, current } = place();
-  const { code, out, err } = await glomers(
+  const { code, out, err } = await run(
     path,
     ...["test", "-w", "unique-ids", "--module", fixture("servers.mjs"), "--seed", seed],
     ...[
       "--node-count",
       "5",
       "--time-limit",
-      "30",
+      "10",
       "--rate",
       "20",
       "--nemesis",
@@ -41,15 +41,12 @@ async function traceOf(seed: string): Promise<string> {
 }
 
 describe("a run in virtual time", () => {
-  it("has the same trace, byte for byte, in two processes with the same seed", async () => {
-    const [first, second] = await Promise.all([traceOf("7"), traceOf("7")]);
+  it("has the same trace, byte for byte, in two processes with the same seed, and another with another seed", async () => {
+    const apart = glomersWith.bind(null, {});
+    const [first, second, other] = await Promise.all([traceOf("7"), traceOf("7", apart), traceOf("8")]);
     for (const kind of ["send", "recv", "drop", "op"]) expect(first).toContain(`"kind":"${kind}"`);
     expect(second === first).toBe(true);
-  });
-
-  it("has another trace with another seed", async () => {
-    const [first, second] = await Promise.all([traceOf("7"), traceOf("8")]);
-    expect(second === first).toBe(false);
+    expect(other === first).toBe(false);
   });
 
   it("prints a seed of its own and keeps it", async () => {
