@@ -28,8 +28,8 @@ export class ManualClock {
         `the delay of a timer, or the latency of a message, must be a number of milliseconds; it was ${delayMs}`,
       );
     const entry = { at: this.#now + Math.max(0, delayMs), callback };
-    const behind = this.#timers.findIndex(({ at }) => at > entry.at);
-    this.#timers.splice(behind === -1 ? this.#timers.length : behind, 0, entry);
+    // From the end: of ten thousand replies at the same moment, each would otherwise pass all the others.
+    this.#timers.splice(this.#timers.findLastIndex(({ at }) => at <= entry.at) + 1, 0, entry);
     return {
       cancel: () => {
         const index = this.#timers.indexOf(entry);
