@@ -1,6 +1,6 @@
 /** The engine in a browser: nothing of Node is there, no file is swapped, and a seed gives the same run. */
 import { fileURLToPath } from "node:url";
-import { createContext, runInContext } from "node:vm";
+import { constants, createContext, runInContext } from "node:vm";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { runEveryWorkload } from "./every-workload.ts";
@@ -36,7 +36,8 @@ test("every workload runs in a browser as in Node, byte for byte", async () => {
     format: "iife",
     globalName: "engine",
   });
-  const browser = createContext({ ...WEB });
+  // With a global object of its own. One that stands for an object of ours makes each use of a global slow.
+  const browser = Object.assign(createContext(constants.DONT_CONTEXTIFY), WEB);
   runInContext(outputFiles[0]?.text ?? "", browser);
   const there: unknown = await runInContext("engine.runEveryWorkload().then(JSON.stringify)", browser);
   const here = await runEveryWorkload();

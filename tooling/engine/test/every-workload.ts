@@ -6,7 +6,7 @@ import { hermits } from "./hermit.ts";
 
 const OPTIONS =
   "--node-count 3 --time-limit 6 --rate 20 --concurrency 2n --latency 30 --latency-dist exponential --nemesis partition --nemesis-interval 2 " +
-  "--faults kill,pause --loss 0.05 --duplicate 0.05 --reorder 20";
+  "--faults kill,pause --loss 0.05 --duplicate 0.05 --reorder 20 --recovery 2";
 
 /** By workload, the trace as the store keeps it, and all that a page tells. */
 export async function runEveryWorkload(): Promise<{ readonly [workload: string]: readonly string[] }> {

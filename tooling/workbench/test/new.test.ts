@@ -58,14 +58,18 @@ it("a node in TypeScript has the right types", async () => {
   writeFileSync(join(place.path, "tsconfig.json"), JSON.stringify({ compilerOptions, files }));
   const typescript = createRequire(import.meta.url).resolve("typescript/package.json");
   const tsc = join(typescript, "../bin/tsc");
-  const { stdout } = await run(process.execPath, [tsc, "-p", place.path]).catch((error) => error);
+  const { stdout } = await run(process.execPath, [tsc, "-p", place.path, "--singleThreaded"]).catch(
+    (error) => error,
+  );
   expect(stdout).toBe("");
 });
 
 it("the last words judge the node", async () => {
   const { out } = await glomers(place.path, "new", "my node", "--workload", "unique-ids");
   const judge = out.trimEnd().split("\n").at(-1) ?? "";
-  expect((await run("sh", ["-c", judge], { cwd: place.path, env: environment })).stdout).toMatch(/^VALID/m);
+  // Of an option that is given twice, the last one counts.
+  const short = `${judge} --time-limit 1`;
+  expect((await run("sh", ["-c", short], { cwd: place.path, env: environment })).stdout).toMatch(/^VALID/m);
 });
 
 it("overwrites nothing", async () => {

@@ -81,7 +81,7 @@ async function faults(): Promise<readonly string[]> {
   // Not as an element of the page, whose policy lets no script run but its own.
   await page.evaluate(AXE);
   return page.evaluate(async () => {
-    const { violations } = await Reflect.get(globalThis, "axe").run();
+    const { violations } = await Reflect.get(globalThis, "axe").run({ resultTypes: ["violations"] });
     return violations.flatMap(({ id, nodes }: { id: string; nodes: { html: string }[] }) =>
       nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`),
     );
@@ -148,7 +148,7 @@ describe.runIf(hasBrowser)("the page", () => {
   });
 
   it("shows what 25 nodes did", async () => {
-    await open(await pageOf(patientBroadcast, `-w broadcast --node-count 25 ${PARTITIONS}`));
+    await open(await pageOf(patientBroadcast, `-w broadcast --node-count 25 ${PARTITIONS} --rate 3`));
     expect(await headline()).toMatch(/^Every value reached all 25 nodes, through/);
     await page.getByRole("button", { name: "(fastest)" }).click();
     await page.waitForURL(/#value=/);

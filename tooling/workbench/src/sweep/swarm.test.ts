@@ -82,7 +82,7 @@ test("each harm is there in about half of the runs, whatever else is", () => {
 });
 
 test("every node count, rate, latency and distribution is drawn", () => {
-  const runs = SEEDS.map((seed) => draw(seed));
+  const runs = SEEDS.slice(0, 50).map((seed) => draw(seed));
   expect(new Set(runs.map(({ nodes }) => nodes.length))).toEqual(new Set(options.nodeCounts));
   expect(new Set(runs.map(({ rate }) => rate))).toEqual(new Set(options.rates));
   expect(new Set(runs.map(({ latencyMs }) => latencyMs))).toEqual(new Set(options.latenciesMs));

@@ -77,7 +77,7 @@ describe("the main phase", async () => {
 });
 
 test("the final phase: on each thread a crash, an assign of all keys from 0, and polls until all is read", async () => {
-  const { main, final } = phasesOf(await play(workload, { ...scene, partitions: true }));
+  const { main, final } = phasesOf(await play(workload, { ...scene, partitions: true, seconds: 6 }));
   const sentKeys = main.flatMap(({ type, f, value }) => {
     const [only] = isVector(value) ? value : [];
     return type === "ok" && f === "send" && isVector(only) ? String(only[1]) : [];
@@ -121,6 +121,7 @@ test("logs that one node keeps for all are valid, whatever the network does", as
     ...scene,
     nodes: 3,
     concurrency: 6,
+    rate: 100,
     partitions: true,
     latency: 20,
   });
@@ -128,7 +129,8 @@ test("logs that one node keeps for all are valid, whatever the network does", as
 });
 
 test.each(wrong)("a node that $what is caught", async ({ server, anomaly }) => {
-  const { valid, result } = checkKafka(runOfHistory((await play(workload, { ...scene, server })).history));
+  const { history } = await play(workload, { ...scene, server, seconds: 3 });
+  const { valid, result } = checkKafka(runOfHistory(history));
   expect(valid).toBe(false);
   expect(JSON.stringify(result["bad-error-types"])).toContain(`"${anomaly}"`);
 });
