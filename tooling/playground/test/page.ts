@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { pathToFileURL } from "node:url";
 import { hasBrowser, launchBrowser } from "@gossip-glomers/config/browser";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
-import { test } from "vitest";
+import { onTestFinished, test } from "vitest";
 
 const FILE = `${import.meta.dirname}/../dist/index.html`;
 export const ADDRESS = pathToFileURL(FILE).href;
@@ -23,10 +23,17 @@ let shared: Promise<Page> | undefined;
 export async function open(address: string): Promise<Opened> {
   shared ??= newPage({ offline: true });
   const page = await shared;
-  if (page.url().startsWith("file:")) await page.evaluate(() => localStorage.clear());
+  await leave(page);
+  // Its official runs would go on beside the next test.
+  onTestFinished(() => leave(page));
+  return visit(page, address);
+}
+
+async function leave(page: Page): Promise<void> {
+  if (!page.url().startsWith("file:")) return;
+  await page.evaluate(() => localStorage.clear());
   // From one step to another, the page would go on as it is.
   await page.goto("about:blank");
-  return visit(page, address);
 }
 
 /** Opens a window of its own, which shares nothing with the others. */

@@ -72,7 +72,11 @@ inBrowser("a fast node that loses values in a cut: the run that shows it is ther
   if (step === null) throw new Error("there is no step 3d");
   const { page, errors } = await open(`${ADDRESS}#3d`);
   await said(page, /the limit is 30/).waitFor({ state: "attached" });
-  // The last result is gone while a slow one is awaited.
+  // The last result is gone while a slow one is awaited. The worker never gets this order, so the run is slow on any machine.
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = () => Object.assign(Worker.prototype, { postMessage });
+  });
   await page.getByRole("button", { name: "Another seed" }).click();
   const running = page.locator(".account", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
@@ -94,7 +98,7 @@ inBrowser("what was solved stays solved, and an official run is shown once", asy
   // Enough for the short run, but not for the official one.
   await page.locator(".cm-line", { hasText: "seen.add(message);" }).click();
   await page.keyboard.press("Home");
-  await page.keyboard.type("if (seen.size < 50) ");
+  await page.keyboard.insertText("if (seen.size < 50) ");
   const settings = (text: string) => page.locator(".account header", { hasText: text }).waitFor();
   await settings("20 s");
   await page.locator(".steps button", { hasText: "3a" }).locator(".tick-mark").waitFor();

@@ -103,7 +103,7 @@ inBrowser("steps have their place in the browser's history, and work is kept", a
   await page.getByRole("heading", { name: "Never the same id twice" }).waitFor();
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+Home");
-  await page.keyboard.type("// mine\n");
+  await page.keyboard.insertText("// mine\n");
   const mine = page.locator(".cm-line", { hasText: "// mine" });
   await page.goBack();
   await page.getByRole("heading", { name: "Say it back" }).waitFor();
@@ -113,9 +113,9 @@ inBrowser("steps have their place in the browser's history, and work is kept", a
   await mine.waitFor();
   await page.getByRole("button", { name: "Share" }).click();
   await poll(() => page.url()).toContain("#2=1.");
-  const other = await openApart(page.url(), { offline: true });
-  await other.page.locator(".cm-line", { hasText: "// mine" }).waitFor();
-  await other.page.context().close();
+  // As at a first visit: only the link has the code now.
+  await open(page.url());
+  await mine.waitFor();
 });
 
 const axe = createRequire(import.meta.url).resolve("axe-core");

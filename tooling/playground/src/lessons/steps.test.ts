@@ -35,8 +35,9 @@ async function shortfall(work: Work, change: Partial<Order> = {}): Promise<strin
   return missed === null ? shortfallOf(outcome) : `${missed.headline} ${missed.because}`;
 }
 
-/** A tenth of its length is enough for a node that is right. */
-const shorter = (options: string): string => withOption(options, "--time-limit", "2");
+/** A tenth of its length, or a thousand operations, is enough for a node that is right. */
+const shorter = (options: string): string =>
+  withOption(options, "--time-limit", options.includes("--rate 1000") ? "1" : "2");
 
 test.each(steps)("$id $title", async (step) => {
   expect(await shortfall(freshWork(step))).toMatch(FAULTS[step.id] ?? /^$/);
