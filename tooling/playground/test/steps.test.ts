@@ -67,6 +67,16 @@ inBrowser("the page goes on after a node that floods the network, and after one 
   expect(errors).toEqual([]);
 });
 
+inBrowser("an rpc that gets no reply and has no catch is marked, with advice", async () => {
+  const step = stepOf("3c");
+  if (step === null) throw new Error("there is no step 3c");
+  const work = freshWork(step);
+  const code = work.code.replace("node.send(", "await node.rpc(");
+  const { page } = await open(`${ADDRESS}${await linkTo({ ...work, code })}`);
+  await page.locator(".account", { hasText: /did not reply to “broadcast”.*Catch the error/ }).waitFor();
+  await page.locator(".cm-line.noted", { hasText: "node.rpc(" }).waitFor();
+});
+
 inBrowser("a fast node that loses values in a cut: the run that shows it is there at once", async () => {
   const step = stepOf("3d");
   if (step === null) throw new Error("there is no step 3d");

@@ -1,7 +1,17 @@
 /** Checks of what is claimed of counters. */
 import type { COUNTER_CLAIMS } from "../../src/counter/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { type Body, holds, isClient, isNode, lastRead, type Raw, type RawMessage, text } from "./raw.ts";
+import {
+  type Body,
+  holds,
+  isClient,
+  isNode,
+  lastRead,
+  once,
+  type Raw,
+  type RawMessage,
+  text,
+} from "./raw.ts";
 
 const END = Number.POSITIVE_INFINITY;
 
@@ -36,8 +46,11 @@ const deltas = (raw: Raw, node?: string, until = END): readonly number[] =>
   addsAt(raw, node).flatMap(({ arrived, body }) => (arrived < until ? body.delta : []));
 const between = (raw: Raw, from: string, to: string) =>
   raw.messages.filter(({ src, dest }) => src === from && dest === to);
-const isOk = (raw: Raw, { id }: RawMessage): boolean =>
-  raw.events.some((event) => event.kind === "op" && event.op.type === "ok" && event.request === id);
+const succeeded = once(
+  ({ events }) =>
+    new Set(events.map((event) => event.kind === "op" && event.op.type === "ok" && event.request)),
+);
+const isOk = (raw: Raw, { id }: RawMessage): boolean => succeeded(raw).has(id);
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 const target = ({ body }: RawMessage): Body => (body.type === "cas" ? body.to : body.value);

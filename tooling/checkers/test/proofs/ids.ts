@@ -2,20 +2,21 @@
 import { printEdn } from "@gossip-glomers/history";
 import type { ID_CLAIMS } from "../../src/unique-ids/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
-import type { Raw, RawMessage } from "./raw.ts";
+import { once, type Raw, type RawMessage } from "./raw.ts";
 
 /** The ids that clients were given, in order. */
-function idsIn(raw: Raw, node?: string) {
+const idsIn = (raw: Raw, node?: string) => allIds(raw).filter((id) => id.node === (node ?? id.node));
+
+const allIds = once((raw) => {
   const byId = new Map(raw.messages.map((message) => [message.id, message]));
   return raw.events.flatMap((event) => {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "generate") return [];
-    if (node !== undefined && event.node !== node) return [];
     const text = typeof event.op.value === "string" ? event.op.value : printEdn(event.op.value);
     const [request, reply] = [event.request, event.reply].map((id) => byId.get(id ?? -1));
     const at = reply === undefined ? event.op.time : raw.timeOf(reply.sent);
     return [{ node: event.node, value: event.op.value, text, at, request, reply }];
   });
-}
+});
 
 const numbersIn = (raw: Raw, node?: string): readonly number[] =>
   idsIn(raw, node).map(({ node: giver = "", value, text }) =>

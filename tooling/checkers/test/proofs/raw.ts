@@ -46,6 +46,16 @@ export interface Raw {
   timeOf(place: number): number;
 }
 
+/** What is looked up once in a trace, as a hundred claims may ask for it. */
+export function once<Found extends object>(find: (raw: Raw) => Found): (raw: Raw) => Found {
+  const known = new WeakMap<Raw, Found>();
+  return (raw) => {
+    const found = known.get(raw) ?? find(raw);
+    known.set(raw, found);
+    return found;
+  };
+}
+
 export const isClient = (name: string): boolean => name.startsWith("c");
 export const isNode = (name: string): boolean => /^n\d+$/.test(name);
 
@@ -69,6 +79,7 @@ export function rawOf(events: readonly TraceEvent[], valuesIn: ValuesIn): Raw {
   const byId = new Map(messages.map((message) => [message.id, message]));
   const to = new Map<string, RawMessage[]>(messages.map(({ dest }) => [dest, []]));
   for (const message of messages) to.get(message.dest)?.push(message);
+  const replies = Map.groupBy(messages, ({ body }): unknown => body?.in_reply_to);
   const reads = events.flatMap((event): readonly RawRead[] => {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") return [];
     const [request, reply] = [byId.get(event.request ?? -1), byId.get(event.reply ?? -1)];
@@ -90,7 +101,7 @@ export function rawOf(events: readonly TraceEvent[], valuesIn: ValuesIn): Raw {
     replyTo: ({ src, dest, body }) =>
       body?.msg_id === undefined
         ? undefined
-        : to.get(src)?.find((one) => one.body?.in_reply_to === body.msg_id && one.src === dest),
+        : replies.get(body.msg_id)?.find((one) => one.dest === src && one.src === dest),
     to: (node) => to.get(node) ?? [],
     timeOf: (place) => events[place]?.at ?? Number.POSITIVE_INFINITY,
   };
@@ -126,8 +137,17 @@ export const toldBy = (raw: Raw, from: string, to?: string): readonly RawMessage
 export const had = (raw: Raw, node: string, value: number, until: number): boolean =>
   raw.to(node).some(({ arrived, values }) => arrived < until && values.includes(value));
 
-export const text = (part: unknown): string =>
-  JSON.stringify(part, (_, item) => (typeof item === "bigint" ? String(item) : item)) ?? "undefined";
+const texts = new WeakMap<object, string>();
+
+export function text(part: unknown): string {
+  const isObject = typeof part === "object" && part !== null;
+  const printed =
+    (isObject ? texts.get(part) : undefined) ??
+    JSON.stringify(part, (_, item) => (typeof item === "bigint" ? String(item) : item)) ??
+    "undefined";
+  if (isObject) texts.set(part, printed);
+  return printed;
+}
 
 /** Whether a number stands anywhere in a part of a message. */
 export const holds = (part: unknown, value: unknown): boolean =>

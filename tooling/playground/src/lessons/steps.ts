@@ -121,7 +121,7 @@ node.every(1000, () => {
     ],
     example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],
-    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 50 --recovery 5",
+    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 80 --recovery 5",
   },
   {
     id: "5a",
