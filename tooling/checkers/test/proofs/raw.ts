@@ -79,7 +79,8 @@ export function rawOf(events: readonly TraceEvent[], valuesIn: ValuesIn): Raw {
   const byId = new Map(messages.map((message) => [message.id, message]));
   const to = new Map<string, RawMessage[]>(messages.map(({ dest }) => [dest, []]));
   for (const message of messages) to.get(message.dest)?.push(message);
-  const replies = Map.groupBy(messages, ({ body }): unknown => body?.in_reply_to);
+  const replies = new Map<unknown, RawMessage[]>(messages.map(({ body }) => [body?.in_reply_to, []]));
+  for (const message of messages) replies.get(message.body?.in_reply_to)?.push(message);
   const reads = events.flatMap((event): readonly RawRead[] => {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") return [];
     const [request, reply] = [byId.get(event.request ?? -1), byId.get(event.reply ?? -1)];
