@@ -124,16 +124,16 @@ inBrowser("axe finds nothing, whatever the page shows", async () => {
   // The page's own policy allows no script but its own.
   const { page } = await openApart(`${ADDRESS}#3c`, { bypassCSP: true });
   await page.addScriptTag({ path: axe });
-  const violations = (): Promise<readonly string[]> =>
-    page.evaluate(async () => {
+  const violations = (runOnly?: readonly string[]): Promise<readonly string[]> =>
+    page.evaluate(async (runOnly) => {
       const { axe } = globalThis as unknown as {
         readonly axe: {
           run(options: object): Promise<{ violations: { id: string; nodes: { target: unknown }[] }[] }>;
         };
       };
-      const { violations } = await axe.run({ resultTypes: ["violations"] });
+      const { violations } = await axe.run({ resultTypes: ["violations"], ...(runOnly && { runOnly }) });
       return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target).join(", ")}`);
-    });
+    }, runOnly);
   const press = (name: string): Promise<void> =>
     page.getByRole("button", { name, exact: true }).last().click();
   const states: readonly (readonly [name: string, reach: () => Promise<unknown>])[] = [
@@ -163,7 +163,9 @@ inBrowser("axe finds nothing, whatever the page shows", async () => {
   ];
   for (const [name, reach] of states) {
     await reach();
-    expect(await violations(), name).toEqual([]);
+    // Only the colours differ from the state before.
+    const rules = name === "dark" ? ["color-contrast", "link-in-text-block"] : undefined;
+    expect(await violations(rules), name).toEqual([]);
   }
   await page.context().close();
 });

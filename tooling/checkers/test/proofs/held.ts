@@ -1,11 +1,8 @@
-/** Judges a run, and holds all that is claimed of it against its raw trace. */
-import type { TraceEvent, TraceHeader } from "@gossip-glomers/history";
+/** Holds all that is claimed of a run against its raw trace. */
+import type { TraceEvent } from "@gossip-glomers/history";
 import type { Claim } from "../../src/causes/claims.ts";
-import { judge } from "../../src/results/judge.ts";
-import { runOfEvents } from "../../src/run/run.ts";
 import type { Finding } from "../../src/verdict.ts";
 import { tooLong } from "../brevity.ts";
-import { checkerOf } from "../recorded.ts";
 import { falseAmong } from "./proofs.ts";
 import { type Raw, rawOf, type ValuesIn } from "./raw.ts";
 import { falseSteps } from "./steps.ts";
@@ -17,19 +14,6 @@ export interface Held {
   readonly problems: readonly string[];
 }
 
-export function held(
-  events: readonly TraceEvent[],
-  run: Pick<TraceHeader, "workload" | "options">,
-  valuesIn: ValuesIn,
-): Held {
-  const { findings } = judge(runOfEvents(events), checkerOf(run), {
-    availability: null,
-    maelstromCompat: false,
-  });
-  return heldFindings(findings, events, valuesIn);
-}
-
-/** The same of findings that are there already. */
 export function heldFindings(
   findings: readonly Finding[],
   events: readonly TraceEvent[],

@@ -46,8 +46,9 @@ export async function simplifyInRealTime(found: Ran, trials: Trials): Promise<Re
       : partOf(best.options, timesNamed(best.ran), random);
   const search = async (): Promise<void> => {
     for (; idle < PATIENCE && !trials.isOver; idle += 1) {
-      const options = Array.from({ length: 100 }, draw).find((one) => sizeOf(one) < best.cost);
-      if (options === undefined) return;
+      let options = draw();
+      for (let draws = 1; draws < 100 && sizeOf(options) >= best.cost; draws++) options = draw();
+      if (sizeOf(options) >= best.cost) return;
       const candidate = { options, seed: found.seed };
       const size = sizeOf(options);
       if ((await trials.failure(candidate)) === null || size >= best.cost) continue;

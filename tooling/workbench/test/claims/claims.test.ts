@@ -5,9 +5,10 @@
  * `CLAIM_RUNS=10000` makes that many runs, over all workloads. `CLAIM_PART=3/20` makes the third of twenty parts of them.
  */
 
-import { workloadNames } from "@gossip-glomers/engine/data";
+import { judge, runOfEvents } from "@gossip-glomers/checkers";
+import { checkerFor, workloadNames } from "@gossip-glomers/engine/data";
 import { describe, expect, test } from "vitest";
-import { held } from "../../../checkers/test/proofs/held.ts";
+import { heldFindings } from "../../../checkers/test/proofs/held.ts";
 import { languageOf } from "../../../checkers/test/proofs/languages.ts";
 import { learners } from "./learners.mjs";
 import { disguised, eventsOf } from "./runs.ts";
@@ -36,11 +37,15 @@ describe.each(mistakes)("$workload: a node that $mistake", ({ workload, mistake,
       const told = new Map(
         events.flatMap((event) => (event.kind === "send" ? [[event.id, language(event)]] : [])),
       );
-      const options = { "consistency-models": MODELS.slice(seed % MODELS.length).slice(0, 1) };
+      const check = checkerFor({
+        workload,
+        consistencyModels: MODELS.slice(seed % MODELS.length).slice(0, 1),
+      });
       // A single run is judged in one form, so that the suite takes a few seconds.
       const traces = [disguised(events, seed), ...(RUNS > mistakes.length ? [events] : [])];
       for (const trace of traces) {
-        const { claims, problems } = held(trace, { workload, options }, ({ id }) => told.get(id) ?? []);
+        const { findings } = judge(runOfEvents(trace), check, { availability: null, maelstromCompat: false });
+        const { claims, problems } = heldFindings(findings, trace, ({ id }) => told.get(id) ?? []);
         expect({ seed, problems }).toEqual({ seed, problems: [] });
         made += claims.length;
       }
