@@ -5,7 +5,7 @@ const news = message("news");
 
 export function server(node) {
   const seen = new Set();
-  let neighbours = []; // node.peers lists all other nodes.
+  let neighbours = [];
 
   function tell(to, number) {
     node.rpc(to, news, { number }).catch(() => tell(to, number));

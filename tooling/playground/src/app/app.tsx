@@ -77,7 +77,8 @@ export function App({ start, work: first, known }: Props): JSX.Element {
   const shortfall = shown === null ? null : shortfallOf(shown.outcome);
   const measured =
     last?.work.step === work.step && "data" in last.outcome ? last.outcome.limits : limitsBefore(step.id);
-  const limits = (exam?.limits.length ? exam.limits : measured).map((limit) =>
+  // The figures are those of the run on the right, unless the official run missed a limit.
+  const limits = (exam?.failed && exam.limits.length > 0 ? exam.limits : measured).map((limit) =>
     isSlow ? { ...limit, value: null } : limit,
   );
   const earlier = kept("earlier", step.id);

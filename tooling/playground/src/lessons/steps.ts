@@ -54,7 +54,7 @@ export const steps: readonly Step[] = [
     title: "Remember every number",
     text: [
       "Clients send your node numbers, one at a time: `broadcast`. Others ask for all the numbers so far: `read`.",
-      "This node confirms every number and remembers none. `seen` is the place for them: `seen.add(message)`.",
+      "This node acknowledges every number and remembers none. `seen` is the place for them: `seen.add(message)`.",
     ],
     help: ["node.serve"],
     options: `${broadcast} 1`,
@@ -65,8 +65,9 @@ export const steps: readonly Step[] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them, and soon all five must have it.",
-      "This node keeps each number to itself. It should pass it on to each of its `neighbours`, the nodes next to it: `node.send(name, broadcast.broadcast, { message })`. They do the same. When should a node not pass a number on again?",
+      "This node keeps each number to itself. It should pass it on to each of its `neighbours`, a list of names. They do the same, so first check that the number is not in `seen` yet. Otherwise it goes round for ever.",
     ],
+    example: "node.send(name, broadcast.broadcast, { message });",
     help: ["node.send"],
     options: `${broadcast} 5`,
   },
@@ -79,7 +80,7 @@ export const steps: readonly Step[] = [
       "Make `tell` retry until it gets a reply. `node.rpc` waits a second for one:",
     ],
     example: `try { await node.rpc(other, broadcast.broadcast, { message }); }
-catch { /* No reply came. */ }`,
+catch { /* No reply came: call tell again. */ }`,
     help: ["node.rpc"],
     options: `${broadcast} 5 --at '2-6s cut n0 n3'`,
   },
@@ -89,7 +90,7 @@ catch { /* No reply came. */ }`,
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
-      "If one node tells all the others, who has to pass the number on?",
+      "Have `broadcast` tell all other nodes, `node.peers`, directly. Does a node that gets this `news` still have to pass it on?",
     ],
     help: ["node.peers", "message", "node.on"],
     options: `${large} --rate 50`,

@@ -74,7 +74,8 @@ addEventListener("unhandledrejection", (event) => {
   const calls = running.split("\n").flatMap((text, at) => (text.includes("node.rpc(") ? at + 1 : []));
   reply({
     headline: `${unanswered[2]} did not reply to “${unanswered[1]}”, and nothing caught the error.`,
-    because: "node.rpc throws if no reply comes in time. Catch the error, and send the message again.",
+    because:
+      "node.rpc throws if no reply comes, also on a second try. Catch the error, and call your function again from there.",
     line: calls.length === 1 ? (calls[0] ?? null) : null,
   });
 });

@@ -12,6 +12,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     /To Maelstrom the (\w+) may or may not have happened\./,
     "The client cannot tell whether the $1 happened.",
   ],
+  [/Add each value in it\./, "Did a node send a list inside a list, or add a whole list as one value?"],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,
