@@ -1,4 +1,4 @@
-/** The shell round the workbench: hands it the process's arguments, streams, signals and chance. */
+/** The shell around the workbench: gives it the process's arguments, streams, signals and random numbers. */
 
 import { readFileSync, realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";

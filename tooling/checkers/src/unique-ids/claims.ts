@@ -14,7 +14,7 @@ export const ID_CLAIMS = {
     return `${nodes[0] ?? "Somebody"} gave out the id ${text} ${often(id.count)}.`;
   },
 
-  "all are one": "So are all {count} ids of this run.",
+  "all are one": "All {count} ids of this run are the same.",
   "are floats": "Every id fits a 64-bit float. Near this one, such floats lie {number} apart.",
   // Seconds may have been multiplied, so a finer unit is named only if the ids are that exact.
   "hold the time": ({

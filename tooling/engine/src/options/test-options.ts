@@ -276,7 +276,7 @@ const runOptions = {
   }),
 };
 
-/** What concerns one call of the command, and changes nothing of what happens in a run. */
+/** What concerns one call of the command, and is not among the options in a trace's header. */
 const callOptions = {
   scriptFile: option({
     ...FAULTS,

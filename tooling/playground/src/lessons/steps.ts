@@ -90,7 +90,7 @@ catch { /* No reply came: call tell again. */ }`,
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
-      "Have `broadcast` tell all other nodes, `node.peers`, directly. Does a node that gets this `news` still have to pass it on?",
+      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then a node that gets this `news` no longer has to pass it on.",
     ],
     help: ["node.peers", "message", "node.on"],
     options: `${large} --rate 50`,
@@ -100,13 +100,13 @@ catch { /* No reply came: call tell again. */ }`,
     challenge: "Broadcast",
     title: "Even fewer messages",
     text: [
-      "The same 25 nodes, with a third fewer messages. Numbers may take longer to arrive.",
-      "This node sends each number at once. Have `broadcast` collect the numbers in a list instead, and send that list once a second:",
+      "Now use a third fewer messages. Numbers may take longer to arrive.",
+      "This node sends each number at once. Have `broadcast` push it to `waiting` instead. Put this above `node.serve`, and complete it:",
     ],
     example: `let waiting = [];
 node.every(1000, () => {
   if (waiting.length === 0) return;
-  // Tell all peers, then start a new list.
+  // Send waiting to all peers, then start a new list.
 });`,
     help: ["node.every", "node.rpc", "node.on"],
     options: `${large} --rate 100`,

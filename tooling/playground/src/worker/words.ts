@@ -13,6 +13,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     "The client cannot tell whether the $1 happened.",
   ],
   [/Add each value in it\./, "Did a node send a list inside a list, or add a whole list as one value?"],
+  [/Send it again until it is acknowledged/, "Send it again until a reply comes"],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,

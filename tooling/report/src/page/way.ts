@@ -148,7 +148,8 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   const others = nodes.length - 1;
   const isEachAlone = requests.every((request) => ways.toldIn(request).length === 1);
   // One value at a time, fewer messages cannot reach all nodes.
-  if (requests.length > values * others * (1 + RARE)) return `${cost}. One per node is enough.`;
+  if (requests.length > values * others * (1 + RARE))
+    return `${cost}. One per node is enough. Do nodes pass on what the others already have?`;
   if (isEachAlone) return `${cost}. Each message carried one value. Put several into one message.`;
   return `${cost}. Collect values for longer, so that more of them share a message.`;
 }

@@ -20,7 +20,7 @@ export const exitCode = {
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** What a run that came to its end is worth. */
+/** The exit code of a run that finished. */
 export function codeOf(ending: Ending): ExitCode {
   return ending.kind === "crashed" ? exitCode.crashed : verdictCode(ending.judged);
 }
