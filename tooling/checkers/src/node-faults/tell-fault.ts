@@ -45,12 +45,7 @@ export function tellFault(run: Run, event: NodeFaultEvent): Told {
     }
     case "flood":
       return {
-        headline: {
-          kind: "printed too much",
-          node,
-          text: fault.reason.replace(/;.*/, ""),
-          name: fault.stream,
-        },
+        headline: { kind: "printed too much", node, text: fault.reason, name: fault.stream },
         advice: "Maelstrom would read it all and slow down with it. Print less.",
         steps: [],
         details: [`${fault.stream}: ${fault.line}`],

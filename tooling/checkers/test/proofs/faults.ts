@@ -34,7 +34,7 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
   "printed no JSON": ({ node }, raw) => has(raw, node, "not-json", ({ line }) => isLikeMessage(line)),
   "printed two": ({ node }, raw) => has(raw, node, "trailing-text"),
   "printed too much": ({ node, text, name }, raw) =>
-    has(raw, node, "flood", ({ reason, stream }) => reason.startsWith(text) && stream === name),
+    has(raw, node, "flood", ({ reason, stream }) => reason === text && stream === name),
   "has a wrong envelope": ({ node }, raw) => has(raw, node, "malformed-message"),
   "is broken": ({ node, text }, raw) => {
     const isSaid = ({ reason }: { readonly reason: string }) => quotes(text.slice(1), reason.trim().slice(1));

@@ -13,7 +13,7 @@ import { stepOf, steps } from "./steps.ts";
 const FAULTS: { readonly [step: string]: RegExp } = {
   "1": /echoed .* as "hello"/,
   "2": /gave out the same id/,
-  "3a": /never showed \d+, although it was acknowledged/,
+  "3a": /never showed the number \d+, although it was acknowledged/,
   "3b": /never heard of \d+/,
   "3c": /never heard of \d+/,
   "3d": /messages per operation; the limit is 30/,

@@ -90,7 +90,7 @@ catch { /* No reply came: call tell again. */ }`,
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
-      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then a node that gets this `news` no longer has to pass it on.",
+      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then nobody needs to pass on `news`, so remove the loop from that handler.",
     ],
     help: ["node.peers", "message", "node.on"],
     options: `${large} --rate 50`,
@@ -118,7 +118,7 @@ node.every(1000, () => {
     text: [
       "Clients add to a counter on three nodes. In the end, every node must know the total. They share `seq-kv`, a *store* with one value per key.",
       "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost.",
-      "`store.update` notices the conflict and retries. Fill in the new total:",
+      "`store.update` notices that and retries. Use it instead, and fill in the total:",
     ],
     example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],

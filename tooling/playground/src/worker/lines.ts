@@ -69,7 +69,7 @@ export class Lines {
     if (step === undefined) return null;
     const [node] = step.takes ?? [];
     // An answer that lacks a value is seldom wrong itself: the value was not kept when it came.
-    const value = node === undefined ? undefined : / never showed (\d+)/.exec(headline)?.[1];
+    const value = node === undefined ? undefined : / never showed the number (\d+)/.exec(headline)?.[1];
     const line = node === undefined ? lines[keyOf(step)] : value && this.#whereItCame(value, node, run);
     if (!line) return null;
     return { line, text: value ? `${value} came here, but ${node} never showed it` : step.sentence };

@@ -18,7 +18,7 @@ import { Lines } from "./lines.ts";
 import { serverOf } from "./module.ts";
 import type { Order, Outcome, Stopped } from "./outcome.ts";
 import { crash, OwnError, stoppedBy, withError } from "./own-error.ts";
-import { inJavaScript } from "./words.ts";
+import { inJavaScript, say } from "./words.ts";
 
 /** So many turns of loops in one moment are more than any node needs between two messages. */
 const MOST_TURNS = 10_000_000;
@@ -138,6 +138,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   const note = isGood ? error.thrown : error.note;
   const findings = page.findings.map(({ story, ...one }) => ({
     ...one,
+    summary: say(one.summary),
     story: inJavaScript({ ...story, others: story.others.slice(0, MOST_CASES) }, judged.run),
   }));
   const ofSteps = lines.ofStories(findings, judged.run);

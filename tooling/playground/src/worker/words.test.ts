@@ -83,7 +83,7 @@ test("a value that was not kept: the handler that got it is marked, and not the 
 test("a field that the message does not have is named, unless the run is good", async () => {
   expect(await storyOf("3a", ({ start }) => start.replace("{ message }", "{ number }"))).toMatchObject({
     headline: "broadcast has no `number`; it has `message`",
-    because: expect.stringMatching(/^It happened in line 9\. n0 never showed 0/),
+    because: expect.stringMatching(/^It happened in line 9\. n0 never showed the number 0/),
   });
   const optional = await storyOf("3a", ({ solution }) =>
     solution.replace("({ message })", "({ number, message })"),

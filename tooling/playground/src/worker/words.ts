@@ -14,6 +14,11 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   ],
   [/Add each value in it\./, "Did a node send a list inside a list, or add a whole list as one value?"],
   [/Send it again until it is acknowledged/, "Send it again until a reply comes"],
+  [/never showed (\d+)/, "never showed the number $1"],
+  [
+    /Answer to the src of the request\..*/,
+    "Nodes are called n0, n1 and so on. Loop over a list with for…of.",
+  ],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,
@@ -32,8 +37,10 @@ export function inJavaScript(story: Story, run: Run): Story {
   return { ...told, because, others: story.others.map(translated) };
 }
 
+export const say = (text: string): string =>
+  WORDS.reduce((said, [word, ours]) => said.replace(word, ours), text);
+
 function translated<T extends Pick<Story, "headline" | "because" | "steps">>(story: T): T {
-  const say = (text: string): string => WORDS.reduce((said, [word, ours]) => said.replace(word, ours), text);
   return {
     ...story,
     headline: say(story.headline),

@@ -51,7 +51,7 @@ describe("readLines", () => {
   test("says once that there is too much, pauses for the rest of the second, and loses nothing", async () => {
     const { stream, lines, floods, write, until } = setUp();
     await write("x\n".repeat(11));
-    expect(floods).toEqual(["x: more than 10 lines in a second; it will be read more slowly from now on"]);
+    expect(floods).toEqual(["x: more than 10 lines in a second"]);
     await write("y\n".repeat(20));
     expect(lines).toHaveLength(11);
     expect(stream.isPaused()).toBe(true);
