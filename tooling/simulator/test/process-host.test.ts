@@ -235,7 +235,7 @@ describe("what a node prints", () => {
         fault: "flood",
         stream: "stdout",
         line: expect.any(String),
-        reason: "more than 100 lines in a second; it will be read more slowly from now on",
+        reason: "more than 100 lines in a second",
       },
     ]);
     expect(stage.happenings.filter((happening) => "from" in happening)).toHaveLength(1001);

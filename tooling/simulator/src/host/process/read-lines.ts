@@ -81,7 +81,7 @@ export function readLines(
     const now = clock.now();
     const readOn = gauge.count(lines, Buffer.byteLength(text), now);
     if (readOn === now) return;
-    if (!wasFlooding) reader.flood(lastLine, gauge.excess);
+    if (!wasFlooding) reader.flood(lastLine, `${gauge.excess}`);
     readable.pause();
     clock.schedule(readOn, () => {
       if (!reader.isDeaf()) readable.resume();
