@@ -114,7 +114,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
             </button>
             {isCurrent && shortfall !== null && (
               <button type="button" class="last-run" onClick={() => setPane("run")}>
-                <span class="bad">See its last run</span>
+                <span class="bad">See the last run</span>
                 {shortfall}
               </button>
             )}

@@ -32,7 +32,7 @@ export const steps: readonly Step[] = [
     title: "Say it back",
     text: [
       "A distributed system is a group of programs, called *nodes*, that work together by sending each other messages. This first system has a single node. *Clients* send it a text, and expect the same text back.",
-      "This node always answers “hello”. Have it return what it was sent: `request.echo`.",
+      'This node always answers “hello”. Replace `"hello"` with the text that it was sent: `request.echo`.',
     ],
     help: ["node.serve"],
     options: "-w echo --node-count 1 --time-limit 5 --rate 3",
@@ -76,11 +76,11 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Survive a partition",
     text: [
-      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a line to cut it.]",
+      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a connection to cut it.]",
       "Make `tell` retry until it gets a reply. `node.rpc` waits a second for one:",
     ],
     example: `try { await node.rpc(other, broadcast.broadcast, { message }); }
-catch { /* No reply came: call tell again. */ }`,
+catch { /* No reply: call tell again */ }`,
     help: ["node.rpc"],
     options: `${broadcast} 5 --at '2-6s cut n0 n3'`,
   },
@@ -90,7 +90,7 @@ catch { /* No reply came: call tell again. */ }`,
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
-      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then nobody needs to pass on `news`, so remove the loop from that handler.",
+      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then nobody needs to forward a number, so remove the loop in `node.on`.",
     ],
     help: ["node.peers", "message", "node.on"],
     options: `${large} --rate 50`,
@@ -100,7 +100,7 @@ catch { /* No reply came: call tell again. */ }`,
     challenge: "Broadcast",
     title: "Even fewer messages",
     text: [
-      "Now use a third fewer messages. Numbers may take longer to arrive.",
+      "Now the limit is 20 messages, but numbers may take longer to arrive.",
       "This node sends each number at once. Have `broadcast` push it to `waiting` instead. Put this above `node.serve`, and complete it:",
     ],
     example: `let waiting = [];
@@ -118,7 +118,7 @@ node.every(1000, () => {
     text: [
       "Clients add to a counter on three nodes. In the end, every node must know the total. They share `seq-kv`, a *store* with one value per key.",
       "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost.",
-      "`store.update` notices that and retries. Use it instead, and fill in the total:",
+      "`store.update` notices that and retries. Use it instead, and return the new total:",
     ],
     example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],

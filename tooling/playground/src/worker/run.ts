@@ -139,7 +139,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   const findings = page.findings.map(({ story, ...one }) => ({
     ...one,
     summary: say(one.summary),
-    story: inJavaScript({ ...story, others: story.others.slice(0, MOST_CASES) }, judged.run),
+    story: inJavaScript({ ...story, others: story.others.slice(0, MOST_CASES) }, order.code),
   }));
   const ofSteps = lines.ofStories(findings, judged.run);
   const [first, ...others] = findings;

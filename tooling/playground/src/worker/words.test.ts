@@ -46,7 +46,7 @@ test("who sends an emptied list again is told so", async () => {
       "waiting.length = 0;\n  });",
     ),
   );
-  expect(because).toContain("Had the list been emptied?");
+  expect(because).toContain("Does a retry send the list that you have emptied since?");
 });
 
 test("a change that returns nothing is told so, and nothing else is blamed", async () => {
@@ -110,6 +110,13 @@ test.each([
   const { headline, source } = await storyOf("3c", ({ solution }) => solution.replace(right, wrong));
   expect(headline).toBe(words);
   expect(source).toContain("node.rpc(");
+});
+
+test("a check of seen that comes after the add is asked about", async () => {
+  const late =
+    "seen.add(message);\nif (seen.has(message)) return;\nnode.send(neighbours[0], broadcast.broadcast, { message });";
+  const { because } = await storyOf("3b", ({ start }) => start.replace("seen.add(message);", late));
+  expect(because).toContain("Does it check seen after adding the number?");
 });
 
 test("a node that sends too many messages: the line that sends them is marked", async () => {

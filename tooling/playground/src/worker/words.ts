@@ -1,7 +1,5 @@
 /** Stories are told for nodes in any language. Here they are in the words of JavaScript, and of the lessons. */
-import type { Run, Story } from "@gossip-glomers/checkers";
-import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { carriesNothing } from "@gossip-glomers/report/why";
+import type { Story } from "@gossip-glomers/checkers";
 
 const WORDS: readonly (readonly [RegExp, string])[] = [
   [/\bnil\b/g, "null"],
@@ -31,9 +29,24 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export function inJavaScript(story: Story, run: Run): Story {
+/** Advice to do what the code seems to do already, and what to ask instead. */
+const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string])[] = [
+  [
+    /\.length\s*=\s*0|\.splice\(/,
+    /Send it again until a reply comes.*/,
+    "Does a retry send the list that you have emptied since? Start a new list instead: waiting = [].",
+  ],
+  [
+    /seen\.add\(.*?seen\.has\(.*?node\.send\(/s,
+    /A node that gets a value must tell the others\./,
+    "Does it check seen after adding the number? Then it never gets as far as node.send.",
+  ],
+];
+
+export function inJavaScript(story: Story, code: string): Story {
   const told = translated(story);
-  const because = told.because + emptied(story, run);
+  const slips = SLIPS.filter(([pattern]) => pattern.test(code));
+  const because = slips.reduce((text, [, advice, question]) => text.replace(advice, question), told.because);
   return { ...told, because, others: story.others.map(translated) };
 }
 
@@ -47,29 +60,4 @@ function translated<T extends Pick<Story, "headline" | "because" | "steps">>(sto
     because: say(story.because),
     steps: story.steps.map((step) => ({ ...step, sentence: say(step.sentence) })),
   };
-}
-
-/**
- * A message is copied when it is sent. Whoever empties the list that was in it, and sends that again, repeats nothing; but their code
- * looks as if it did.
- */
-function emptied({ steps }: Story, { messages }: Run): string {
-  const lost = messages.get(steps.find(({ role }) => role === "lost")?.message ?? -1);
-  if (lost === undefined) return "";
-  const type = typeOf(lost);
-  const empty = [...messages.values()].filter(
-    (one) =>
-      one.src === lost.src &&
-      one.dest === lost.dest &&
-      one.at > lost.at &&
-      typeOf(one) === type &&
-      carriesNothing(one.body) &&
-      printExactJson(one.body).includes("[]"),
-  );
-  if (empty.length === 0) return "";
-  return ` Later, ${lost.src} sent ${lost.dest} ${empty.length} “${type}” without any value. Had the list been emptied?`;
-}
-
-function typeOf({ body }: SendEvent): string {
-  return isExactRecord(body) ? String(body.type) : "";
 }
