@@ -33,7 +33,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
 const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string])[] = [
   [
     /\.length\s*=\s*0|\.splice\(/,
-    /Send it again until a reply comes.*/,
+    /(Send it again|Retry) until .*/,
     "Does a retry send the list that you have emptied since? Start a new list instead: waiting = [].",
   ],
   [
