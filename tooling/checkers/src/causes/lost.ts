@@ -53,8 +53,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const claims: Claim[] = [vain];
   if (after !== undefined) claims.push({ kind: "then answered", ...after, from, to, ...namesOf(fact) });
   else if (isCutOff) claims.push({ kind: "then silent", from, to, messages: [last.id] });
-  const isSync = (one: SendEvent) => typeOf(one) !== typeOf(last) && !knowledge.journal.requestOf(one);
-  const hasSync = later.some(isSync);
+  const hasSync = later.some((one) => typeOf(one) !== typeOf(last) && !knowledge.journal.requestOf(one));
   const advice =
     answer !== undefined
       ? "Retry until each node has acknowledged it."

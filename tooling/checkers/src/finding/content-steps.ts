@@ -5,7 +5,7 @@
 import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isError, mentions } from "../evidence/content.ts";
 import { type Arrival, isBetweenNodes, isService, Journal, typeOf } from "../evidence/journal.ts";
-import { MISSING, mayHold, unpacked } from "../evidence/store-calls.ts";
+import { MISSING, mayHold, storeCalls, unpacked } from "../evidence/store-calls.ts";
 import { bodyField, exchangeOf, isClient, type Run } from "../run/run.ts";
 import type { StoryStep } from "../story.ts";
 import { messageStep } from "./steps.ts";
@@ -16,9 +16,8 @@ export function contentStep(run: Run, message: SendEvent, key?: string): StorySt
   const { id, src, dest } = message;
   if (isClient(src) || isClient(dest)) return messageStep(run, message);
   const quoted = `${src} sends ${dest} ${contentIn(message, true) || `"${typeOf(message)}"`}`;
-  return messageStep(run, message, {
-    sentence: `${atService(run, message, key) ?? quoted}${fateOf(run, id)}`,
-  });
+  const sentence = `${atService(run, message, key) ?? quoted}${fateOf(run, id)}`;
+  return messageStep(run, message, { sentence });
 }
 
 /** `n1 asks lin-kv to set "log" to [1,8]`; null for messages between nodes. An answer repeats its request, so it can stand alone. */
@@ -29,8 +28,11 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
   const { type, key: place } = request.body;
   const [value, from, to] = ["value", "from", "to"].map((field) => valueIn(request, field));
   const name = typeof place === "number" ? `key ${place}` : said(place);
-  const change =
-    type === "cas" ? `from ${said(from, to, key)} to ${said(to, from, key)}` : `to ${said(value, null, key)}`;
+  const call = type === "cas" ? storeCalls(run).find((one) => one.request === request) : undefined;
+  // A cas that creates its key has a `from` that was never there.
+  const isNew = bodyField(request, "create_if_not_exists") === true && !call?.previous;
+  const old = type === "cas" && !isNew ? `from ${said(from, to, key)} ` : "";
+  const change = `${old}to ${said(value ?? to, old ? from : null, key)}`;
   if (request === message && type === "write") return `${src} writes ${said(value, null, key)} to ${name}`;
   if (request === message)
     return `${src} asks ${dest} ${type === "read" ? `for ${name}` : `to set ${name} ${change}`}`;
@@ -44,9 +46,8 @@ function atService(run: Run, message: SendEvent, key?: string): string | null {
 /** JSON in a string is shown parsed, unless that would hide something, such as a key that is there twice. */
 function valueIn(message: SendEvent, field: string) {
   const [raw, parsed] = [bodyField(message, field), unpacked(bodyField(message, field)) ?? null];
-  return typeof raw === "string" && printExactJson(parsed).length < raw.replace(/\s/g, "").length
-    ? raw
-    : parsed;
+  const hides = typeof raw === "string" && printExactJson(parsed).length < raw.replace(/\s/g, "").length;
+  return hides ? raw : parsed;
 }
 
 /** So much of a message fits into a step. */

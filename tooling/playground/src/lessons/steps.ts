@@ -118,7 +118,7 @@ node.every(1000, () => {
     text: [
       "Clients add to a counter on three nodes. In the end, every node must know the total. They share `seq-kv`, a *store* with one value per key.",
       "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost.",
-      "`store.update` notices that and retries. Use it instead, and return the new total:",
+      "`store.update` notices that and retries. Replace both lines of `add` with this, and compute the new total in place of the dots:",
     ],
     example: 'await store.update("total", (total = 0) => …);',
     help: ["store.update", "store.sync", "store.readOr"],

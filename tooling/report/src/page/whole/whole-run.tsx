@@ -200,7 +200,7 @@ function Tools({ tracks, span, cuts, followed, typed, follow, hint }: Props): JS
         In view: {counted(messages, "message")} between nodes, {counted(operations, "operation")}
         {followed !== null &&
           tracks.messages.length > 0 &&
-          `. In all, ${counted(followed.messages.size, "message")} had ${followed.text}`}
+          `. In all, ${counted(followed.messages.size, "message")} carried ${followed.text}`}
       </span>
       <span class="keys">
         {tracks.messages.some(({ isLost }) => isLost) && <span>red: lost</span>}
