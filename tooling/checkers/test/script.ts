@@ -56,12 +56,14 @@ export class Script {
       readonly error?: Datum;
       readonly exception?: OperationException;
       readonly reply?: Json;
+      /** Further fields of the request. */
+      readonly asked?: { readonly [field: string]: Json };
     },
   ): void {
     const client = `c${process}`;
     const index = this.#operations;
     this.#operations += 2;
-    const request = this.message(at, client, node, { type: f, msg_id: index / 2 + 1 });
+    const request = this.message(at, client, node, { type: f, msg_id: index / 2 + 1, ...ended.asked });
     const invoked: Operation = { index, time: at * MILLISECOND, type: "invoke", process, f, value };
     this.events.push({ kind: "op", at: invoked.time, op: invoked, client, node, request });
     const reply =

@@ -9,22 +9,17 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
-import type { Claim } from "../src/causes/claims.ts";
 import { judge } from "../src/results/judge.ts";
 import { runOfEvents } from "../src/run/run.ts";
 import type { Story } from "../src/story.ts";
 import { tooLong } from "./brevity.ts";
-import { falsified } from "./proofs/falsified.ts";
 import { heldFindings } from "./proofs/held.ts";
 import { languageOf } from "./proofs/languages.ts";
-import { isTrue } from "./proofs/proofs.ts";
-import type { Raw } from "./proofs/raw.ts";
 import { checkerOf } from "./recorded.ts";
 import { tell } from "./tell.ts";
 
 const STORIES = join(import.meta.dirname, "stories");
 const stories: Story[] = [];
-const made: { readonly claim: Claim; readonly raw: Raw }[] = [];
 
 describe.each(readdirSync(STORIES))("%s", (name) => {
   const directory = join(STORIES, name);
@@ -41,8 +36,7 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 
   test("claims nothing false", () => {
-    const { claims, raw, problems } = heldFindings(findings, events, languageOf(header.workload, events));
-    made.push(...claims.map((claim) => ({ claim, raw })));
+    const { problems } = heldFindings(findings, events, languageOf(header.workload, events));
     expect(problems).toEqual([]);
   });
 
@@ -85,16 +79,4 @@ test("no id or value is an object that cannot be printed", () => {
   );
   expect(ids.filter((id) => typeof id !== "number")).toEqual([]);
   expect(JSON.stringify(stories)).not.toMatch(/\[object |undefined|NaN/);
-});
-
-test("each check finds out what is false", () => {
-  const kinds = new Map<string, boolean>();
-  for (const { claim, raw } of made) {
-    if (kinds.get(claim.kind) === true) continue;
-    kinds.set(
-      claim.kind,
-      falsified(claim).some((one) => !isTrue(one, raw)),
-    );
-  }
-  expect([...kinds].filter(([, isFound]) => !isFound)).toEqual([]);
 });

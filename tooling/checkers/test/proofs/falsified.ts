@@ -8,6 +8,8 @@ export function falsified(claim: Claim): readonly Claim[] {
 }
 
 function changed(name: string, part: unknown): readonly unknown[] {
+  if (name === "oddity") return ["nonmonotonic-send", "empty-transaction-graph", "nothing-polled", "circle"];
+  if (name === "wrong") return [{ ...Object(part), found: "999" }];
   if (typeof part === "number") return [part + 1, 0];
   if (typeof part === "boolean") return [!part];
   if (Array.isArray(part) && name !== "messages") return [[...part, "n99"]];

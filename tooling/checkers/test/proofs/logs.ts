@@ -42,7 +42,21 @@ const mayOwn = (raw: Raw, node: string, send: RawSend): boolean =>
 const readers = (raw: Raw, node: string) => logsOf(raw).polls.filter(({ reply }) => reply.src === node);
 
 export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
-  odd: ({ oddity }) => oddity.length > 0,
+  odd: ({ oddity }, raw) => {
+    const { sends, polls } = logsOf(raw);
+    const polled = polls.flatMap((poll) =>
+      sends.flatMap((send) => (send.key === poll.key && shows(poll, send.value) ? { poll, send } : [])),
+    );
+    if (oddity === "empty-transaction-graph") return polled.length === 0;
+    if (oddity === "nothing-polled")
+      return polls.every(({ reply }) => Object.keys(reply.body.msgs).length === 0);
+    if (oddity === "circle") return polled.some(({ poll, send }) => poll.reply.sent < send.request.sent);
+    return sends.some(({ key, request, offset = END }, place) =>
+      sends
+        .slice(0, place)
+        .some((one) => one.key === key && one.request.src === request.src && (one.offset ?? -1) >= offset),
+    );
+  },
   "poll skipped": ({ client, ...it }, raw) =>
     pollsOf(raw, it.key).some(
       (poll) =>

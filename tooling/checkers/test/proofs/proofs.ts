@@ -7,6 +7,7 @@ import { ANSWER_PROOFS } from "./answers.ts";
 import { COMMON_PROOFS, SERVICE_PROOFS } from "./common.ts";
 import { COUNTER_PROOFS } from "./counters.ts";
 import { ECHO_PROOFS } from "./echoes.ts";
+import { falsified } from "./falsified.ts";
 import { FAULT_PROOFS } from "./faults.ts";
 import { ID_PROOFS } from "./ids.ts";
 import { KAFKA_PROOFS } from "./logs.ts";
@@ -40,9 +41,19 @@ export function isTrue<K extends Kind>(claim: ClaimOf<K>, raw: Raw): boolean {
   return proofs[kind](claim, raw);
 }
 
-/** The sentences that are false, with the data behind them. */
+/** The kinds whose check has rejected a falsified claim. */
+const tried = new Set<Kind>();
+
+/** Whether the check of a claim's kind can fail: it rejects this claim, or an earlier one, with one thing changed. */
+function canFail(claim: Claim, raw: Raw): boolean {
+  if (!tried.has(claim.kind) && falsified(claim).some((one) => !isTrue(one, raw))) tried.add(claim.kind);
+  return tried.has(claim.kind);
+}
+
+/** The sentences that are false or whose check cannot fail, with the data behind them. */
 export function falseAmong(claims: readonly Claim[], raw: Raw): readonly string[] {
-  return claims.flatMap((claim) =>
-    isTrue(claim, raw) ? [] : `${sentenceOf(claim)} ${JSON.stringify(claim)}`,
-  );
+  return claims.flatMap((claim) => {
+    const flaw = !isTrue(claim, raw) ? "" : canFail(claim, raw) ? null : "Its check cannot fail: ";
+    return flaw === null ? [] : `${flaw}${sentenceOf(claim)} ${JSON.stringify(claim)}`;
+  });
 }
