@@ -193,7 +193,10 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
   "client reported": ({ node, text }, raw) => {
     // "It must be an array" for "/value in the body must be array"
     const wordsOf = (some: string) => some.toLowerCase().replace(/^it (is )?|…$|\ban? /g, "");
-    return isEnded(raw, node, ({ op }) => wordsOf(op.exception?.message ?? "").includes(wordsOf(text)));
+    const words = wordsOf(text);
+    return (
+      words !== "" && isEnded(raw, node, ({ op }) => wordsOf(op.exception?.message ?? "").includes(words))
+    );
   },
   "answered too late": ({ node, type, time }, raw) =>
     isEnded(raw, node, ({ op, reply }) => {

@@ -36,7 +36,10 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
     ),
   "refused to echo": ({ node, text }, raw) =>
     answered(raw).some(
-      ({ request, reply }) => (reply?.src ?? request.dest) === node && begins(text, request.body.echo),
+      ({ request, reply }) =>
+        (reply?.src ?? request.dest) === node &&
+        reply?.body.type !== "echo_ok" &&
+        begins(text, request.body.echo),
     ),
   "has the same number": (claim, raw) => {
     const other = raw.message(claim, 0);
