@@ -71,7 +71,7 @@ export function storedLater(logs: Logs, entry: Entry): Cause | undefined {
   if (put === undefined || reply === undefined || put.request.id < reply) return undefined;
   const { node, service, request } = put;
   const claim = { kind: "stored later", node, service, ...named(entry), messages: [request.id] } as const;
-  return cause(claim, "Wait for the cas, and answer with the offset that it got.");
+  return cause(claim, "Store the message first, and answer with the offset that it got.");
 }
 
 /** Changes after which something else came to the same place. */
