@@ -4,13 +4,13 @@ export function server(node) {
   const seen = new Set();
 
   node.serve(broadcast, {
-    topology({ topology }) {},
-
     broadcast({ message }) {
       seen.add(message);
     },
     read() {
       return { messages: [...seen] };
     },
+    // Not needed in this step.
+    topology() {},
   });
 }

@@ -4,12 +4,13 @@ export function server(node) {
   const seen = new Set();
 
   node.serve(broadcast, {
-    topology({ topology }) {},
-
-    broadcast({ message }) {},
-
+    broadcast({ message }) {
+      // Remember the number here.
+    },
     read() {
       return { messages: [...seen] };
     },
+    // Not needed in this step.
+    topology() {},
   });
 }

@@ -5,9 +5,6 @@ export function server(node) {
   let neighbours = [];
 
   node.serve(broadcast, {
-    topology({ topology }) {
-      neighbours = topology[node.id];
-    },
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
@@ -17,6 +14,10 @@ export function server(node) {
     },
     read() {
       return { messages: [...seen] };
+    },
+    // Called once, at the start: who is next to whom.
+    topology({ topology }) {
+      neighbours = topology[node.id];
     },
   });
 }

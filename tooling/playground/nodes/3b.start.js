@@ -5,14 +5,15 @@ export function server(node) {
   let neighbours = [];
 
   node.serve(broadcast, {
-    topology({ topology }) {
-      neighbours = topology[node.id];
-    },
     broadcast({ message }) {
       seen.add(message);
     },
     read() {
       return { messages: [...seen] };
+    },
+    // Called once, at the start: who is next to whom.
+    topology({ topology }) {
+      neighbours = topology[node.id];
     },
   });
 }

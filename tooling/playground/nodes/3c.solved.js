@@ -13,9 +13,6 @@ export function server(node) {
   }
 
   node.serve(broadcast, {
-    topology({ topology }) {
-      neighbours = topology[node.id];
-    },
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
@@ -23,6 +20,10 @@ export function server(node) {
     },
     read() {
       return { messages: [...seen] };
+    },
+    // Called once, at the start: who is next to whom.
+    topology({ topology }) {
+      neighbours = topology[node.id];
     },
   });
 }

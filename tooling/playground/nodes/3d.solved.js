@@ -1,34 +1,27 @@
-import { broadcast, message } from "@gossip-glomers/protocol";
-
-const news = message("news");
+import { broadcast } from "@gossip-glomers/protocol";
 
 export function server(node) {
   const seen = new Set();
 
-  // From another node.
-  node.on(news, ({ number }) => {
-    seen.add(number);
-    return {};
-  });
+  async function tell(other, message) {
+    try {
+      await node.rpc(other, broadcast.broadcast, { message });
+    } catch {
+      tell(other, message);
+    }
+  }
 
   node.serve(broadcast, {
-    topology() {},
-
-    // From a client.
-    broadcast({ message }) {
+    broadcast({ message }, { src }) {
       seen.add(message);
+      // The node that sent it tells the others, too.
+      if (node.peers.includes(src)) return;
       for (const other of node.peers) tell(other, message);
     },
     read() {
       return { messages: [...seen] };
     },
+    // Not needed in this step.
+    topology() {},
   });
-
-  async function tell(other, number) {
-    try {
-      await node.rpc(other, news, { number });
-    } catch {
-      tell(other, number);
-    }
-  }
 }

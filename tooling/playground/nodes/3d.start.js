@@ -1,33 +1,29 @@
-import { broadcast, message } from "@gossip-glomers/protocol";
-
-// Nodes send each other news. Only clients send broadcast.
-const news = message("news");
+import { broadcast } from "@gossip-glomers/protocol";
 
 export function server(node) {
   const seen = new Set();
   let neighbours = [];
 
-  function tell(to, number) {
-    node.rpc(to, news, { number }).catch(() => tell(to, number));
+  async function tell(other, message) {
+    try {
+      await node.rpc(other, broadcast.broadcast, { message });
+    } catch {
+      tell(other, message);
+    }
   }
 
-  node.on(news, ({ number }) => {
-    if (seen.has(number)) return {};
-    seen.add(number);
-    for (const other of neighbours) tell(other, number);
-    return {};
-  });
-
   node.serve(broadcast, {
-    broadcast({ message }) {
+    broadcast({ message }, { src }) {
+      if (seen.has(message)) return;
       seen.add(message);
       for (const other of neighbours) tell(other, message);
     },
-    topology({ topology }) {
-      neighbours = topology[node.id];
-    },
     read() {
       return { messages: [...seen] };
+    },
+    // Called once, at the start: who is next to whom.
+    topology({ topology }) {
+      neighbours = topology[node.id];
     },
   });
 }

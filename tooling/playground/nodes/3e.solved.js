@@ -1,10 +1,9 @@
-import { broadcast, message } from "@gossip-glomers/protocol";
-
-const news = message("news");
+import { broadcast, message as messageType } from "@gossip-glomers/protocol";
 
 export function server(node) {
   const seen = new Set();
   let waiting = [];
+  const news = messageType("news"); // Holds a list of numbers.
 
   async function tell(other, numbers) {
     try {
@@ -14,29 +13,26 @@ export function server(node) {
     }
   }
 
-  node.every(900, () => {
+  node.every(1000, () => {
     if (waiting.length === 0) return;
     for (const other of node.peers) tell(other, waiting);
     waiting = [];
   });
 
-  // From another node.
-  node.on(news, ({ numbers }) => {
-    for (const number of numbers) seen.add(number);
-    return {};
-  });
-
   node.serve(broadcast, {
-    topology() {},
-
-    // From a client.
     broadcast({ message }) {
       seen.add(message);
       waiting.push(message);
     },
-
     read() {
       return { messages: [...seen] };
     },
+    // Not needed in this step.
+    topology() {},
+  });
+
+  // Called when news arrives from another node.
+  node.on(news, ({ numbers }) => {
+    for (const number of numbers) seen.add(number);
   });
 }

@@ -1,17 +1,21 @@
-import { broadcast, message } from "@gossip-glomers/protocol";
-
-const news = message("news");
+import { broadcast, message as messageType } from "@gossip-glomers/protocol";
 
 export function server(node) {
   const seen = new Set();
+  let waiting = [];
+  const news = messageType("news"); // Holds a list of numbers.
 
-  function tell(to, numbers) {
-    node.rpc(to, news, { numbers }).catch(() => tell(to, numbers));
+  async function tell(other, numbers) {
+    try {
+      await node.rpc(other, news, { numbers });
+    } catch {
+      tell(other, numbers);
+    }
   }
 
-  node.on(news, ({ numbers }) => {
-    for (const number of numbers) seen.add(number);
-    return {};
+  node.every(1000, () => {
+    if (waiting.length === 0) return;
+    // Send the list here.
   });
 
   node.serve(broadcast, {
@@ -19,9 +23,15 @@ export function server(node) {
       seen.add(message);
       for (const other of node.peers) tell(other, [message]);
     },
-    topology() {},
     read() {
       return { messages: [...seen] };
     },
+    // Not needed in this step.
+    topology() {},
+  });
+
+  // Called when news arrives from another node.
+  node.on(news, ({ numbers }) => {
+    for (const number of numbers) seen.add(number);
   });
 }

@@ -37,7 +37,7 @@ const SLOW: Hardship = {
 
 const HARDSHIPS: { readonly [step: string]: Hardship } = { "3d": CUT, "3e": CUT, "4": SLOW };
 
-export const SEEDS = [1, 2];
+const SEEDS = [1, 2];
 
 export function examOf({ id, options }: Step): readonly ExamRun[] {
   const official = SEEDS.map((seed) => ({ options: argsOf(id), seed, hardship: null }));

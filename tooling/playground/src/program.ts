@@ -29,5 +29,7 @@ export const programRuns: Runs = {
 export function whenProgramChanges(tell: (version: string) => void): () => void {
   const events = new EventSource("/changes");
   events.onmessage = ({ data }) => tell(String(data));
+  // A run is tried, and says that the server has gone. The browser connects again by itself when it is back.
+  events.onerror = () => tell("none");
   return () => events.close();
 }

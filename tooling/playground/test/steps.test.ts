@@ -10,7 +10,7 @@ inBrowser("a node fails, a solution is accepted by the official run, and the nex
   const { page, errors } = await open(`${ADDRESS}#3b`);
   await said(page, /4 of 5 nodes never heard of/).waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await page.locator(".grade", { hasText: "Solved. This node passes the official run" }).waitFor();
+  await page.locator(".grade", { hasText: "Solved. This node passes the challenge’s own test" }).waitFor();
   await said(page, /^Solved/).waitFor({ state: "attached" });
   await page.getByRole("button", { name: "(slowest)" }).click();
   await page.locator(".way", { hasText: /everywhere after \d+ ms/ }).waitFor();
@@ -101,20 +101,33 @@ inBrowser("a fast node that loses values in a cut: the run that shows it is ther
   expect(errors).toEqual([]);
 });
 
-inBrowser("what was solved stays solved, and an official run is shown once", async () => {
-  const { page, errors } = await open(`${ADDRESS}#3a`);
-  await page.getByRole("button", { name: "Show a solution" }).click();
-  await page.locator(".grade", { hasText: "Solved." }).waitFor();
-  // Enough for the short run, but not for the official one.
-  await page.locator(".cm-line", { hasText: "seen.add(message);" }).click();
-  await page.keyboard.press("Home");
-  await page.keyboard.insertText("if (seen.size < 50) ");
-  const settings = (text: string) => page.locator(".account header", { hasText: text }).waitFor();
-  await settings("20 s");
-  await page.locator(".steps button", { hasText: "3a" }).locator(".tick-mark").waitFor();
-  await page.keyboard.press("Control+z");
-  await page.locator(".cm-content").click();
-  await page.keyboard.type(" ");
-  await settings("10 s");
-  expect(errors).toEqual([]);
-});
+inBrowser(
+  "a step is solved even if it is left early, stays solved, and shows an official run once",
+  async () => {
+    const { page, errors } = await open(`${ADDRESS}#3a`);
+    // From outside, the click might come after the official runs have ended.
+    await page.evaluate(() => {
+      new MutationObserver((_, observer) => {
+        if (document.querySelector(".grade") === null) return;
+        observer.disconnect();
+        document.querySelector<HTMLElement>(".steps button:nth-child(2)")?.click();
+      }).observe(document.body, { childList: true, subtree: true });
+    });
+    await page.getByRole("button", { name: "Show a solution" }).click();
+    await page.getByRole("heading", { name: "Tell the others" }).waitFor();
+    await page.locator(".steps button", { hasText: "3a" }).locator(".tick-mark").click();
+    await page.locator(".grade", { hasText: "Solved." }).waitFor();
+    // Enough for the short run, but not for the official one.
+    await page.locator(".cm-line", { hasText: "seen.add(message);" }).click();
+    await page.keyboard.press("Home");
+    await page.keyboard.insertText("if (seen.size < 50) ");
+    const settings = (text: string) => page.locator(".account header", { hasText: text }).waitFor();
+    await settings("20 s");
+    await page.locator(".steps button", { hasText: "3a" }).locator(".tick-mark").waitFor();
+    await page.keyboard.press("Control+z");
+    await page.locator(".cm-content").click();
+    await page.keyboard.type(" ");
+    await settings("10 s");
+    expect(errors).toEqual([]);
+  },
+);

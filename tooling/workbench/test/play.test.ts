@@ -66,6 +66,7 @@ test.skipIf(!hasBrowser)("runs a program on disk, and again when it changes", as
   expect(await statusOf(address, { "Content-Type": "text/plain" })).toBe(404);
   play.kill("SIGINT");
   expect((await play.finished).code).toBe(0);
+  await page.locator(".account h1", { hasText: "glomers play has ended" }).waitFor();
 });
 
 test("begins with the step of a workload in which the network breaks", async () => {

@@ -7,6 +7,7 @@ import { kept } from "../kept.ts";
 import { limitsBefore } from "../lessons/limits.ts";
 import { solutionOf, startOf } from "../lessons/nodes.ts";
 import { type Step, stepOf, steps } from "../lessons/steps.ts";
+import { cutIn } from "../options.ts";
 import { Runner } from "../runner.ts";
 import { loadTools, type Tools, whenRead } from "../texts.ts";
 import { useWork, type Work } from "../work.ts";
@@ -107,7 +108,13 @@ export function App({ start, work: first, known }: Props): JSX.Element {
         <Actions work={work} step={step} open={open} />
       </header>
       <main class={`bench shows-${pane}`}>
-        <Lesson step={step} go={goTo} isSolved={isStepSolved} limits={limits}>
+        <Lesson
+          step={step}
+          go={goTo}
+          isSolved={isStepSolved}
+          limits={limits}
+          isCut={cutIn(work.options) !== null}
+        >
           <div class="onward">
             <button type="button" class="primary" onClick={() => setPane("code")}>
               See the code
@@ -201,7 +208,7 @@ export function App({ start, work: first, known }: Props): JSX.Element {
 
 /** What a good run is worth, for those who do not see it. */
 function spoken(exam: Exam | null): string {
-  if (exam?.failed != null) return `The run is valid, but not the official one: ${exam.failed.why}`;
+  if (exam?.failed != null) return `The run is valid, but the challenge’s own test fails: ${exam.failed.why}`;
   return exam !== null && exam.passed === exam.of ? "Solved." : "The run is valid.";
 }
 

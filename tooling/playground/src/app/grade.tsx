@@ -1,6 +1,5 @@
 /** What the official runs say of the node, above the story of the run that is shown. */
 import type { JSX } from "preact";
-import { SEEDS } from "../exam.ts";
 import { nextOf, type Step } from "../lessons/steps.ts";
 import { Tick } from "./tick.tsx";
 import type { Exam, Failed } from "./use-exam.ts";
@@ -19,8 +18,8 @@ interface Props {
 }
 
 const OFFICIAL = {
-  when: "In the official run",
-  reason: "The short run went well, but not this one, the official run.",
+  when: "In the challenge’s own test",
+  reason: "The short run went well, but not this longer one, the challenge’s own test.",
 };
 
 export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): JSX.Element {
@@ -52,7 +51,7 @@ export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): 
     return (
       <p class="grade">
         <span>
-          Now the official run, longer and with more requests: {passed} of {of} done
+          The short run went well. Now the challenge’s own, longer test: {passed} of {of} runs done
         </span>
       </p>
     );
@@ -63,7 +62,7 @@ export function Grade({ exam, step, isGood, isFailed, go, see, leave }: Props): 
         <b class="good">
           <Tick /> Solved.
         </b>{" "}
-        This node passes the official run with {SEEDS.length} seeds.
+        This node passes the challenge’s own test.
         {!isGood && " The run below asks more of it."}
       </span>
       {next !== null && (

@@ -13,6 +13,8 @@ interface Props {
   readonly go: (step: Step) => void;
   readonly isSolved: (step: Step) => boolean;
   readonly limits: readonly Limit[];
+  /** Whether the network breaks in the run, so that nothing is measured. */
+  readonly isCut: boolean;
   /** Whether people run a program of their own: then nothing is said of our first node, nor of what nodes can use here. */
   readonly isOwnProgram?: boolean;
   /** What stands below the task. */
@@ -21,7 +23,15 @@ interface Props {
 
 const TABS = ["Task", "Reference", "Messages"] as const;
 
-export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, children }: Props): JSX.Element {
+export function Lesson({
+  step,
+  go,
+  isSolved,
+  limits,
+  isCut,
+  isOwnProgram = false,
+  children,
+}: Props): JSX.Element {
   const [tab, show] = useState<(typeof TABS)[number]>("Task");
   const section = useRef<HTMLElement>(null);
   const last = useRef(step);
@@ -70,7 +80,9 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
         </nav>
       </div>
       {tab === "Task" && siblings.length > 1 && title}
-      {tab === "Task" && <Task step={step} limits={limits} go={go} isOwnProgram={isOwnProgram} />}
+      {tab === "Task" && (
+        <Task step={step} limits={limits} isCut={isCut} go={go} isOwnProgram={isOwnProgram} />
+      )}
       {tab === "Task" && children}
       {tab === "Reference" && <Reference step={step} />}
       {tab === "Messages" && <Messages step={step} />}
@@ -78,7 +90,13 @@ export function Lesson({ step, go, isSolved, limits, isOwnProgram = false, child
   );
 }
 
-function Task({ step, limits, go, isOwnProgram = false }: Omit<Props, "isSolved" | "children">): JSX.Element {
+function Task({
+  step,
+  limits,
+  isCut,
+  go,
+  isOwnProgram = false,
+}: Omit<Props, "isSolved" | "children">): JSX.Element {
   const demonstration = steps.find(({ id }) => id === "3c");
   return (
     <>
@@ -107,6 +125,7 @@ function Task({ step, limits, go, isOwnProgram = false }: Omit<Props, "isSolved"
               )}
             </li>
           ))}
+          {isCut && <li>These limits do not apply while the network is cut.</li>}
         </ul>
       )}
       {step === steps[0] && !isOwnProgram && demonstration !== undefined && (

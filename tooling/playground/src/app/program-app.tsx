@@ -93,11 +93,14 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
           go={go}
           isSolved={() => false}
           limits={isCurrent && told !== null ? told.limits : limitsBefore(step.id)}
+          isCut={cutIn(work.options) !== null}
           isOwnProgram
         />
         <section class="program" aria-label="Program">
           <h2>{program.name}</h2>
-          <p>It runs again whenever its files change.</p>
+          <p>
+            It runs again whenever its files change. If it is for another challenge, choose that at the top.
+          </p>
           {command !== undefined && (
             <>
               <p>The command that repeats the last run:</p>

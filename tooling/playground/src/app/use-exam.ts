@@ -30,6 +30,15 @@ export interface Failed {
 export function useExam(makeRunner: () => Runner, work: Work, shown: Shown | null): Exam | null {
   const runner = useRef<Runner | null>(null);
   const [exam, set] = useState<Exam | null>(null);
+  const now = useRef(work.step);
+  now.current = work.step;
+  const underWay = useRef<AbortController | null>(null);
+  const restart = (): AbortController => {
+    underWay.current?.abort();
+    runner.current?.cancel();
+    underWay.current = new AbortController();
+    return underWay.current;
+  };
   const isOf = (one: Exam | null): boolean =>
     one !== null && one.step === work.step && one.code === work.code;
   const isOver = isOf(exam) && (exam?.failed != null || exam?.passed === exam?.of);
@@ -43,12 +52,9 @@ export function useExam(makeRunner: () => Runner, work: Work, shown: Shown | nul
     const step = stepOf(work.step);
     if (!isGood || isOver || isSolved(work) || step === null) return;
     runner.current ??= makeRunner();
-    let isWanted = true;
-    void take(runner.current, step, work.code, (now) => isWanted && set(now));
-    return () => {
-      isWanted = false;
-      runner.current?.cancel();
-    };
+    void take(runner.current, step, work.code, restart().signal, set);
+    // Who goes on to another step gets the tick all the same.
+    return () => void (now.current === step.id && restart());
   }, [isGood, work.step, work.code]);
 
   // One that was given up is no longer under way.
@@ -57,17 +63,23 @@ export function useExam(makeRunner: () => Runner, work: Work, shown: Shown | nul
   return { step: work.step, code: work.code, passed: 1, of: 1, failed: null, limits: [] };
 }
 
-async function take(runner: Runner, step: Step, code: string, tell: (exam: Exam) => void): Promise<void> {
+async function take(
+  runner: Runner,
+  step: Step,
+  code: string,
+  signal: AbortSignal,
+  tell: (exam: Exam) => void,
+): Promise<void> {
   const runs = examOf(step);
   let exam: Exam = { step: step.id, code, passed: 0, of: runs.length, failed: null, limits: [] };
   tell(exam);
   for (const run of runs) {
     const work = { step: step.id, code, options: run.options, seed: run.seed };
     const order = await runner.prepare(work);
-    if ("text" in order) return;
+    if ("text" in order || signal.aborted) return;
     const began = performance.now();
     const outcome = await runner.run({ ...order, isExam: true });
-    if (outcome === null) return;
+    if (outcome === null || signal.aborted) return;
     const why = shortfallOf(outcome);
     const cause = missedIn(outcome)?.because ?? "";
     const isValid = "data" in outcome && outcome.data.valid === true;

@@ -7,19 +7,22 @@ interface Words {
   readonly missed: (value: string) => string;
 }
 
-/** Maelstrom measures until when some read still missed a number, which may be long before or after the last node had it. */
+/**
+ * Maelstrom measures until when some read still missed a number, which may be long before or after the last node had it. It calls that
+ * latency, but on this page the word stands for the delay of the network.
+ */
 export const limitWords: { readonly [measure in MeasureName]?: Words } = {
   "msgs/op": {
     limit: (most) => `under ${most} messages between nodes per operation (client request)`,
     missed: (value) => `${value} messages per operation`,
   },
   "median latency": {
-    limit: (most) => `median latency under ${most} (until a number is in every read)`,
-    missed: (value) => `The median latency is ${value}`,
+    limit: (most) => `half of the numbers show in every read within ${most}`,
+    missed: (value) => `Half of the numbers took ${value} or more to show in every read`,
   },
   "max latency": {
-    limit: (most) => `maximum latency under ${most}`,
-    missed: (value) => `The maximum latency is ${value}`,
+    limit: (most) => `all of them within ${most}`,
+    missed: (value) => `The slowest number took ${value} to show in every read`,
   },
 };
 

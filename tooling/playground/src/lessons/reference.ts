@@ -11,7 +11,7 @@ export const reference: readonly Entry[] = [
   {
     name: "node.serve",
     call: "(workload, handlers)",
-    says: "Answers each kind of request that clients of a workload make.",
+    says: "Answers each kind of request that clients make. A handler gets the request, and then `{ src }`, the name of its sender. It returns the reply: an object, or nothing.",
     example: "node.serve(echo, {\n  echo({ echo }) { return { echo }; },\n});",
   },
   {
@@ -37,8 +37,7 @@ export const reference: readonly Entry[] = [
     name: "node.on",
     call: "(type, handler)",
     says: "Answers messages of one type. What the handler returns is the answer.",
-    example:
-      "node.on(news, ({ numbers }) => {\n  for (const number of numbers) seen.add(number);\n  return {};\n});",
+    example: "node.on(news, ({ numbers }) => {\n  for (const number of numbers) seen.add(number);\n});",
   },
   { name: "node.id", call: "", says: "The name of this node, such as n0.", example: "`${node.id}-${count}`" },
   {

@@ -16,7 +16,7 @@ const FAULTS: { readonly [step: string]: RegExp } = {
   "3a": /never showed the number \d+, although it was acknowledged/,
   "3b": /never heard of \d+/,
   "3c": /never heard of \d+/,
-  "3d": /messages per operation; the limit is 30/,
+  "3d": /messages per operation; the limit is 30\. 80 of the 178 operations added a value/,
   "3e": /messages per operation; the limit is 20.* Each message carried one value/,
   "4": /but the adds sum to/,
   "5a": /offset/,
@@ -63,6 +63,19 @@ test.each(["3d", "3e"])(
     expect(await shortfall({ step: id, code: solutionOf(step), options, seed }, { isExam: true })).toBeNull();
   },
 );
+
+test("step 3e is solved by doing what its text says to its first node", async () => {
+  const step = stepOf("3e");
+  if (step === null) throw new Error("there is no step 3e");
+  const work = freshWork(step);
+  const code = work.code
+    .replace(/for .*\[message\]\);/, "waiting.push(message);")
+    .replace(
+      "// Send the list here.",
+      "for (const other of node.peers) tell(other, waiting);\nwaiting = [];",
+    );
+  expect(await shortfall({ ...work, code })).toBeNull();
+});
 
 test("a counter that syncs before it reads and writes still loses adds, and does not solve step 4", async () => {
   const step = stepOf("4");

@@ -31,8 +31,8 @@ export const steps: readonly Step[] = [
     challenge: "Echo",
     title: "Say it back",
     text: [
-      "A distributed system is a group of programs, called *nodes*, that work together by sending each other messages. This first system has a single node. *Clients* send it a text, and expect the same text back.",
-      'This node always answers “hello”. Replace `"hello"` with the text that it was sent: `request.echo`.',
+      "A distributed system is a group of programs, called *nodes*, that work together by sending each other messages. This first system has a single node, n0. *Clients* (c1, c2 and so on) send it a text, and expect the same text back.",
+      'This node always answers “hello”. Replace `"hello"` with the text that it was sent: `request.echo`. Your code runs as you type.',
     ],
     help: ["node.serve"],
     options: "-w echo --node-count 1 --time-limit 5 --rate 3",
@@ -43,7 +43,7 @@ export const steps: readonly Step[] = [
     title: "Never the same id twice",
     text: [
       "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while it is cut off from the others, as n0 is here for two seconds. This is called a *partition*.",
-      "This node counts: 1, 2, 3. So do the other two. What does a node know that no other node has?",
+      "This node counts: 1, 2, 3. So do the other two. But each has a name of its own, `node.id`. Make that part of the id.",
     ],
     help: ["node.id"],
     options: "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --at '1-3s cut n0'",
@@ -53,8 +53,8 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Remember every number",
     text: [
-      "Clients send your node numbers, one at a time: `broadcast`. Others ask for all the numbers so far: `read`.",
-      "This node acknowledges every number and remembers none. `seen` is the place for them: `seen.add(message)`.",
+      "Clients give your node numbers with `broadcast`, one at a time, in the field `message`. With `read`, they ask for all the numbers so far.",
+      "This node *acknowledges* every number: it replies “ok” when `broadcast` returns. But it remembers none. Add each one to the set `seen`.",
     ],
     help: ["node.serve"],
     options: `${broadcast} 1`,
@@ -64,10 +64,11 @@ export const steps: readonly Step[] = [
     challenge: "Broadcast",
     title: "Tell the others",
     text: [
-      "Now there are five nodes. A client gives each number to only one of them, and soon all five must have it.",
-      "This node keeps each number to itself. It should pass it on to each of its `neighbours`, a list of names. They do the same, so first check that the number is not in `seen` yet. Otherwise it goes round for ever.",
+      "Now there are five nodes. A client gives each number to only one of them. After a pause at the end of the run, all five must have it.",
+      "This node keeps each number to itself. Pass it on to each name in the list `neighbours`. They do the same, so return at once if the number is in `seen` already. Otherwise it goes round for ever.",
     ],
-    example: "node.send(name, broadcast.broadcast, { message });",
+    example: `// Sends that node a broadcast request, as a client would.
+node.send(name, broadcast.broadcast, { message });`,
     help: ["node.send"],
     options: `${broadcast} 5`,
   },
@@ -77,7 +78,7 @@ export const steps: readonly Step[] = [
     title: "Survive a partition",
     text: [
       "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [Drag the partition to move it, or click a connection to cut it.]",
-      "Make `tell` retry until it gets a reply. `node.rpc` waits a second for one:",
+      "Make `tell` retry. In place of `node.send`, use `node.rpc`, which throws if no reply comes within a second:",
     ],
     example: `try { await node.rpc(other, broadcast.broadcast, { message }); }
 catch { /* No reply: call tell again */ }`,
@@ -90,9 +91,9 @@ catch { /* No reply: call tell again */ }`,
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Going from neighbour to neighbour is slow, and most messages bring nothing new.",
-      "Have `broadcast` tell all other nodes, `node.peers`, directly. Then nobody needs to forward a number, so remove the loop in `node.on`.",
+      "Tell all other nodes directly: loop over `node.peers`, not `neighbours`. A number that came from a peer then needs no passing on. `src` is the sender’s name, so skip the loop if `node.peers` includes it.",
     ],
-    help: ["node.peers", "message", "node.on"],
+    help: ["node.peers", "node.serve"],
     options: `${large} --rate 50`,
   },
   {
@@ -100,14 +101,9 @@ catch { /* No reply: call tell again */ }`,
     challenge: "Broadcast",
     title: "Even fewer messages",
     text: [
-      "Now the limit is 20 messages, but numbers may take longer to arrive.",
-      "This node sends each number at once. Have `broadcast` push it to `waiting` instead. Put this above `node.serve`, and complete it:",
+      "Now the limit is 20 messages, but numbers may take longer to arrive. So collect them, and send many in one message.",
+      "`tell` now takes a list. Have `broadcast` push each number to `waiting` instead of sending it. `node.every` runs once a second: there, send `waiting` to all peers, then start a new list with `waiting = []`.",
     ],
-    example: `let waiting = [];
-node.every(1000, () => {
-  if (waiting.length === 0) return;
-  // Send waiting to all peers, then start a new list.
-});`,
     help: ["node.every", "node.rpc", "node.on"],
     options: `${large} --rate 100`,
   },
@@ -116,11 +112,11 @@ node.every(1000, () => {
     challenge: "Counter",
     title: "Count every add",
     text: [
-      "Clients add to a counter on three nodes. In the end, every node must know the total. They share `seq-kv`, a *store* with one value per key.",
+      "Clients add amounts to a counter on three nodes. In the end, every node must know the total. The nodes share `seq-kv`, a *store*: a small database with one value per key.",
       "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost.",
-      "`store.update` notices that and retries. Replace both lines of `add` with this, and compute the new total in place of the dots:",
+      "`store.update` notices that and retries. Give it a function from the old total to the new one, in place of both lines of `add`:",
     ],
-    example: 'await store.update("total", (total = 0) => …);',
+    example: 'await store.update("total", (total = 0) => /* new total */);',
     help: ["store.update", "store.sync", "store.readOr"],
     options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 80 --recovery 5",
   },

@@ -23,10 +23,20 @@ import type { Limit, Order } from "./outcome.ts";
 const REASONS: {
   readonly [measure in MeasureName]?: (run: Run, nodes: readonly string[]) => string | null;
 } = {
-  "msgs/op": whyMany,
+  "msgs/op": (run, nodes) => {
+    const why = whyMany(run, nodes);
+    return why === null ? null : `${shareOfBroadcasts(run)} ${why}`;
+  },
   "median latency": (run, nodes) => whyLong(run, nodes, "typical"),
   "max latency": (run, nodes) => whyLong(run, nodes, "slowest"),
 };
+
+/** Without it, the cost of a value seems to contradict the lower cost of an operation. */
+function shareOfBroadcasts({ history }: Run): string {
+  const requests = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
+  const broadcasts = requests.filter(({ f }) => f === "broadcast");
+  return `${broadcasts.length} of the ${requests.length} operations added a value.`;
+}
 
 export async function limitsOf(
   order: Order,

@@ -78,7 +78,14 @@ function watchHandlers(node: Node, code: string, watch: Watch): void {
     const start = typeof handler === "function" ? code.indexOf(String(handler)) : -1;
     // Libraries have handlers of their own.
     if (start < 0) return handler;
-    watch.handles(type, code.slice(0, start).split("\n").length);
+    const line = code.slice(0, start).split("\n").length;
+    watch.handles(type, line);
+    const check = (reply: unknown): void => {
+      if (reply === undefined || (typeof reply === "object" && reply !== null && !Array.isArray(reply)))
+        return;
+      const what = Array.isArray(reply) ? "a list" : String(reply);
+      watch.suspect(`\`${type}\` returned ${what}. Return an object, or nothing`, line);
+    };
     const get = (message: object, field: string | symbol): unknown => {
       // Whoever returns or prints a message has these looked for.
       const isOwn = typeof field === "string" && field !== "then" && field !== "toJSON";
@@ -88,7 +95,13 @@ function watchHandlers(node: Node, code: string, watch: Watch): void {
       }
       return Reflect.get(message, field);
     };
-    return (request, context) => handler(new Proxy(request, { get }), context);
+    return (request, context) => {
+      const reply = handler(new Proxy(request, { get }), context);
+      // The node gets the handler's own promise: another would settle later, and change the trace.
+      if (reply instanceof Promise) reply.then(check, () => {});
+      else check(reply);
+      return reply;
+    };
   };
   Object.assign(node, {
     on: (definition: Definition<object, object>, handler: AnyHandler) =>

@@ -59,12 +59,12 @@ export function server(node) {
 test("nodes that are flooded because a handler throws: the error is told, and what the message lacks", async () => {
   const step = stepOf("3e");
   if (step === null) throw new Error("there is no step 3e");
-  const code = solutionOf(step).replace("({ numbers })", "({ number })").replace("of numbers", "of number");
+  const code = solutionOf(step).replace("({ numbers })", "({ number })").replace("of numbers)", "of number)");
   const order = orderOf({ ...freshWork(step), code: code.replace("const number of", "const one of") });
   if ("text" in order) throw new Error(order.text);
   expect(await new Promise<Outcome>((done, fail) => run(order, done).then(done, fail))).toMatchObject({
     headline: "number is not iterable. news has no `number`; it has `numbers`",
-    line: 25,
+    line: 36,
   });
 });
 

@@ -70,7 +70,7 @@ test("messages that overtake each other are named, and the line that sends them 
 test("a value that was not kept: the handler that got it is marked, and not the answer that lacks it", async () => {
   expect(await storyOf("3a", ({ start }) => start)).toMatchObject({
     note: "0 came here, but n0 never showed it",
-    source: expect.stringContaining("broadcast({ message }) {}"),
+    source: expect.stringContaining("broadcast({ message }) {"),
   });
   expect(await storyOf("3e", ({ solution }) => solution.replace("seen.add(number)", "number"))).toMatchObject(
     {
@@ -83,13 +83,31 @@ test("a value that was not kept: the handler that got it is marked, and not the 
 test("a field that the message does not have is named, unless the run is good", async () => {
   expect(await storyOf("3a", ({ start }) => start.replace("{ message }", "{ number }"))).toMatchObject({
     headline: "broadcast has no `number`; it has `message`",
-    because: expect.stringMatching(/^It happened in line 9\. n0 never showed the number 0/),
+    because: expect.stringMatching(/^It happened in line 7\. n0 never showed the number 0/),
   });
   const optional = await storyOf("3a", ({ solution }) =>
     solution.replace("({ message })", "({ number, message })"),
   );
   expect(optional.note).toBeUndefined();
 });
+
+test.each([
+  [
+    "4",
+    "await store.update",
+    "return store.update",
+    /^`add` returned \d+\. Return an object, or nothing$/,
+    "add(",
+  ],
+  ["3a", "{ messages: [...seen] }", "[...seen]", /^`read` returned a list\./, "read("],
+])(
+  "in step %s, a reply that is no object is told at its handler",
+  async (id, right, wrong, words, handler) => {
+    const { note, source } = await storyOf(id, ({ solution }) => solution.replace(right, wrong));
+    expect(note).toMatch(words);
+    expect(source).toContain(handler);
+  },
+);
 
 test("an error that the code catches is told, if the run goes wrong", async () => {
   const greet = "const greet = async (to) => { try { await node.rpc(to); } catch {} };\n";
