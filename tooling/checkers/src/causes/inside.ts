@@ -89,7 +89,8 @@ export function patternAt({ knowledge, answers, all }: Missing, node: string): C
     knowledge.journal.to(node).flatMap(({ message }) => knowledge.facts.inRequest(message.id)),
   );
   const values = knowledge.facts.all.flatMap((fact) => (shown.has(fact) ? [] : fact.value));
-  if (values.length >= ENOUGH && shown.size >= ENOUGH && [...shown].every((fact) => given.has(fact)))
+  const isEnough = values.length >= ENOUGH && shown.size * values.length >= ENOUGH * ENOUGH;
+  if (isEnough && [...shown].every((fact) => given.has(fact)))
     return cause({ kind: "only its own", node }, "Does it keep what other nodes send it?");
   if (all.every(({ value }) => value % 32 === 31)) return { claims: [], advice: SIGN_BIT };
   const [earlier, number] = [Math.min(...values), Math.max(...values)];

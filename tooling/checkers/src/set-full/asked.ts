@@ -48,10 +48,12 @@ export function whyAskedForTooLittle(missing: Missing): Explanation | undefined 
 
 const positionsIn = perRun((run: Run): readonly Position[] => {
   const knowledge = Knowledge.of(run);
-  const byType = groupBy([...run.messages.values()].filter(isBetweenNodes), typeOf);
-  return [...byType.values()].flatMap((all) => {
+  const byType = [...groupBy([...run.messages.values()].filter(isBetweenNodes), typeOf)];
+  // Where nodes ignore all that they are told, each value that a node passes on is also the greatest that it knows.
+  const others = byType.filter(([, [first]]) => first !== undefined && !knowledge.isTelling(first));
+  return (others.length === byType.length ? [] : others).flatMap(([type, all]) => {
     const some = all.filter((_, place) => place % Math.ceil(all.length / MOST_COMPARED) === 0);
-    return positionAmong(knowledge, some) ?? [];
+    return positionAmong(knowledge, type, some) ?? [];
   });
 });
 
@@ -61,11 +63,8 @@ function numberIn(message: SendEvent, field: string): number | undefined {
 }
 
 /** What the numbers of one type of message mean, if anything. */
-function positionAmong(knowledge: Knowledge, sent: readonly SendEvent[]): Position | undefined {
-  const [first] = sent;
-  if (first === undefined || knowledge.isTelling(first)) return undefined;
-  const type = typeOf(first);
-  const fields = Object.keys(first.body ?? {}).filter((field) =>
+function positionAmong(knowledge: Knowledge, type: string, sent: readonly SendEvent[]): Position | undefined {
+  const fields = Object.keys(sent[0]?.body ?? {}).filter((field) =>
     sent.some((one) => numberIn(one, field) !== undefined),
   );
   if (fields.length === 0) return undefined;
@@ -96,7 +95,7 @@ function positionAmong(knowledge: Knowledge, sent: readonly SendEvent[]): Positi
   );
   const [best] = positions.sort((one, other) => other.right.length - one.right.length);
   const isSo = best && best.right.length >= NEARLY_ALL * cases.length && new Set(best.right).size >= ENOUGH;
-  return isSo === true ? best?.position : undefined;
+  return isSo ? best.position : undefined;
 }
 
 /** The values that a node knew at a moment. */
