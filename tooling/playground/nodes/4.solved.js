@@ -10,7 +10,7 @@ export function server(node) {
     },
 
     async read() {
-      // Without this, the answer may be out of date.
+      // seq-kv may answer from an old copy. This has it catch up.
       await store.sync();
       return { value: await store.readOr("total", 0) };
     },

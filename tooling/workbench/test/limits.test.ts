@@ -12,6 +12,6 @@ it("ends with the rows that it misses, by what, and why", async () => {
   const [ending = ""] = out.trimEnd().split("\n\n").slice(-1);
   expect(ending).toMatch(/^3d: not met\. Median latency \d+ ms; this must be less than 400 ms\./);
   expect(ending).toMatch(/^3e: not met\. 27\.\d+ messages per operation; this must be less than 20\.$/m);
-  expect(ending).toMatch(/^On average, each value cost 56 broadcast messages\. One per node is enough/m);
+  expect(ending).toMatch(/^On average, each value cost 56 broadcast messages\. One request per node/m);
   expect(ending).toMatch(/^Value \d+ took \d+ ms to reach all nodes: n\d+ received it after \d hops\.$/m);
 });

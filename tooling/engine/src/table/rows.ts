@@ -6,6 +6,8 @@ import { type Row, table } from "./table.ts";
 
 /** How a run is judged, and where seq-kv is kinder than Maelstrom's, changes nothing of what was asked for. */
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv"];
+/** Other workloads do not read these. */
+const OF_TRANSACTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
 /** The rows of a challenge page; those with faults added are ours. */
 export function rowsLike({ workload, nodes, options }: TraceHeader): readonly Row[] {
@@ -20,6 +22,7 @@ export function rowsLike({ workload, nodes, options }: TraceHeader): readonly Ro
 }
 
 function essence(workload: string, nodes: readonly string[], options: TraceHeader["options"]): string {
-  const entries = Object.entries(options).filter(([name]) => !IGNORED_OPTIONS.includes(name));
+  const ignored = [...IGNORED_OPTIONS, ...(/^(txn|kafka)/.test(workload) ? [] : OF_TRANSACTIONS)];
+  const entries = Object.entries(options).filter(([name]) => !ignored.includes(name));
   return JSON.stringify([workload, nodes, entries.sort(([one], [other]) => (one < other ? -1 : 1))]);
 }

@@ -125,8 +125,11 @@ function Task({
               )}
             </li>
           ))}
-          {isCut && <li>These limits do not apply while the network is cut.</li>}
         </ul>
+      )}
+      {limits.length > 0 && isCut && <p class="aside">These limits do not apply while the network is cut.</p>}
+      {!isCut && limits.some(({ measure }) => measure === "max latency") && (
+        <p class="aside">Timed until the last read that missed a number, not until it arrived.</p>
       )}
       {step === steps[0] && !isOwnProgram && demonstration !== undefined && (
         <p>

@@ -77,6 +77,15 @@ test("step 3e is solved by doing what its text says to its first node", async ()
   expect(await shortfall({ ...work, code })).toBeNull();
 });
 
+test("a list that is never emptied is told of, and not the time for which it is collected", async () => {
+  const step = stepOf("3e");
+  if (step === null) throw new Error("there is no step 3e");
+  const code = solutionOf(step).replace("    waiting = [];\n", "");
+  expect(await shortfall({ ...freshWork(step), code })).toMatch(
+    /n\d+ sent \d+ to n\d+ in \d messages\. Do nodes send again what has arrived already\?$/,
+  );
+});
+
 test("a counter that syncs before it reads and writes still loses adds, and does not solve step 4", async () => {
   const step = stepOf("4");
   const [slow] = step === null ? [] : examOf(step);

@@ -4,6 +4,7 @@ import {
   type Demand,
   figuresOf,
   inVirtualTime,
+  type Judged,
   type MeasureName,
   type Measures,
   parseTestArguments,
@@ -12,7 +13,6 @@ import {
   withUnit,
   wordsOf,
 } from "@gossip-glomers/engine";
-import type { TraceHeader } from "@gossip-glomers/history";
 import { whyLong, whyMany } from "@gossip-glomers/report/why";
 import { limitWords } from "../lessons/limits.ts";
 import { optionIn } from "../options.ts";
@@ -40,12 +40,13 @@ function shareOfBroadcasts({ history }: Run): string {
 
 export async function limitsOf(
   order: Order,
-  measures: Measures,
-  run: Run,
-  { nodes, workload }: TraceHeader,
+  { results, run, header, valid }: Judged,
 ): Promise<readonly Limit[]> {
+  const { nodes, workload } = header;
+  const measures: Measures = figuresOf(results);
   const limits: Limit[] = [];
-  const isWhole = optionIn(order.options, "--at") === null;
+  // A number that never arrived has no time.
+  const counts = valid === true && optionIn(order.options, "--at") === null;
   for (const demand of table.find(({ id }) => id === order.row)?.limit ?? []) {
     const { measure } = demand;
     const than = "than" in demand ? demand.than : await rivalFigure(order, demand);
@@ -60,11 +61,11 @@ export async function limitsOf(
     const bound = "than" in demand ? most : `the ${most} of step ${demand.lessThanRow}`;
     // "30; the limit is 30" would sound like a pass.
     const rule = value === than ? `you need less than ${bound}` : `the limit is ${bound}`;
-    const isMissed = isWhole && value >= than;
+    const isMissed = counts && value >= than;
     limits.push({
       measure,
       text: words.limit(most),
-      value: isWhole ? figure : null,
+      value: counts ? figure : null,
       shortfall: isMissed ? `${words.missed(figure)}; ${rule}.` : null,
       cause: (isMissed && workload === "broadcast" && REASONS[measure]?.(run, nodes)) || "",
     });

@@ -7,7 +7,12 @@ import { keyOf, type Note, type Told } from "./outcome.ts";
 
 export class Lines {
   /** Where each node's code was last, and when. */
-  readonly #places = new Map<string, { readonly line: number; readonly at: number }>();
+  readonly #places = new Map<
+    string,
+    { readonly line: number; readonly at: number; readonly before: number }
+  >();
+  /** By message, the line that ran before the one that sent it. */
+  readonly #before = new Map<number, number>();
   readonly #ofMessages = new Map<number, number>();
   /** Of requests, by who sent them and their number. */
   readonly #ofRequests = new Map<string, number>();
@@ -15,7 +20,9 @@ export class Lines {
   readonly #ofHandlers = new Map<string, number>();
 
   reached(node: Node, line: number): void {
-    if (node.initialised) this.#places.set(node.id, { line, at: node.runtime.now() });
+    if (!node.initialised) return;
+    const before = this.#places.get(node.id)?.line ?? line;
+    this.#places.set(node.id, { line, at: node.runtime.now(), before });
   }
 
   handles(type: string, line: number): void {
@@ -39,6 +46,7 @@ export class Lines {
           : undefined;
     if (line === undefined) return;
     this.#ofMessages.set(id, line);
+    if (place !== undefined) this.#before.set(id, place.before);
     if (msg_id !== undefined && place !== undefined) this.#ofRequests.set(`${src} ${msg_id}`, line);
   }
 
@@ -75,12 +83,21 @@ export class Lines {
     return { line, text: value ? `${value} came here, but ${node} never showed it` : step.sentence };
   }
 
-  /** The line that sent most requests, for a node that sends too many. */
-  busiest(run: Run): Note | null {
+  /** The line that sent most requests, for a node that sends too many. A helper only sends what it is told to, so its caller counts. */
+  busiest(run: Run, code: string): Note | null {
+    const texts = code.split("\n");
+    let helper: string | undefined;
+    const helpers = texts.map((text) => {
+      helper = /\bfunction (\w+)/.exec(text)?.[1] ?? helper;
+      return helper;
+    });
     const counts = new Map<number, number>();
     for (const { id, body } of run.messages.values()) {
-      const line = isExactRecord(body) && body.in_reply_to === undefined ? this.of(id) : null;
-      if (line !== null) counts.set(line, (counts.get(line) ?? 0) + 1);
+      const own = isExactRecord(body) && body.in_reply_to === undefined ? this.of(id) : null;
+      if (own === null) continue;
+      const before = this.#before.get(id) ?? own;
+      const line = new RegExp(`\\b${helpers[own - 1]}\\(`).test(texts[before - 1] ?? "") ? before : own;
+      counts.set(line, (counts.get(line) ?? 0) + 1);
     }
     const [[line, count] = []] = [...counts].sort(([, one], [, other]) => other - one);
     return line && count ? { line, text: `this line sent ${count.toLocaleString("en")} messages` } : null;

@@ -35,7 +35,7 @@ export interface Told {
 export interface Limit {
   readonly measure: MeasureName;
   readonly text: string;
-  /** Null where it does not count: the limits are for a network that is whole. */
+  /** Null where it does not count: the limits are for a valid run on a network that is whole. */
   readonly value: string | null;
   /** By how much it was missed; null if it was kept. */
   readonly shortfall: string | null;

@@ -1,7 +1,6 @@
 /** One run of a learner's node: simulated and judged by the engine, and told with the lines of the code. */
 import {
   type Ending,
-  figuresOf,
   inVirtualTime,
   OptionError,
   pageDataOf,
@@ -133,7 +132,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   if (ending.kind === "crashed") return crash(broken ?? ending.reason);
   const { judged } = ending;
   const page = pageDataOf(judged);
-  const limits = await limitsOf(order, figuresOf(ending.results), judged.run, judged.header);
+  const limits = await limitsOf(order, judged);
   const isGood = page.valid === true && limits.every(({ shortfall }) => shortfall === null);
   const note = isGood ? error.thrown : error.note;
   const findings = page.findings.map(({ story, ...one }) => ({
@@ -145,7 +144,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   const [first, ...others] = findings;
   const isChatty = limits.some(({ measure, shortfall }) => measure === "msgs/op" && shortfall !== null);
   const ofStory = page.valid === true || !first ? null : lines.markOf(first.story, ofSteps, judged.run);
-  const mark = page.valid === true && isChatty ? lines.busiest(judged.run) : ofStory;
+  const mark = page.valid === true && isChatty ? lines.busiest(judged.run, order.code) : ofStory;
   const data = {
     ...page,
     findings: first === undefined ? [] : [{ ...first, story: withError(first.story, note) }, ...others],

@@ -140,6 +140,20 @@ test("a check of seen that comes after the add is asked about", async () => {
 test("a node that sends too many messages: the line that sends them is marked", async () => {
   expect(await storyOf("3d", ({ start }) => start)).toMatchObject({
     note: "this line sent 6,400 messages",
-    source: expect.stringContaining("node.rpc("),
+    source: expect.stringContaining("of neighbours) tell("),
   });
+  const direct = await storyOf("3d", ({ start }) =>
+    start.replace(
+      "neighbours) tell(other, message)",
+      "neighbours)\nnode.send(other, broadcast.broadcast, { message })",
+    ),
+  );
+  expect(direct.source).toContain("node.send(");
+});
+
+test("a node that ignores the others is not said to ask for values by its greatest", async () => {
+  const { because } = await storyOf("3c", ({ solution }) =>
+    solution.replace("({ message }) {", "({ message }, { src }) {\nif (node.peers.includes(src)) return;"),
+  );
+  expect(because).toContain("Does it keep what other nodes send it?");
 });

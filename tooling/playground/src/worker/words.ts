@@ -17,6 +17,8 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     /Answer to the src of the request\..*/,
     "Nodes are called n0, n1 and so on. Loop over a list with for…of.",
   ],
+  [/ ?Maelstrom misses this: it checks the last read overall.*/, ""],
+  [/After a refusal, work out the new value again\./, "Is the new total the current one plus delta?"],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,

@@ -40,12 +40,14 @@ it("tells which messages a value costs", () => {
   const runWith = (bodies: readonly SendEvent["body"][]) =>
     runOfEvents([
       given,
-      ...bodies.map((body, id): SendEvent => ({ kind: "send", at: 0, id, src: "n0", dest: "n1", body })),
+      ...bodies.map(
+        (body, id): SendEvent => ({ kind: "send", at: 0, id, src: "n0", dest: `n${id + 1}`, body }),
+      ),
     ]);
   const tell = { type: "tell", msg_id: 1, values: [7] };
   const ok = { type: "ok", in_reply_to: 1 };
   expect(whyMany(runWith([tell, tell, tell, ok]), nodes)).toMatch(
-    /^On average, each value cost 3 tell and 1 ok messages\. One per node is enough/,
+    /^On average, each value cost 3 tell and 1 ok messages\. One request per node is enough/,
   );
   const idle = { type: "tell", msg_id: 2, from: "n0", values: [] };
   expect(whyMany(runWith([tell, idle, idle, ok]), nodes)).toMatch(

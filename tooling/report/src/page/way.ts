@@ -145,11 +145,16 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   const hasty = countHasty(run, requests);
   if (hasty >= requests.length * RARE)
     return `${cost}. ${hasty} of all ${requests.length} requests were sent again before a reply could arrive. Wait longer before you resend.`;
-  const others = nodes.length - 1;
+  const value = ways.values[Math.floor(values / 2)] ?? 0;
+  const tellings = ways.telling(value);
+  const pairs = countsOf(tellings, ({ src, dest }) => `${src} sent ${value} to ${dest}`);
+  const [pair, times] = greatest(pairs, ([, count]) => count) ?? [];
+  if (pair !== undefined && tellings.length >= 2 * pairs.length)
+    return `${cost}. ${pair} in ${times} messages. Do nodes send again what has arrived already?`;
   const isEachAlone = requests.every((request) => ways.toldIn(request).length === 1);
   // One value at a time, fewer messages cannot reach all nodes.
-  if (requests.length > values * others * (1 + RARE))
-    return `${cost}. One per node is enough. Do nodes pass on what the others already have?`;
+  if (requests.length > values * (nodes.length - 1) * (1 + RARE))
+    return `${cost}. One request per node is enough. Do nodes pass on what the others already have?`;
   if (isEachAlone) return `${cost}. Each message carried one value. Put several into one message.`;
   return `${cost}. Collect values for longer, so that more of them share a message.`;
 }

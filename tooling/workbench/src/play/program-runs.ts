@@ -2,7 +2,6 @@
 import { dirname } from "node:path";
 import { traceLines } from "@gossip-glomers/check";
 import {
-  figuresOf,
   OptionError,
   pageDataOf,
   parseTestArguments,
@@ -11,7 +10,7 @@ import {
   wordsOf,
 } from "@gossip-glomers/engine";
 import { limitsOf } from "@gossip-glomers/playground/limits";
-import type { PageData } from "@gossip-glomers/report";
+import type { Outcome } from "@gossip-glomers/playground/outcome";
 import { glomers } from "../run/own-name.ts";
 import { runCase } from "../run/run.ts";
 import { changed, fingerprint, watchedPath } from "../watch/program-files.ts";
@@ -23,17 +22,6 @@ export interface ProgramOrder {
   /** The challenge whose limits it is held against. */
   readonly row: string | null;
 }
-
-/** What the playground's own worker would answer; there no line of the code is known. */
-export type ProgramOutcome =
-  | {
-      readonly data: PageData;
-      readonly trace: string;
-      readonly lines: object;
-      readonly limits: Awaited<ReturnType<typeof limitsOf>>;
-      readonly error: null;
-    }
-  | { readonly headline: string; readonly because: string; readonly line: null };
 
 export class ProgramRuns {
   /** As it was typed. */
@@ -51,8 +39,8 @@ export class ProgramRuns {
     this.#whole = whole;
   }
 
-  /** @returns null if another run took its place */
-  async run(order: ProgramOrder): Promise<ProgramOutcome | null> {
+  /** @returns what the playground's own worker would answer, but without lines of code; null if another run took its place */
+  async run(order: ProgramOrder): Promise<Outcome | null> {
     const before = this.#current;
     const stop = new AbortController();
     before?.stop.abort("another run was asked for");
@@ -62,7 +50,7 @@ export class ProgramRuns {
     return outcome;
   }
 
-  async #perform(order: ProgramOrder, stop: AbortSignal): Promise<ProgramOutcome | null> {
+  async #perform(order: ProgramOrder, stop: AbortSignal): Promise<Outcome | null> {
     const { options: typed, seed } = order;
     const words = [...wordsOf(typed), "--bin", this.name];
     let options: TestOptions;
@@ -91,12 +79,7 @@ export class ProgramRuns {
       trace: traceLines(judged),
       lines: {},
       // Where another node's figures are the limit, there is none: only the page has that node.
-      limits: await limitsOf(
-        { ...order, code: "", rival: null, isExam: false },
-        figuresOf(judged.results),
-        judged.run,
-        judged.header,
-      ),
+      limits: await limitsOf({ ...order, code: "", rival: null, isExam: false }, judged),
       error: null,
     };
   }

@@ -67,6 +67,8 @@ it("knows rows without limits, and one that is held against another run", () => 
   expect(lines("-w echo --node-count 1 --time-limit 10")).toEqual(["1: met."]);
   expect(lines("-w echo --node-count 1 --time-limit 10", { valid: false })).toEqual(["1: not met."]);
   expect(lines("-w echo --node-count 1 --time-limit 9")).toEqual([]);
+  expect(lines("-w echo --node-count 1 --time-limit 10 --key-count 3")).toEqual(["1: met."]);
+  expect(lines(`${fifth} --key-count 3`)).toEqual([]);
   expect(lines(fifth)).toEqual([
     "5b: met.",
     "5c: valid. 12.3 messages per operation; this must be less than in your run of 5b.",
