@@ -129,7 +129,7 @@ function Task({
       )}
       {limits.length > 0 && isCut && <p class="aside">These limits do not apply while the network is cut.</p>}
       {!isCut && limits.some(({ measure }) => measure === "max latency") && (
-        <p class="aside">Timed until the last read that missed a number, not until it arrived.</p>
+        <p class="aside">Reads are only samples, so these times can be shorter than the picture’s.</p>
       )}
       {step === steps[0] && !isOwnProgram && demonstration !== undefined && (
         <p>

@@ -67,5 +67,17 @@ export function crash(reason: string): Stopped {
 function plain(error: string): string {
   return error
     .replace(/^(?:Type|Reference|Range|Syntax)?Error: /, "")
+    .replace(
+      /^node: a definition is needed.*/,
+      "Give a type of message, such as `broadcast.broadcast`, after the name",
+    )
+    .replace(
+      /^\w+: it must go to a node or service by its name; it was/,
+      "A message goes to one name, such as n1, not to",
+    )
+    .replace(
+      /^.*what the change returns must be JSON; it was NaN$/,
+      "The new value is NaN. A key is undefined at first: does `total` have the default `= 0`?",
+    )
     .replace(/^node is not defined$/, "`node` is known only inside `server`");
 }

@@ -17,7 +17,7 @@ import { Lines } from "./lines.ts";
 import { serverOf } from "./module.ts";
 import type { Order, Outcome, Stopped } from "./outcome.ts";
 import { crash, OwnError, stoppedBy, withError } from "./own-error.ts";
-import { inJavaScript, say } from "./words.ts";
+import { forCode, inJavaScript, say } from "./words.ts";
 
 /** So many turns of loops in one moment are more than any node needs between two messages. */
 const MOST_TURNS = 10_000_000;
@@ -111,7 +111,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
     const { headline, because, message } = floodOf(sent);
     halt({
       headline: isLate ? "The run takes too long." : headline,
-      because: `${because} That was after ${(event.at / 1e9).toFixed(1)} seconds of the run and ${sent.length} messages.`,
+      because: `${forCode(because, order.code)} That was after ${(event.at / 1e9).toFixed(1)} seconds of the run and ${sent.length} messages.`,
       line: message === null ? null : lines.of(message),
     });
   };

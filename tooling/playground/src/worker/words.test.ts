@@ -130,6 +130,19 @@ test.each([
   expect(source).toContain("node.rpc(");
 });
 
+test.each([
+  ["2", "`${node.id}-${count}`", "node.id", "Is the count part of the id?"],
+  ["3b", "broadcast.broadcast", "broadcast", "such as `broadcast.broadcast`"],
+  ["3c", "node.rpc", "node.send", "node.send does not throw when a message is lost."],
+  ["3c", "{\n      tell(other, message);", "{ /* Again */", "Is catch empty?"],
+  ["3b", "send(other", "send(neighbours", "A message goes to one name, such as n1, not to n"],
+  ["3e", "tell(other, waiting);", "{ tell(other, waiting); waiting = []; }", "emptied inside the loop?"],
+  ["4", "total = 0", "total", "does `total` have the default `= 0`?"],
+])("in step %s, %j became %j: the advice names that slip", async (id, right, wrong, words) => {
+  const { headline, because } = await storyOf(id, ({ solution }) => solution.replace(right, wrong));
+  expect(`${headline} ${because}`).toContain(words);
+});
+
 test("a check of seen that comes after the add is asked about", async () => {
   const late =
     "seen.add(message);\nif (seen.has(message)) return;\nnode.send(neighbours[0], broadcast.broadcast, { message });";

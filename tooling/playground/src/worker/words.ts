@@ -19,6 +19,8 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   ],
   [/ ?Maelstrom misses this: it checks the last read overall.*/, ""],
   [/After a refusal, work out the new value again\./, "Is the new total the current one plus delta?"],
+  [/Does a counter stand still, .*/, "Is the count part of the id? `${count}` works only between backticks."],
+  [/Does each send to all its neighbours\? .*/, "Does the loop send it to every node?"],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,
@@ -30,6 +32,9 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     "Use store.update: it starts over if another node has written.",
   ],
 ];
+
+/** As it is compiled, with nothing of its own in it but comments. */
+const EMPTY_CATCH = /\{\$caught\([$\w]+\);(\s|\/\*[^*]*\*\/|\/\/.*\n)*\}/;
 
 /** Advice to do what the code seems to do already, and what to ask instead. */
 const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string])[] = [
@@ -43,13 +48,32 @@ const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string]
     /A node that gets a value must tell the others\./,
     "Does it check seen after adding the number? Then it never gets as far as node.send.",
   ],
+  [
+    /try\s*\{[^}]*node\.send\(/,
+    /Send it again until .*/,
+    "node.send does not throw when a message is lost. Use await node.rpc.",
+  ],
+  [EMPTY_CATCH, /Send it again until .*/, "Is catch empty? Call tell again in there."],
+  [
+    EMPTY_CATCH,
+    /Does each node pass on what it hears .*?\?|Pass a value on only when it is new\./,
+    "Is tell called again outside of catch?",
+  ],
+  [
+    /for\s*\(.*\)\s*\{[^}]*waiting\s*=\s*\[\]/,
+    /Does the loop send it to every node\?/,
+    "Is waiting emptied inside the loop? Then only the first peer gets the numbers.",
+  ],
 ];
 
 export function inJavaScript(story: Story, code: string): Story {
   const told = translated(story);
+  return { ...told, because: forCode(told.because, code), others: story.others.map(translated) };
+}
+
+export function forCode(because: string, code: string): string {
   const slips = SLIPS.filter(([pattern]) => pattern.test(code));
-  const because = slips.reduce((text, [, advice, question]) => text.replace(advice, question), told.because);
-  return { ...told, because, others: story.others.map(translated) };
+  return slips.reduce((text, [, advice, question]) => text.replace(advice, question), because);
 }
 
 export const say = (text: string): string =>
