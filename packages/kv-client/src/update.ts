@@ -20,6 +20,7 @@ export async function update(
   { key, change, distinct }: { readonly key: Json; readonly change: Change; readonly distinct: boolean },
   refresh: Refresh,
 ): Promise<Json> {
+  if (typeof change !== "function") throw new TypeError("the change must be a function of the current value");
   const nothingDone = (error: unknown): never => {
     // Every compare-and-set so far was refused, and reading changes nothing.
     throw isIndefinite(error) ? RpcError.abort(`nothing was changed: ${error.message}`) : error;
