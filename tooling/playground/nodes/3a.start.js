@@ -7,9 +7,11 @@ export function server(node) {
     broadcast({ message }) {
       // Remember the number here.
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Not needed in this step.
     topology() {},
   });

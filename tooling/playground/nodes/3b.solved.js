@@ -12,9 +12,11 @@ export function server(node) {
         node.send(other, broadcast.broadcast, { message });
       }
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Called once, at the start: who is next to whom.
     topology({ topology }) {
       neighbours = topology[node.id];

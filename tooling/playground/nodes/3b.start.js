@@ -8,9 +8,11 @@ export function server(node) {
     broadcast({ message }) {
       seen.add(message);
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Called once, at the start: who is next to whom.
     topology({ topology }) {
       neighbours = topology[node.id];

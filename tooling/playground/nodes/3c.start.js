@@ -12,12 +12,15 @@ export function server(node) {
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
-      for (const other of neighbours) tell(other, message);
+      for (const other of neighbours) {
+        tell(other, message);
+      }
     },
+
     read() {
       return { messages: [...seen] };
     },
-    // Called once, at the start: who is next to whom.
+
     topology({ topology }) {
       neighbours = topology[node.id];
     },

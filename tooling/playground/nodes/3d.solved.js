@@ -18,9 +18,11 @@ export function server(node) {
       if (node.peers.includes(src)) return;
       for (const other of node.peers) tell(other, message);
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Not needed in this step.
     topology() {},
   });

@@ -16,12 +16,15 @@ export function server(node) {
     broadcast({ message }, { src }) {
       if (seen.has(message)) return;
       seen.add(message);
+      // 1. Return here if node.peers includes src, the sender.
+      // 2. Loop over node.peers instead: all other nodes.
       for (const other of neighbours) tell(other, message);
     },
+
     read() {
       return { messages: [...seen] };
     },
-    // Called once, at the start: who is next to whom.
+
     topology({ topology }) {
       neighbours = topology[node.id];
     },

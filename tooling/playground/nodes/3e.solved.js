@@ -24,9 +24,11 @@ export function server(node) {
       seen.add(message);
       waiting.push(message);
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Not needed in this step.
     topology() {},
   });

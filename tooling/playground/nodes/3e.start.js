@@ -15,17 +15,21 @@ export function server(node) {
 
   node.every(1000, () => {
     if (waiting.length === 0) return;
-    // Send the list here.
+    // 1. For each of node.peers, call tell(other, waiting).
+    // 2. After that loop, start a new list: waiting = [].
   });
 
   node.serve(broadcast, {
     broadcast({ message }) {
       seen.add(message);
+      // 3. Push the number to waiting instead of sending it.
       for (const other of node.peers) tell(other, [message]);
     },
+
     read() {
       return { messages: [...seen] };
     },
+
     // Not needed in this step.
     topology() {},
   });

@@ -10,7 +10,7 @@ export function server(node) {
     },
 
     async read() {
-      // seq-kv may answer from an old copy. This has it catch up.
+      // Without this, seq-kv may answer from an old copy.
       await store.sync();
       return { value: await store.readOr("total", 0) };
     },

@@ -49,7 +49,7 @@ inBrowser("a new story is read from its beginning, and stays in place while code
   await page.keyboard.type("\nnode.send(other");
   await page.locator('.cm-line.noted[data-note="other is not defined"]').waitFor();
   expect(await headline.textContent()).toContain("never heard");
-  expect(await page.locator(".took").textContent()).toMatch(/^Old result: line \d+ has an error$/);
+  expect(await page.locator(".mistake").textContent()).toMatch(/^Line \d+: other is not defined/);
   await page.keyboard.press("Control+End");
   await page.keyboard.type("try { broadcast.");
   await page.locator(".cm-tooltip-autocomplete", { hasText: "topology" }).waitFor();

@@ -128,9 +128,6 @@ function Task({
         </ul>
       )}
       {limits.length > 0 && isCut && <p class="aside">These limits do not apply while the network is cut.</p>}
-      {!isCut && limits.some(({ measure }) => measure === "max latency") && (
-        <p class="aside">Reads are only samples, so these times can be shorter than the picture’s.</p>
-      )}
       {step === steps[0] && !isOwnProgram && demonstration !== undefined && (
         <p>
           <button type="button" class="link" onClick={() => go(demonstration)}>

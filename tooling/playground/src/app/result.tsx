@@ -49,11 +49,6 @@ export function Result({
   // A new story is read from its beginning.
   useLayoutEffect(() => column.current?.scrollTo(0, 0), [story]);
   const picture = useMemo(() => (run === null ? null : pictureOf(run, nodes, seconds)), [run]);
-  let status = "";
-  if (mistake !== null) status = `Old result: line ${mistake.line} has an error`;
-  else if (isRunning) status = "Running";
-  else if (current?.run != null)
-    status = isReal ? `${seconds}\u00a0s in real time` : tookText(seconds, current.took);
   const number = (flag: string, label: string, unit: string, most: number): JSX.Element => (
     <label>
       {label}
@@ -84,7 +79,12 @@ export function Result({
             <button type="button" class="primary" title="Ctrl Enter" onClick={again}>
               Run
             </button>
-            <span class="took">{status}</span>
+            <span class="took">
+              {isRunning
+                ? "Running"
+                : current?.run != null &&
+                  (isReal ? `${seconds}\u00a0s in real time` : tookText(seconds, current.took))}
+            </span>
             {nodes.length > 1 && (
               <button type="button" class="quiet" onClick={() => set(cut === null ? first : null)}>
                 {cut === null ? "Cut the network" : "Heal the network"}
@@ -122,6 +122,14 @@ export function Result({
             </div>
           )}
         </div>
+        {mistake !== null && (
+          <p class="mistake">
+            <b class="bad">
+              Line {mistake.line}: {mistake.text}
+            </b>{" "}
+            Below is the result of your earlier code.
+          </p>
+        )}
       </div>
       <div class={`account ${mistake !== null || isOld ? "stale" : ""}`}>
         {isSlow ? (

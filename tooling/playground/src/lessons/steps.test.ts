@@ -64,16 +64,13 @@ test.each(["3d", "3e"])(
   },
 );
 
-test("step 3e is solved by doing what its text says to its first node", async () => {
+test("step 3e is solved by doing what the comments in its first node say", async () => {
   const step = stepOf("3e");
   if (step === null) throw new Error("there is no step 3e");
   const work = freshWork(step);
   const code = work.code
     .replace(/for .*\[message\]\);/, "waiting.push(message);")
-    .replace(
-      "// Send the list here.",
-      "for (const other of node.peers) tell(other, waiting);\nwaiting = [];",
-    );
+    .replace(/\/\/ 1\. .*/, "for (const other of node.peers) tell(other, waiting);\nwaiting = [];");
   expect(await shortfall({ ...work, code })).toBeNull();
 });
 

@@ -19,6 +19,20 @@ export class Lines {
   /** Where the handler of each type of message begins. */
   readonly #ofHandlers = new Map<string, number>();
 
+  readonly #texts: readonly string[];
+  /** By line, what a call of the last function declared above it looks like. */
+  readonly #calls: readonly (RegExp | undefined)[];
+
+  constructor(code: string) {
+    this.#texts = code.split("\n");
+    let call: RegExp | undefined;
+    this.#calls = this.#texts.map((text) => {
+      const name = /\bfunction (\w+)/.exec(text)?.[1];
+      if (name !== undefined) call = new RegExp(`\\b${name}\\(`);
+      return call;
+    });
+  }
+
   reached(node: Node, line: number): void {
     if (!node.initialised) return;
     const before = this.#places.get(node.id)?.line ?? line;
@@ -83,21 +97,21 @@ export class Lines {
     return { line, text: value ? `${value} came here, but ${node} never showed it` : step.sentence };
   }
 
-  /** The line that sent most requests, for a node that sends too many. A helper only sends what it is told to, so its caller counts. */
-  busiest(run: Run, code: string): Note | null {
-    const texts = code.split("\n");
-    let helper: string | undefined;
-    const helpers = texts.map((text) => {
-      helper = /\bfunction (\w+)/.exec(text)?.[1] ?? helper;
-      return helper;
-    });
+  /** The line to blame for a message that is one too many. A helper only sends what it is told to, so that is its caller. */
+  callerOf(message: number): number | null {
+    const own = this.of(message);
+    if (own === null) return null;
+    const before = this.#before.get(message) ?? own;
+    const called = this.#calls[own - 1];
+    return called?.test(this.#texts[before - 1] ?? "") ? before : own;
+  }
+
+  /** The line that sent most requests, for a node that sends too many. */
+  busiest(run: Run): Note | null {
     const counts = new Map<number, number>();
     for (const { id, body } of run.messages.values()) {
-      const own = isExactRecord(body) && body.in_reply_to === undefined ? this.of(id) : null;
-      if (own === null) continue;
-      const before = this.#before.get(id) ?? own;
-      const line = new RegExp(`\\b${helpers[own - 1]}\\(`).test(texts[before - 1] ?? "") ? before : own;
-      counts.set(line, (counts.get(line) ?? 0) + 1);
+      const line = isExactRecord(body) && body.in_reply_to === undefined ? this.callerOf(id) : null;
+      if (line !== null) counts.set(line, (counts.get(line) ?? 0) + 1);
     }
     const [[line, count] = []] = [...counts].sort(([, one], [, other]) => other - one);
     return line && count ? { line, text: `this line sent ${count.toLocaleString("en")} messages` } : null;

@@ -26,7 +26,7 @@ export class OwnError {
   /** @returns whether the code is wrong, and not only a message lost */
   caught(error: unknown): boolean {
     if (!(error instanceof TypeError || error instanceof ReferenceError)) return false;
-    const line = this.#quiet === null ? lineIn(error.stack ?? "") : null;
+    const line = this.#quiet === null ? blamedFor(error) : null;
     if (line !== null) this.#quiet = { line, text: plain(String(error)) };
     return true;
   }
@@ -42,6 +42,12 @@ export class OwnError {
     if (this.thrown === null || this.#quiet === null) return this.thrown ?? this.#quiet;
     return { line: this.thrown.line, text: `${this.thrown.text}. ${this.#quiet.text}` };
   }
+}
+
+/** A helper that sends to a wrong name was given it by its caller. */
+function blamedFor({ message, stack = "" }: Error): number | null {
+  const [line = null, caller = null] = stack.split("\n").flatMap((frame) => lineIn(frame) ?? []);
+  return message.includes("must go to a node") ? (caller ?? line) : line;
 }
 
 export function stoppedBy({ line, text }: Note): Stopped {
@@ -79,5 +85,6 @@ function plain(error: string): string {
       /^.*what the change returns must be JSON; it was NaN$/,
       "The new value is NaN. A key is undefined at first: does `total` have the default `= 0`?",
     )
+    .replace(/^\w+: a payload must be an object; it was/, "Send an object such as { message }, not")
     .replace(/^node is not defined$/, "`node` is known only inside `server`");
 }

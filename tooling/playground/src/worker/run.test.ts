@@ -64,7 +64,7 @@ test("nodes that are flooded because a handler throws: the error is told, and wh
   if ("text" in order) throw new Error(order.text);
   expect(await new Promise<Outcome>((done, fail) => run(order, done).then(done, fail))).toMatchObject({
     headline: "number is not iterable. news has no `number`; it has `numbers`",
-    line: 36,
+    line: 38,
   });
 });
 

@@ -36,7 +36,7 @@ const MOST_CASES = 10;
 
 /** @param stop ends the run at once: what it is told is the outcome */
 export async function run(order: Order, stop: (outcome: Stopped) => void): Promise<Outcome> {
-  const lines = new Lines();
+  const lines = new Lines(order.code);
   const began = performance.now();
   const sent: SendEvent[] = [];
   let [turns, since, events, refusals] = [0, 0, 0, 0];
@@ -112,7 +112,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
     halt({
       headline: isLate ? "The run takes too long." : headline,
       because: `${forCode(because, order.code)} That was after ${(event.at / 1e9).toFixed(1)} seconds of the run and ${sent.length} messages.`,
-      line: message === null ? null : lines.of(message),
+      line: message === null ? null : lines.callerOf(message),
     });
   };
   let ending: Ending;
@@ -144,7 +144,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
   const [first, ...others] = findings;
   const isChatty = limits.some(({ measure, shortfall }) => measure === "msgs/op" && shortfall !== null);
   const ofStory = page.valid === true || !first ? null : lines.markOf(first.story, ofSteps, judged.run);
-  const mark = page.valid === true && isChatty ? lines.busiest(judged.run, order.code) : ofStory;
+  const mark = page.valid === true && isChatty ? lines.busiest(judged.run) : ofStory;
   const data = {
     ...page,
     findings: first === undefined ? [] : [{ ...first, story: withError(first.story, note) }, ...others],

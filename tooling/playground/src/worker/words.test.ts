@@ -137,10 +137,23 @@ test.each([
   ["3c", "{\n      tell(other, message);", "{ /* Again */", "Is catch empty?"],
   ["3b", "send(other", "send(neighbours", "A message goes to one name, such as n1, not to n"],
   ["3e", "tell(other, waiting);", "{ tell(other, waiting); waiting = []; }", "emptied inside the loop?"],
+  ["3b", "{ message });", "message);", "Send an object such as { message }, not 0"],
+  ["3d", "if (node.peers", "if (!node.peers", "Is the check of src reversed?"],
+  ["4", "(total = 0) => total + delta", "delta", "the change must be a function"],
   ["4", "total = 0", "total", "does `total` have the default `= 0`?"],
 ])("in step %s, %j became %j: the advice names that slip", async (id, right, wrong, words) => {
   const { headline, because } = await storyOf(id, ({ solution }) => solution.replace(right, wrong));
   expect(`${headline} ${because}`).toContain(words);
+});
+
+test("a wrong name that a helper was given is told at the call", async () => {
+  const { headline, source } = await storyOf("3c", ({ solution }) =>
+    solution
+      .replace("tell(other, message);\n    }\n  }", "}\n}")
+      .replace("  tell(other, message)", "tell(message)"),
+  );
+  expect(headline).toBe("A message goes to one name, such as n1, not to 0");
+  expect(source).toContain("tell(message)");
 });
 
 test("a check of seen that comes after the add is asked about", async () => {

@@ -18,9 +18,9 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     "Nodes are called n0, n1 and so on. Loop over a list with for…of.",
   ],
   [/ ?Maelstrom misses this: it checks the last read overall.*/, ""],
-  [/After a refusal, work out the new value again\./, "Is the new total the current one plus delta?"],
-  [/Does a counter stand still, .*/, "Is the count part of the id? `${count}` works only between backticks."],
-  [/Does each send to all its neighbours\? .*/, "Does the loop send it to every node?"],
+  [/After a refusal, work out the new value again\./, "Does the function add delta to its own argument?"],
+  [/Does a counter stand still, .*/, "Is the count part of the id?"],
+  [/Does each send to all its neighbours\? .*/, "Is there a loop that sends it to each one?"],
   [/Was it not set yet\?/, "NaN arrives as null, too."],
   [
     /What keeps two nodes from making the same id\?|Does one node run into the other's range\?/,
@@ -53,6 +53,11 @@ const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string]
     /Send it again until .*/,
     "node.send does not throw when a message is lost. Use await node.rpc.",
   ],
+  [
+    /!\s*node\.peers\.includes/,
+    /A node that gets a value must tell the others\./,
+    "Is the check of src reversed? Numbers from clients must be passed on.",
+  ],
   [EMPTY_CATCH, /Send it again until .*/, "Is catch empty? Call tell again in there."],
   [
     EMPTY_CATCH,
@@ -61,7 +66,7 @@ const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string]
   ],
   [
     /for\s*\(.*\)\s*\{[^}]*waiting\s*=\s*\[\]/,
-    /Does the loop send it to every node\?/,
+    /Is there a loop that sends it to each one\?/,
     "Is waiting emptied inside the loop? Then only the first peer gets the numbers.",
   ],
 ];
