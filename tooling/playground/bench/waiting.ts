@@ -62,6 +62,7 @@ tell("open: the first run of one's own", 1500, await openings(await linkTo({ ...
 
 const page = await newPage();
 await open(page, "#3c");
+await page.getByRole("button", { name: "Settings" }).click();
 const times = await page.evaluate(async (count) => {
   const button = [...document.querySelectorAll("button")].find(
     ({ textContent }) => textContent === "Another seed",

@@ -87,6 +87,7 @@ inBrowser("a fast node that loses values in a cut: the run that shows it is ther
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = () => Object.assign(Worker.prototype, { postMessage });
   });
+  await page.getByRole("button", { name: "Settings" }).click();
   await page.getByRole("button", { name: "Another seed" }).click();
   const running = page.locator(".account", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();

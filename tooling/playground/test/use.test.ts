@@ -38,6 +38,7 @@ inBrowser("a new story is read from its beginning, and stays in place while code
   const result = page.locator(".result");
   await result.evaluate((one) => one.scrollTo(0, 300));
   expect(await result.evaluate(({ scrollTop }) => scrollTop)).toBe(300);
+  await page.getByRole("button", { name: "Settings" }).click();
   await page.getByRole("button", { name: "Another seed" }).click();
   await page.locator(".account header", { hasText: "seed 4" }).waitFor();
   expect(await result.evaluate(({ scrollTop }) => scrollTop)).toBe(0);

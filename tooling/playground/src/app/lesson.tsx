@@ -44,8 +44,9 @@ export function Lesson({
     section.current?.focus();
   }, [step]);
   const siblings = steps.filter(({ challenge }) => challenge === step.challenge);
-  // The task needs no tab while it is shown.
-  const tabs = TABS.filter((one) => (one === "Task" ? tab !== one : !isOwnProgram || one !== "Reference"));
+  const all = TABS.filter((one) => !isOwnProgram || one !== "Reference");
+  // Beside the task, one link leads to all help.
+  const tabs = tab === "Task" ? all.slice(1, 2) : all;
   const choose = (one: typeof tab): void => {
     show(one);
     if (one === "Task") section.current?.focus();

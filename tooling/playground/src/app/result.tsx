@@ -93,14 +93,6 @@ export function Result({
             <button
               type="button"
               class="quiet"
-              title="All chance in a run comes from a number, its seed. Another seed gives other requests at other times."
-              onClick={() => change({ seed: seed + 1 })}
-            >
-              Another seed
-            </button>
-            <button
-              type="button"
-              class="quiet"
               aria-expanded={hasSettings}
               onClick={() => showSettings(!hasSettings)}
             >
@@ -119,6 +111,12 @@ export function Result({
               {number("--latency", "Latency", "ms", 2000)}
               {number("--rate", "Requests", "per second", 1000)}
               {number("--time-limit", "Length", "s", 60)}
+              <p>
+                <button type="button" class="link" onClick={() => change({ seed: seed + 1 })}>
+                  Another seed
+                </button>{" "}
+                gives other requests at other times. The same seed gives the same ones.
+              </p>
             </div>
           )}
         </div>

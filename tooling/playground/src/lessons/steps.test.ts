@@ -79,7 +79,7 @@ test("a list that is never emptied is told of, and not the time for which it is 
   if (step === null) throw new Error("there is no step 3e");
   const code = solutionOf(step).replace("    waiting = [];\n", "");
   expect(await shortfall({ ...freshWork(step), code })).toMatch(
-    /n\d+ sent \d+ to n\d+ in \d messages\. Do nodes send again what has arrived already\?$/,
+    /n\d+ sent \d+ to n\d+ in \d messages\. Is waiting replaced by a new list after sending\?/,
   );
 });
 

@@ -111,7 +111,7 @@ node.send(neighbours[0], broadcast.broadcast, { message });`,
     title: "Count every add",
     text: [
       "Clients add to a counter on three nodes. In the end, every node must know the total. They share a small database, the *store* `seq-kv`.",
-      "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost. Replace both lines with `store.update`, which starts over if another node wrote first. This example adds 1:",
+      "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost. Replace both lines with `store.update`, which starts over if another node wrote first. Add `delta` instead of 1:",
     ],
     example: 'await store.update("total", (total = 0) => total + 1);',
     help: ["store.update", "store.sync", "store.readOr"],

@@ -18,6 +18,7 @@ import { limitWords } from "../lessons/limits.ts";
 import { optionIn } from "../options.ts";
 import { NO_WATCH, serverOf } from "./module.ts";
 import type { Limit, Order } from "./outcome.ts";
+import { forCode } from "./words.ts";
 
 /** Why a broadcast missed a limit. */
 const REASONS: {
@@ -67,7 +68,10 @@ export async function limitsOf(
       text: words.limit(most),
       value: counts ? figure : null,
       shortfall: isMissed ? `${words.missed(figure)}; ${rule}.` : null,
-      cause: (isMissed && workload === "broadcast" && REASONS[measure]?.(run, nodes)) || "",
+      cause: forCode(
+        (isMissed && workload === "broadcast" && REASONS[measure]?.(run, nodes)) || "",
+        order.code,
+      ),
     });
   }
   return limits;

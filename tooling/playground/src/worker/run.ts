@@ -67,7 +67,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
       if (!isOver) return;
       halt({
         headline: "This loop never ends.",
-        because: `Line ${line} ran about ${count.toLocaleString("en", { notation: "compact", compactDisplay: "long" })} times without a pause, so the run was stopped. End the loop, or await a timer inside it.`,
+        because: `Line ${line} ran about ${count.toLocaleString("en", { notation: "compact", compactDisplay: "long" })} times without a pause. End the loop, or await a timer inside it.`,
         line,
       });
     },

@@ -146,6 +146,13 @@ test.each([
   expect(`${headline} ${because}`).toContain(words);
 });
 
+test.each([
+  ["3d", /\/\/ 1\. .*/, "if (node.peers.includes(src)) return;", "Loop over node.peers."],
+  ["3e", /for .*\[message\]\);/, "waiting.push(message);", "Does node.every send the list yet?"],
+])("halfway through step %s, the advice is to go on", async (id, place, change, words) => {
+  expect((await storyOf(id, ({ start }) => start.replace(place, change))).because).toContain(words);
+});
+
 test("a wrong name that a helper was given is told at the call", async () => {
   const { headline, source } = await storyOf("3c", ({ solution }) =>
     solution

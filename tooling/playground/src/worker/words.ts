@@ -58,6 +58,22 @@ const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string]
     /A node that gets a value must tell the others\./,
     "Is the check of src reversed? Numbers from clients must be passed on.",
   ],
+  [
+    /node\.peers\.includes.*of neighbours/s,
+    /Does it ignore values from other nodes, or assume .*/,
+    "Does the loop still go over neighbours? Loop over node.peers.",
+  ],
+  [
+    /\bin node\.peers/,
+    /If one node tells all the others, [^.]*\./,
+    "For a list, use includes instead of in.",
+  ],
+  [/waiting\.push/, /A node that gets a value must tell the others\./, "Does node.every send the list yet?"],
+  [
+    /waiting\.push/,
+    /Do nodes send again what has arrived already\?/,
+    "Is waiting replaced by a new list after sending? Does broadcast still call tell?",
+  ],
   [EMPTY_CATCH, /Send it again until .*/, "Is catch empty? Call tell again in there."],
   [
     EMPTY_CATCH,
