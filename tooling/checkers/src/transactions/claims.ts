@@ -11,7 +11,7 @@ export const TRANSACTION_CLAIMS = {
   "read replaced": "{node} showed {got} in key {key} after {by} had confirmed a change to {value}.",
   half: (c: Of<"node" | "key" | "otherKey" | "otherValue"> & { readonly value: string }): string =>
     c.key === c.otherKey
-      ? `${c.node} showed half a transaction: a read of key ${c.key} has ${c.otherValue}, not ${c.value}.`
+      ? `${c.node} showed half a transaction: key ${c.key} with ${c.otherValue}, not ${c.value}.`
       : `${c.node} showed half a transaction: key ${c.otherKey} with ${c.otherValue}, but key ${c.key} without ${c.value}.`,
   "both wrote over": "{client} and {other} both read {got} from key {key}, and both changed it.",
   "each missed": "{client} and {other} missed each other's writes in keys {key} and {otherKey}.",
