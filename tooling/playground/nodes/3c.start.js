@@ -12,9 +12,7 @@ export function server(node) {
     broadcast({ message }) {
       if (seen.has(message)) return;
       seen.add(message);
-      for (const other of neighbours) {
-        tell(other, message);
-      }
+      for (const other of neighbours) tell(other, message);
     },
 
     read() {

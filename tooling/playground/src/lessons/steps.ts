@@ -111,11 +111,11 @@ node.send(neighbours[0], broadcast.broadcast, { message });`,
     title: "Count every add",
     text: [
       "Clients add to a counter on three nodes. In the end, every node must know the total. They share a small database, the *store* `seq-kv`.",
-      "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost. Replace both lines with `store.update`, which starts over if another node wrote first. Add `delta` instead of 1:",
+      "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost. Replace the body of `add` with `store.update`, which retries if another node wrote first. For example, this adds 1:",
     ],
     example: 'await store.update("total", (total = 0) => total + 1);',
     help: ["store.update", "store.sync", "store.readOr"],
-    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 80 --recovery 5",
+    options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 85 --recovery 5",
   },
   {
     id: "5a",

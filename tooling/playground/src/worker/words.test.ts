@@ -157,7 +157,7 @@ test("a wrong name that a helper was given is told at the call", async () => {
   const { headline, source } = await storyOf("3c", ({ solution }) =>
     solution
       .replace("tell(other, message);\n    }\n  }", "}\n}")
-      .replace("  tell(other, message)", "tell(message)"),
+      .replace(") tell(other, message)", ") tell(message)"),
   );
   expect(headline).toBe("A message goes to one name, such as n1, not to 0");
   expect(source).toContain("tell(message)");
