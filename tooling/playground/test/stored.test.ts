@@ -108,7 +108,9 @@ inBrowser(
     await because("only .zip, .tar and .tar.gz");
     await choose(page, "picture.png", "");
     await because("It holds no run");
+    expect(await page.locator(".lesson").isVisible()).toBe(false);
     await page.getByRole("button", { name: "Back to your node" }).click();
+    await page.locator(".code:focus").waitFor();
     await said(page, /echoed .* as "hello"/).waitFor({ state: "attached" });
 
     const [run = "", , other = ""] = runs;

@@ -91,7 +91,8 @@ export function App({ start, work: first, known }: Props): JSX.Element {
   };
   const close = (): void => {
     setDropped(null);
-    code.current?.focus();
+    // The code is hidden until the page has been drawn again.
+    requestAnimationFrame(() => code.current?.focus());
   };
   const others: readonly (readonly [name: string, code: string | null])[] = [
     ["Start again", startOf(step)],

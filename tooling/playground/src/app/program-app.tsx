@@ -99,7 +99,12 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
         <section class="program" aria-label="Program">
           <h2>{program.name}</h2>
           <p>
-            It runs again whenever its files change. If it is for another challenge, choose that at the top.
+            It runs again whenever you save a script or rebuild a compiled program. If it is for another
+            challenge, choose that at the top.
+          </p>
+          <p>
+            This is a short run. For the challenge’s own test, give the program to{" "}
+            <code>glomers challenges {step.id} --bin</code>.
           </p>
           {command !== undefined && (
             <>

@@ -132,7 +132,8 @@ export function Result({
       <div class={`account ${mistake !== null || isOld ? "stale" : ""}`}>
         {isSlow ? (
           <h1>
-            Running {nodes.length === 1 ? "1 node" : `${nodes.length} nodes`} for {seconds} seconds …
+            Running {nodes.length === 1 ? "1 node" : `${nodes.length} nodes`} for {isReal && "at least "}
+            {seconds} seconds …
           </h1>
         ) : (
           children

@@ -42,7 +42,7 @@ export const steps: readonly Step[] = [
     challenge: "Unique ids",
     title: "Never the same id twice",
     text: [
-      "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while it is cut off from the others, as n0 is here for two seconds. This is called a *partition*.",
+      "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while it is cut off from the others. This is called a *partition*.",
       "This node counts: 1, 2, 3. So do the other two. But each has a name of its own, `node.id`. Make that part of the id.",
     ],
     help: ["node.id"],
@@ -65,7 +65,7 @@ export const steps: readonly Step[] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
-      "This node keeps each number to itself. Pass it on to each of its `neighbours`. They do the same, so first return if the number is in `seen` already. Otherwise it goes round for ever.",
+      "This node keeps each number to itself. If `seen.has(message)`, return at once, or the number would go round for ever. Otherwise store it, and pass it on to each of the `neighbours`.",
     ],
     example: `// broadcast.broadcast is the type of request that clients send.
 node.send(neighbours[0], broadcast.broadcast, { message });`,
@@ -77,7 +77,7 @@ node.send(neighbours[0], broadcast.broadcast, { message });`,
     challenge: "Broadcast",
     title: "Survive a partition",
     text: [
-      "For four seconds, n0 and n3 are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [You can drag the partition, or click a connection to cut it.]",
+      "For a while, some nodes are cut off from the rest, and messages across this partition are lost. Every node must still get every number. [You can drag the partition, or click a connection to cut it.]",
       "In `tell`, replace `node.send` with `await node.rpc`, which throws if no reply comes within a second. Catch that error, and call `tell` again.",
     ],
     help: ["node.rpc"],
@@ -110,7 +110,7 @@ node.send(neighbours[0], broadcast.broadcast, { message });`,
     challenge: "Counter",
     title: "Count every add",
     text: [
-      "Clients add to a counter on three nodes. In the end, every node must know the total. They share a small database, the *store* `seq-kv`.",
+      "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. They share a small database, the *store* `seq-kv`.",
       "This node reads the total, then writes a larger one. If two nodes do that at once, one add is lost. Replace the body of `add` with `store.update`, which retries if another node wrote first. For example, this adds 1:",
     ],
     example: 'await store.update("total", (total = 0) => total + 1);',
