@@ -93,12 +93,19 @@ async function unpacked(files: readonly Named[]): Promise<Dropped> {
     try {
       await add(path, new Uint8Array(await file.arrayBuffer()));
     } catch (error) {
-      throw new Error(`${path} cannot be read: ${error instanceof Error ? error.message : error}.`);
+      throw new Error(`${path} cannot be read: ${reasonOf(error)}.`);
     }
   }
   // Files that were chosen together, or packed with `tar -C store/latest .`, are one run, though no folder is named.
   const isLoose = all.size > 1 && [...all.keys()].some((path) => !path.includes("/"));
   return isLoose ? new Map([...all].map(([path, bytes]) => [`run/${path}`, bytes])) : all;
+}
+
+/** The libraries only say where they stumbled: fflate with a numbered error, nanotar by reading past the end. */
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const isOfLibrary = error instanceof RangeError || ("code" in error && !(error instanceof DOMException));
+  return isOfLibrary ? `it seems to be incomplete or damaged (${error.message})` : error.message;
 }
 
 /** A long trace is compressed in several pieces, of which the browser's own stream would take only the first. */

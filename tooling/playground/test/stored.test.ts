@@ -95,7 +95,9 @@ inBrowser(
     await choose(page, "history.edn", "(nothing <b>of</b> the kind)");
     await because("history.edn, line 1");
     await choose(page, "run.zip", zipSync({ "history.edn": Buffer.from(history) }).subarray(0, 50));
-    await because("run.zip cannot be read");
+    await because("run.zip cannot be read: it seems to be incomplete");
+    await choose(page, "run.tar", execFileSync("tar", ["c", "-C", CORPUS, "echo/012"]).subarray(0, 1600));
+    await because("run.tar cannot be read: it seems to be incomplete");
     // `tar czf latest.tgz store/latest` packs what Maelstrom has there.
     const folder = mkdtempSync(join(tmpdir(), "link-"));
     symlinkSync("20260101T000000", join(folder, "latest"));

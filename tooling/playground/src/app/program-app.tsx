@@ -1,4 +1,5 @@
 /** The page over a program on disk: the same lessons, network and stories, and in place of the editor what is run. */
+import { quoted } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Dropped } from "../dropped.ts";
@@ -102,10 +103,8 @@ export function ProgramApp({ program, first, start }: Props): JSX.Element {
             It runs again whenever you save a script or rebuild a compiled program. If it is for another
             challenge, choose that at the top.
           </p>
-          <p>
-            This is a short run. For the challenge’s own test, give the program to{" "}
-            <code>glomers challenges {step.id} --bin</code>.
-          </p>
+          <p>This is a short run. To see whether the challenge is solved:</p>
+          <pre>{`glomers challenges ${step.id} --bin ${quoted(program.name)}`}</pre>
           {command !== undefined && (
             <>
               <p>The command that repeats the last run:</p>
