@@ -1,3 +1,5 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { eachInput, limits } from "./each-input.ts";
 
@@ -16,10 +18,18 @@ test("an input whose reader never comes back is named", () => {
   );
 });
 
+/** What earlier tests left behind would hide what an input takes, if it were freed meanwhile. */
+function collectGarbage(): void {
+  setFlagsFromString("--expose-gc");
+  // Buffers are freed in the background; a second collection waits for that.
+  runInNewContext("gc(); gc();");
+}
+
 test.each<[string, () => unknown]>([
   ["bytes", () => new Uint8Array(40 * 2 ** 20)],
   ["values", () => Array.from({ length: 4_000_000 }, (_, index) => index)],
 ])("an input for which %s are taken that it has not is named", (_, take) => {
+  collectGarbage();
   const kept: unknown[] = [];
   const attempt = (number: number): void => {
     if (number === 2) kept.push(take());
