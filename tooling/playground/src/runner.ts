@@ -105,7 +105,7 @@ export class Runner implements Runs {
 }
 
 const tooLong = (patience: number): Outcome => ({
-  headline: "The run takes too long.",
+  headline: "The run took too long.",
   because: `There was no answer within ${patience / 1000} seconds, so the run was ended.`,
   line: null,
 });

@@ -53,7 +53,7 @@ inBrowser("the page goes on after a node that floods the network, and after one 
   );
   const noted = page.locator(".cm-line.noted");
   const note = (text: string) => page.locator(`.cm-line.noted[data-note*="${text}"]`);
-  await note("drown in messages").waitFor();
+  await note("too many messages").waitFor();
   expect(await noted.textContent()).toContain("for (;;)");
   await page.goto(`${ADDRESS}${await faulty('Promise.reject(new Error("lost"));')}`);
   await note("rejected promise").waitFor();
@@ -73,7 +73,7 @@ inBrowser("an rpc that gets no reply and has no catch is marked, with advice", a
   const work = freshWork(step);
   const code = work.code.replace("node.send(", "await node.rpc(");
   const { page } = await open(`${ADDRESS}${await linkTo({ ...work, code })}`);
-  await page.locator(".account", { hasText: /did not reply to “broadcast”.*Catch the error/ }).waitFor();
+  await page.locator(".account", { hasText: /No reply to “broadcast” came.*Catch the error/ }).waitFor();
   await page.locator(".cm-line.noted", { hasText: "node.rpc(" }).waitFor();
 });
 

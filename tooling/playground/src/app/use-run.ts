@@ -95,7 +95,7 @@ export function useRun(
     };
     if ("text" in order) {
       const { line, text } = order;
-      return give({ headline: text, because: `It is in line ${line}.`, line, isUnfinished: true }, 0);
+      return give({ headline: text, because: `It is on line ${line}.`, line, isUnfinished: true }, 0);
     }
     setRunning(true);
     last.current.isBusy = true;

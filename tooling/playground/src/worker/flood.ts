@@ -34,12 +34,13 @@ export function floodOf(messages: readonly SendEvent[]): Flood {
     };
   }
   const requests = new Map<string, Sendings>();
-  for (const { id, src, body } of between) {
+  for (const { id, src, dest, body } of between) {
     const { msg_id: _, ...content } = isExactRecord(body) ? body : {};
     if (content.in_reply_to !== undefined) continue;
     const key = JSON.stringify(content, (_, value) => (typeof value === "bigint" ? String(value) : value));
     const same = requests.get(key) ?? {
       isEmpty: carriesNothing(body),
+      isToNode: /^n\d/.test(dest),
       count: 0,
       senders: new Set(),
       last: id,
@@ -48,13 +49,15 @@ export function floodOf(messages: readonly SendEvent[]): Flood {
     requests.set(key, { ...same, count: same.count + 1, last: id });
   }
   const [most] = [...requests].sort(([, one], [, other]) => other.count - one.count);
-  const headline = "The nodes drown in messages.";
-  if (most === undefined) return { headline, because: "", message: null };
-  const [content, { isEmpty, count, senders, last }] = most;
+  const headline = "The nodes send too many messages.";
+  if (most === undefined || most[1].count === 1)
+    return { headline, because: "", message: most?.[1].last ?? null };
+  const [content, { isEmpty, isToNode, count, senders, last }] = most;
   const whom = senders.size === 1 ? "one node" : `${senders.size} different nodes`;
   const isOnceEach = count <= senders.size * (senders.size - 1);
   let doubt = "";
-  if (isEmpty) doubt = " It carries no value. If nothing is waiting, send nothing.";
+  if (!isToNode) doubt = " Does the code ask the store again and again without a pause?";
+  else if (isEmpty) doubt = " It carries no value. If nothing is waiting, send nothing.";
   else if (senders.size > 1 && isOnceEach)
     doubt = " If one node tells all the others, they need not pass it on.";
   else if (senders.size > 1)
@@ -72,6 +75,7 @@ function fieldOf(body: SendEvent["body"] | undefined, name: string): unknown {
 
 interface Sendings {
   readonly isEmpty: boolean;
+  readonly isToNode: boolean;
   readonly count: number;
   readonly senders: Set<string>;
   readonly last: number;

@@ -85,7 +85,7 @@ async function rivalFigure(
   { measure }: Demand,
 ): Promise<number | undefined> {
   if (rival === null) return undefined;
-  const key = JSON.stringify([rival, options, seed]);
+  const key = JSON.stringify([rival, options, seed, measure]);
   if (!rivals.has(key)) {
     const ending = await runAndJudge({
       options: parseTestArguments([...wordsOf(options), "--module", "node.ts"]),

@@ -94,7 +94,10 @@ export class Lines {
     const value = node === undefined ? undefined : / never showed the number (\d+)/.exec(headline)?.[1];
     const line = node === undefined ? lines[keyOf(step)] : value && this.#whereItCame(value, node, run);
     if (!line) return null;
-    return { line, text: value ? `${value} came here, but ${node} never showed it` : step.sentence };
+    return {
+      line,
+      text: value ? `A message with ${value} came here, but ${node} never showed it` : step.sentence,
+    };
   }
 
   /** The line to blame for a message that is one too many. A helper only sends what it is told to, so that is its caller. */

@@ -1,5 +1,8 @@
 /**
- * Runs nodes apart from the page, so that one that never comes back can be ended. The page starts this as a worker from a `data:`
+ * The worker runs a learner's code in the engine (`run.ts`), notes which line sent each message (`lines.ts`), stops loops and floods, and
+ * rewords the verdict for JavaScript (`words.ts`).
+ *
+ * It is apart from the page, so that code that never returns can be ended. The page starts this as a worker from a `data:`
  * address, which has an origin of its own: whoever wrote the code, it finds no storage and no other page there, and the policy of the
  * page forbids all connections.
  */
@@ -63,19 +66,18 @@ function misspeltLine(code: string): Promise<number | null> {
 addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
   const { reason } = event;
-  // At home, Node would end here.
+  // Node would exit here.
   const { headline, ...rest } = crash(
     reason instanceof Error ? (reason.stack ?? reason.message) : String(reason),
   );
   const unanswered = /^RpcError: timeout .*?: rpc (\S+) to (\S+): /.exec(headline);
-  if (unanswered === null)
-    return reply({ headline: `A rejected promise that nobody handles: ${headline}`, ...rest });
+  if (unanswered === null) return reply({ headline: `Unhandled rejected promise: ${headline}`, ...rest });
   // A timer rejects the promise, so its stack has no line of the node.
   const calls = running.split("\n").flatMap((text, at) => (text.includes("node.rpc(") ? at + 1 : []));
   reply({
-    headline: `${unanswered[2]} did not reply to “${unanswered[1]}”, and nothing caught the error.`,
+    headline: `No reply to “${unanswered[1]}” came from ${unanswered[2]} in time, and nothing caught the error.`,
     because:
-      "node.rpc throws if no reply comes, also on a second try. Catch the error, and call your function again from there.",
+      "node.rpc throws if no reply comes, even on a retry. Catch the error, and call your function again from there.",
     line: calls.length === 1 ? (calls[0] ?? null) : null,
   });
 });

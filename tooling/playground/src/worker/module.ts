@@ -86,10 +86,12 @@ function watchHandlers(node: Node, code: string, watch: Watch): void {
       const what = Array.isArray(reply) ? "a list" : String(reply);
       watch.suspect(`\`${type}\` returned ${what}. Return an object, or nothing`, line);
     };
+    // With `({ hops = 0 })`, the code expects messages without the field.
+    const optional = new Set(/^[^)]*/.exec(String(handler))?.[0].match(/\w+(?=\s*=[^>])/g));
     const get = (message: object, field: string | symbol): unknown => {
       // Whoever returns or prints a message has these looked for.
       const isOwn = typeof field === "string" && field !== "then" && field !== "toJSON";
-      if (isOwn && !(field in message)) {
+      if (isOwn && !(field in message) && !optional.has(field)) {
         const fields = Object.keys(message).map((name) => `\`${name}\``);
         watch.suspect(`${type} has no \`${field}\`; it has ${fields.join(", ") || "nothing"}`);
       }

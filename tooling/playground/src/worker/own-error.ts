@@ -40,7 +40,10 @@ export class OwnError {
   /** What a run that went wrong suffers from. */
   get note(): Note | null {
     if (this.thrown === null || this.#quiet === null) return this.thrown ?? this.#quiet;
-    return { line: this.thrown.line, text: `${this.thrown.text}. ${this.#quiet.text}` };
+    return {
+      line: this.thrown.line,
+      text: `${this.thrown.text.replace(/[^.?]$/, "$&.")} ${this.#quiet.text}`,
+    };
   }
 }
 
@@ -51,13 +54,13 @@ function blamedFor({ message, stack = "" }: Error): number | null {
 }
 
 export function stoppedBy({ line, text }: Note): Stopped {
-  return { headline: text, because: `It happened in line ${line}.`, line, isUnfinished: true };
+  return { headline: text, because: `It happened on line ${line}.`, line, isUnfinished: true };
 }
 
 /** The story of a run in which the code threw an error. */
 export function withError(story: Story, error: Note | null): Story {
   if (error === null || story.headline.includes(error.text)) return story;
-  return { ...story, headline: error.text, because: `It happened in line ${error.line}. ${story.headline}` };
+  return { ...story, headline: error.text, because: `It happened on line ${error.line}. ${story.headline}` };
 }
 
 /** The code failed where nobody could answer for it: at its start, or in a promise. */
@@ -75,16 +78,16 @@ function plain(error: string): string {
     .replace(/^(?:Type|Reference|Range|Syntax)?Error: /, "")
     .replace(
       /^node: a definition is needed.*/,
-      "Give a type of message, such as `broadcast.broadcast`, after the name",
+      "The second argument must be a message type, such as `broadcast.broadcast`",
     )
     .replace(
       /^\w+: it must go to a node or service by its name; it was/,
-      "A message goes to one name, such as n1, not to",
+      "The destination must be one name, such as n1; it was",
     )
     .replace(
       /^.*what the change returns must be JSON; it was NaN$/,
-      "The new value is NaN. A key is undefined at first: does `total` have the default `= 0`?",
+      "The new value is NaN. Is a variable undefined? A new key needs a default, as in `(total = 0) =>`",
     )
     .replace(/^\w+: a payload must be an object; it was/, "Send an object such as { message }, not")
-    .replace(/^node is not defined$/, "`node` is known only inside `server`");
+    .replace(/^node is not defined$/, "`node` is only available inside `server`");
 }

@@ -69,11 +69,11 @@ test("nodes that are flooded because a handler throws: the error is told, and wh
 });
 
 test.each([
-  ["an endless loop", answering("while (true) {}"), /loop never ends/, 6],
+  ["an endless loop", answering("while (true) {}"), /loop does not seem to end/, 6],
   [
     "a function that starts itself for ever",
     answering("async function f(n) { try { await null; f(n); } catch {} } f(1);"),
-    /never ends/,
+    /code does not seem to end/,
     6,
   ],
   ["an exception", answering("null.length;"), /Cannot read properties of null/, 6],
@@ -93,7 +93,7 @@ test.each([
   [
     "a store outside of the server",
     'import { seqKv } from "@gossip-glomers/kv-client";\nconst store = seqKv(node);',
-    /^`node` is known only inside `server`$/,
+    /^`node` is only available inside `server`$/,
     2,
   ],
   ["a mistake in writing", answering("const = 1;"), /Unexpected token/, 6],

@@ -66,7 +66,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
       loops[line] = count;
       if (!isOver) return;
       halt({
-        headline: "This loop never ends.",
+        headline: "This loop does not seem to end.",
         because: `Line ${line} ran about ${count.toLocaleString("en", { notation: "compact", compactDisplay: "long" })} times without a pause. End the loop, or await a timer inside it.`,
         line,
       });
@@ -75,7 +75,7 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
       // A function that starts itself again is no loop, but may be as endless.
       if (isEndless())
         halt({
-          headline: "This never ends.",
+          headline: "This code does not seem to end.",
           because: `The code took ${MOST_TURNS / 1e6} million steps without a pause, so the run was stopped in line ${line}. End the loop or the recursion, or await a timer inside it.`,
           line,
         });
@@ -110,8 +110,9 @@ export async function run(order: Order, stop: (outcome: Stopped) => void): Promi
     if (error.note !== null) halt(stoppedBy(error.note));
     const { headline, because, message } = floodOf(sent);
     halt({
-      headline: isLate ? "The run takes too long." : headline,
-      because: `${forCode(because, order.code)} That was after ${(event.at / 1e9).toFixed(1)} seconds of the run and ${sent.length} messages.`,
+      headline: isLate ? "The run took too long." : headline,
+      because:
+        `${forCode(because, order.code)} Stopped after ${(event.at / 1e9).toFixed(1)} simulated seconds and ${sent.length} messages.`.trim(),
       line: message === null ? null : lines.callerOf(message),
     });
   };

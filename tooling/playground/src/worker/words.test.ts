@@ -69,12 +69,12 @@ test("messages that overtake each other are named, and the line that sends them 
 
 test("a value that was not kept: the handler that got it is marked, and not the answer that lacks it", async () => {
   expect(await storyOf("3a", ({ start }) => start)).toMatchObject({
-    note: "0 came here, but n0 never showed it",
+    note: "A message with 0 came here, but n0 never showed it",
     source: expect.stringContaining("broadcast({ message }) {"),
   });
   expect(await storyOf("3e", ({ solution }) => solution.replace("seen.add(number)", "number"))).toMatchObject(
     {
-      note: expect.stringMatching(/^0 came here, but n\d+ never showed it$/),
+      note: expect.stringMatching(/^A message with 0 came here, but n\d+ never showed it$/),
       source: expect.stringContaining("node.on(news"),
     },
   );
@@ -83,12 +83,16 @@ test("a value that was not kept: the handler that got it is marked, and not the 
 test("a field that the message does not have is named, unless the run is good", async () => {
   expect(await storyOf("3a", ({ start }) => start.replace("{ message }", "{ number }"))).toMatchObject({
     headline: "broadcast has no `number`; it has `message`",
-    because: expect.stringMatching(/^It happened in line 7\. n0 never showed the number 0/),
+    because: expect.stringMatching(/^It happened on line 7\. n0 never showed the number 0/),
   });
   const optional = await storyOf("3a", ({ solution }) =>
     solution.replace("({ message })", "({ number, message })"),
   );
   expect(optional.note).toBeUndefined();
+  const withDefault = await storyOf("3a", ({ start }) =>
+    start.replace("{ message }", "{ message, hops = 0 }"),
+  );
+  expect(withDefault.headline).toMatch(/^n0 never showed the number 0/);
 });
 
 test.each([
@@ -114,7 +118,7 @@ test("an error that the code catches is told, if the run goes wrong", async () =
   const { headline } = await storyOf("3c", ({ start }) =>
     start.replace("export", `${greet}export`).replace(/node\.send.*/, "greet(other);"),
   );
-  expect(headline).toBe("`node` is known only inside `server`");
+  expect(headline).toBe("`node` is only available inside `server`");
 });
 
 test.each([
@@ -135,12 +139,12 @@ test.each([
   ["3b", "broadcast.broadcast", "broadcast", "such as `broadcast.broadcast`"],
   ["3c", "node.rpc", "node.send", "node.send does not throw when a message is lost."],
   ["3c", "{\n      tell(other, message);", "{ /* Again */", "Is catch empty?"],
-  ["3b", "send(other", "send(neighbours", "A message goes to one name, such as n1, not to n"],
+  ["3b", "send(other", "send(neighbours", "The destination must be one name, such as n1; it was n"],
   ["3e", "tell(other, waiting);", "{ tell(other, waiting); waiting = []; }", "emptied inside the loop?"],
   ["3b", "{ message });", "message);", "Send an object such as { message }, not 0"],
   ["3d", "if (node.peers", "if (!node.peers", "Is the check of src reversed?"],
   ["4", "(total = 0) => total + delta", "delta", "the change must be a function"],
-  ["4", "total = 0", "total", "does `total` have the default `= 0`?"],
+  ["4", "total = 0", "total", "A new key needs a default"],
 ])("in step %s, %j became %j: the advice names that slip", async (id, right, wrong, words) => {
   const { headline, because } = await storyOf(id, ({ solution }) => solution.replace(right, wrong));
   expect(`${headline} ${because}`).toContain(words);
@@ -159,7 +163,7 @@ test("a wrong name that a helper was given is told at the call", async () => {
       .replace("tell(other, message);\n    }\n  }", "}\n}")
       .replace(") tell(other, message)", ") tell(message)"),
   );
-  expect(headline).toBe("A message goes to one name, such as n1, not to 0");
+  expect(headline).toBe("The destination must be one name, such as n1; it was 0");
   expect(source).toContain("tell(message)");
 });
 

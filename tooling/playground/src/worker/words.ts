@@ -15,7 +15,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/never showed (\d+)/, "never showed the number $1"],
   [
     /Answer to the src of the request\..*/,
-    "Nodes are called n0, n1 and so on. Loop over a list with for…of.",
+    "Nodes are called n0, n1 and so on. Does a loop use for…in instead of for…of?",
   ],
   [/ ?Maelstrom misses this: it checks the last read overall.*/, ""],
   [/After a refusal, work out the new value again\./, "Does the function add delta to its own argument?"],
@@ -71,7 +71,7 @@ const SLIPS: readonly (readonly [code: RegExp, advice: RegExp, question: string]
   [/waiting\.push/, /A node that gets a value must tell the others\./, "Does node.every send the list yet?"],
   [
     /waiting\.push/,
-    /Do nodes send again what has arrived already\?/,
+    /Do nodes resend values that have already arrived\?/,
     "Is waiting replaced by a new list after sending? Does broadcast still call tell?",
   ],
   [EMPTY_CATCH, /Send it again until .*/, "Is catch empty? Call tell again in there."],

@@ -150,7 +150,7 @@ export function whyMany(run: Run, nodes: readonly string[]): string | null {
   const pairs = countsOf(tellings, ({ src, dest }) => `${src} sent ${value} to ${dest}`);
   const [pair, times] = greatest(pairs, ([, count]) => count) ?? [];
   if (pair !== undefined && tellings.length >= 2 * pairs.length)
-    return `${cost}. ${pair} in ${times} messages. Do nodes send again what has arrived already?`;
+    return `${cost}. ${pair} in ${times} messages. Do nodes resend values that have already arrived?`;
   const isEachAlone = requests.every((request) => ways.toldIn(request).length === 1);
   // One value at a time, fewer messages cannot reach all nodes.
   if (requests.length > values * (nodes.length - 1) * (1 + RARE))
