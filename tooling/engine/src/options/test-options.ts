@@ -1,6 +1,6 @@
 /**
  * The options of `glomers test`, with Maelstrom's names and defaults (MAELSTROM.md 1.1). A new option takes one entry
- * in `runOptions`: help, docs/options.md, the trace's header, the command that repeats a run and the type `TestOptions`
+ * in `runOptions` or `callOptions`: help, docs/options.md, the trace's header, the command that repeats a run and the type `TestOptions`
  * are made from it.
  */
 import { unknownModels } from "@gossip-glomers/checkers";
