@@ -1,7 +1,7 @@
 /**
  * The options of `glomers test`, with Maelstrom's names and defaults (MAELSTROM.md 1.1). A new option takes one entry
- * in `runOptions` or `callOptions`: help, docs/options.md, the trace's header, the command that repeats a run and the type `TestOptions`
- * are made from it.
+ * in `runOptions` or `callOptions`. The help, docs/options.md and the type `TestOptions` are made from it. `runOptions` are
+ * also recorded in the trace's header.
  */
 import { unknownModels } from "@gossip-glomers/checkers";
 import type { TraceHeader } from "@gossip-glomers/history";
