@@ -7,11 +7,11 @@
  */
 import {
   InvalidValue,
-  listOf,
-  numberThat,
   OptionError,
-  oneOf,
   type Parse,
+  parseAvailability,
+  parseModels,
+  parseWorkload,
   workloadNames,
 } from "@gossip-glomers/engine/data";
 import { flagValue, isRecord, type Operation, type StoredRun } from "@gossip-glomers/history";
@@ -99,18 +99,6 @@ export interface CheckSettings {
   readonly availability: number | "total" | null;
   readonly maelstromCompat: boolean;
 }
-
-export const parseWorkload: Parse<WorkloadName> = oneOf(workloadNames);
-
-export const parseModels: Parse<readonly string[]> = listOf((text) => {
-  if (text === "") throw new InvalidValue("Must not be empty");
-  return text;
-});
-
-export const parseAvailability: Parse<number | "total"> = (text) =>
-  text === "total"
-    ? text
-    : numberThat((value) => value >= 0 && value <= 1, "Must be total, or a number from 0 to 1")(text);
 
 const WORKLOAD = ["-w", "--workload"];
 

@@ -7,14 +7,7 @@
 export { wireJson as plainJson } from "@gossip-glomers/history";
 export type { Difference } from "./agreement.ts";
 export { type CheckedRun, checkRun, isOfTheRun, type Latencies, latenciesOf } from "./check-run.ts";
-export {
-  type CheckSettings,
-  lastValue,
-  parseAvailability,
-  parseModels,
-  parseWorkload,
-  readSettings,
-} from "./circumstances.ts";
+export { type CheckSettings, lastValue, readSettings } from "./circumstances.ts";
 export { judgedRunIn, judgedRunOf, NOTHING_SAID, traceLines } from "./judged-run.ts";
 export { journalEvents } from "./maelstrom-events.ts";
 export { crashSentence } from "./unfinished.ts";

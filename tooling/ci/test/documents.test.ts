@@ -1,5 +1,5 @@
 /** What a reader of the documents would stumble over, and no build notices. */
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { documents, root } from "./documents.ts";
@@ -33,6 +33,16 @@ test.each(documents)("no message in a picture of $path has a semicolon", ({ text
     ([, picture]) => picture,
   );
   for (const picture of pictures) expect(picture).not.toContain(";");
+});
+
+test("the tour of a test names functions and files that exist", () => {
+  const read = (path: string): string => readFileSync(join(root, "tooling", path), "utf8");
+  const tour = read("../docs/architecture.md");
+  const calls = [...tour.matchAll(/^ *(\w+) {2,}(\S+\.ts) /gm)];
+  const files = [...tour.matchAll(/`(\S+\.ts)`/g)];
+  expect(Math.min(calls.length, files.length)).toBeGreaterThan(0);
+  for (const [, name, path = ""] of calls) expect(read(path)).toContain(`function ${name}(`);
+  for (const [, path] of files) expect(read(`simulator/src/${path}`)).not.toBe("");
 });
 
 test("the documents are short enough to be read", () => {

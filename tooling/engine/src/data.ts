@@ -1,11 +1,13 @@
 /** Everything that needs no simulator: options, the official table, and what there is to say about a finished run. */
 export * from "./options/command-line.ts";
 export * from "./options/option.ts";
+export * from "./options/read-options.ts";
 export * from "./options/test-options.ts";
+export * from "./options/write-options.ts";
 export { AGAIN_NOTES, type JudgedRun, pageDataOf } from "./page/page-data.ts";
 export { counted, countsOf, operationsText } from "./page/texts.ts";
 export { typescriptAdvice } from "./run/crash-reason.ts";
-export type { Judged, MachineLoad } from "./run/run-and-judge.ts";
+export type { Ending, Judged, MachineLoad } from "./run/ending.ts";
 export { scriptLines } from "./script/notation.ts";
 export { cutsOf, grudgeIn, shownCut, sidesOf } from "./table/cuts.ts";
 export * from "./table/figures.ts";

@@ -7,6 +7,7 @@
 
 export { simulatedGlobals } from "@gossip-glomers/simulator";
 export * from "./data.ts";
-export { crashed, type Ending, type RunPlan, runAndJudge } from "./run/run-and-judge.ts";
+export { crashed, runAndJudge } from "./run/run-and-judge.ts";
 export { inVirtualTime, type MakeStage, type Server, type Stage } from "./run/stage.ts";
+export type { RunPlan } from "./run/test-plan.ts";
 export { workloadFor } from "./workloads/registry.ts";

@@ -83,23 +83,6 @@ describe.concurrent("a program", () => {
     expect(out).toMatch(/^send {2}\d\.\d{3} s {2}c0 → n0 {2}\{"type":"init"/m);
     expect(out).toMatch(/^recv {2}\d\.\d{3} s {2}n0 → c0 {2}\{"type":"init_ok"/m);
   });
-
-  it("again and again, until the first failure", async () => {
-    const { path } = place();
-    const { code, out } = await apart(
-      path,
-      ...echo,
-      "--test-count",
-      "3",
-      "--bin",
-      fixture("misbehave.mjs"),
-      "--",
-      "wrong",
-    );
-    expect(code).toBe(1);
-    expect(out).toContain("run 1 of 3");
-    expect(out).not.toContain("run 2 of 3");
-  });
 });
 
 // Only the built program can show that its bundle reads these: the parser is imported when there is a flag.

@@ -7,7 +7,9 @@ import {
   OptionReader,
   type RawOptions,
 } from "./option.ts";
-import { testOptions as entries, type ReadFile, readTestOptions, type TestOptions } from "./test-options.ts";
+import { readTestOptions, type TestOptions } from "./read-options.ts";
+import { testOptions as entries, type ReadFile } from "./test-options.ts";
+import { testWords } from "./write-options.ts";
 
 /**
  * The command line that repeats a run: what was typed (`test` and its options), with this seed and the node's
@@ -23,6 +25,11 @@ export function repeatCommand(
   const own = withoutOptions(typed, ["--seed", "--test-count"]);
   const words = [...own, "--seed", String(seed), ...(args.length > 0 ? ["--", ...args] : [])];
   return [program, ...words.map(quoted)].join(" ");
+}
+
+/** The same for a run whose options nobody typed. */
+export function commandFor(options: TestOptions, seed: number, program?: string): string {
+  return repeatCommand(["test", ...testWords(options)], options.subject.args, seed, program);
 }
 
 /** The words that a shell makes of a command line of ours: the way back from `quoted`. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseTestArguments } from "./command-line.ts";
-import { testWords } from "./test-options.ts";
+import { testWords } from "./write-options.ts";
 
 test.each([
   "-w broadcast --module node.js --node-count 3",

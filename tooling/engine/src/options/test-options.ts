@@ -3,18 +3,10 @@
  * in `runOptions` or `callOptions`. The help, docs/options.md and the type `TestOptions` are made from it. `runOptions` are
  * also recorded in the trace's header.
  */
-import { unknownModels } from "@gossip-glomers/checkers";
-import type { TraceHeader } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { layouts } from "@gossip-glomers/protocol/topology";
-import type { Script } from "@gossip-glomers/simulator";
-import {
-  FAULT_KINDS,
-  type FaultKind,
-  LATENCY_DISTRIBUTIONS,
-  LOST_STATES,
-} from "@gossip-glomers/simulator/vocabulary";
-import { readScript, type Scene as ScriptScene, scriptLines } from "../script/notation.ts";
+import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, LOST_STATES } from "@gossip-glomers/simulator/vocabulary";
+import { readScript, type Scene as ScriptScene } from "../script/notation.ts";
 import {
   chance,
   flag,
@@ -22,20 +14,15 @@ import {
   integerFrom,
   linesOf,
   listOf,
-  longFlag,
   nonNegativeNumber,
   numberThat,
   type OptionEntry,
-  OptionError,
-  type OptionReader,
   oneOf,
   option,
   type Parse,
   positiveNumber,
-  readTable,
   repeated,
   textThat,
-  type ValuesOf,
 } from "./option.ts";
 
 /** Reads a file of the user's. @throws {InvalidValue} if it cannot be read. */
@@ -73,22 +60,23 @@ const nodeName: Parse<string> = (text) => {
   return name;
 };
 
-/** All named nodes: file, list, single names. By default n1 to n5, as in Jepsen and Maelstrom (quirk 12). */
-function namedNodes(names: readonly string[]): readonly string[] {
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined)
-    throw new OptionError(`Expected each node to be named once, but ${twice} is named twice`);
-  return names.length > 0 ? names : ["n1", "n2", "n3", "n4", "n5"];
-}
-
 const OWN = { group: "Our own options:" };
 const FAULTS = { group: "Additional faults:" };
 const IGNORED = { group: "Accepted for compatibility, but ignored:", description: "no meaning here" };
 
 const text = textThat(/./s, "Must not be empty");
 
+export const parseWorkload: Parse<WorkloadName> = oneOf(workloadNames);
+
+/** Maelstrom wants blanks on both sides of the comma and takes `a,b` for one name (quirk 10). */
+export const parseModels: Parse<readonly string[]> = listOf(text);
+
+const share = numberThat((value) => value >= 0 && value <= 1, "Must be total, or a number from 0 to 1");
+export const parseAvailability: Parse<number | "total"> = (typed) =>
+  typed === "total" ? typed : share(typed);
+
 /** Which nodes there are, and what clients do to them. */
-const clusterOptions = {
+export const clusterOptions = {
   bin: option({
     flags: "--bin <file>",
     parse: text,
@@ -97,7 +85,7 @@ const clusterOptions = {
   workload: option({
     flags: "-w, --workload <name>",
     fallback: "lin-kv",
-    parse: oneOf(workloadNames),
+    parse: parseWorkload,
     description: "the workload to run",
   }),
   nodeCount: option({
@@ -132,7 +120,7 @@ const clusterOptions = {
 };
 
 /** What shapes a run. It stands in the trace, and in the command that repeats the run. */
-const runOptions = {
+export const runOptions = {
   concurrency: option({
     flags: "--concurrency <c>",
     fallback: "1n",
@@ -221,7 +209,7 @@ const runOptions = {
     flags: "--recovery <s>",
     fallback: "10",
     parse: nonNegativeNumber,
-    description: "seconds between the end of all faults and the final operations",
+    description: "seconds between the end of all faults and the final operations, if the workload has any",
   }),
   topology: option({
     flags: "--topology <t>",
@@ -231,17 +219,13 @@ const runOptions = {
   }),
   availability: option({
     flags: "--availability <a>",
-    parse: (typed) =>
-      typed === "total"
-        ? "total"
-        : numberThat((value) => value >= 0 && value <= 1, "Must be total, or a number from 0 to 1")(typed),
+    parse: parseAvailability,
     description: "required share of successful operations: total, or a number from 0 to 1",
   }),
   consistencyModels: option({
     flags: "--consistency-models <models>",
     fallback: "strict-serializable",
-    // Maelstrom wants blanks on both sides of the comma and takes `a,b` for one name (quirk 10).
-    parse: listOf(text),
+    parse: parseModels,
     description: "comma-separated consistency models that transactions must satisfy",
   }),
   keyCount: option({
@@ -277,7 +261,7 @@ const runOptions = {
 };
 
 /** What concerns one call of the command, and is not among the options in a trace's header. */
-const callOptions = {
+export const callOptions = {
   scriptFile: option({
     ...FAULTS,
     flags: "--script <file>",
@@ -320,7 +304,7 @@ const callOptions = {
 };
 
 /** Inherited from Jepsen, and accepted so that a command line for Maelstrom can be pasted; a note says that they do nothing. */
-const ignoredOptions: readonly OptionEntry[] = [
+export const ignoredOptions: readonly OptionEntry[] = [
   { ...IGNORED, flags: "--username <user>" },
   { ...IGNORED, flags: "--password <password>" },
   { ...IGNORED, flags: "--ssh-private-key <file>" },
@@ -337,150 +321,6 @@ export const testOptions: readonly OptionEntry[] = [
   ...Object.values<OptionEntry>(callOptions),
   ...ignoredOptions,
 ].map((entry) => ({ group: "Maelstrom's options:", ...entry }));
-
-/** What runs as a node, with its arguments: a program in real time, or a module in virtual time. */
-export interface Subject {
-  readonly kind: "bin" | "module";
-  readonly file: string;
-  readonly args: readonly string[];
-}
-
-type Values = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptions>, "scriptFile">;
-
-/** Everything that a test can be asked for, defaults filled in. */
-export interface TestOptions extends Omit<Values, "nemesis" | "faults" | "slowMs" | "script"> {
-  readonly subject: Subject;
-  readonly workload: WorkloadName;
-  readonly nodes: readonly string[];
-  readonly nemesis: readonly "partition"[];
-  readonly faults: readonly FaultKind[];
-  readonly slowMs: ReadonlyMap<string, number>;
-  /** What happens at set times; null if nothing does. */
-  readonly script: Script | null;
-  /** What differs from what was asked for, and why: sentences for the user. */
-  readonly assumed: readonly string[];
-  /** Flags that were given and mean nothing here. */
-  readonly meaningless: readonly string[];
-}
-
-/** Reads the options of a test; `args` stand after `--`. @throws {OptionError} at the first one that is refused */
-export function readTestOptions(
-  reader: OptionReader,
-  args: readonly string[],
-  readFile: ReadFile,
-): TestOptions {
-  const { workload, ...cluster } = readTable(clusterOptions, reader, { readFile });
-  const nodes =
-    cluster.nodeCount === null
-      ? namedNodes([...(cluster.nodesFile ?? []), ...(cluster.nodes ?? []), ...cluster.node])
-      : Array.from({ length: cluster.nodeCount }, (_, index) => `n${index}`);
-  const timeLimitSeconds = runOptions.timeLimitSeconds.read(reader, {});
-  const scene: Scene = { workload, nodes, timeLimitSeconds, readFile };
-  const run = readTable(runOptions, reader, scene);
-  const { scriptFile, ...call } = readTable(callOptions, reader, scene);
-  const lines = [...(scriptFile ?? []), ...run.script.flat()];
-  const script = lines.length === 0 ? null : readScript(lines, scene);
-  // Maelstrom's default, 1n, cannot run lin-kv, which is its default workload (quirk 9).
-  const isTooLow = workload === "lin-kv" && reader.spelling("--concurrency") === null;
-  const clientsInScript = Math.max(0, ...(script?.operations ?? []).map(({ thread }) => thread + 1));
-  const faults = new Set([...(run.nemesis ?? []), ...(run.faults ?? [])]);
-  return {
-    ...run,
-    ...call,
-    subject: subjectOf(cluster, args),
-    workload,
-    nodes,
-    concurrency: Math.max(isTooLow ? 2 * nodes.length : run.concurrency, clientsInScript),
-    nemesis: faults.has("partition") ? ["partition"] : [],
-    faults: [...faults].filter((kind) => kind !== "partition"),
-    slowMs: run.slowMs ?? new Map(),
-    script,
-    assumed: [
-      ...(reader.spelling("--workload") === null ? [NO_WORKLOAD] : []),
-      ...(isTooLow ? [TOO_LOW] : []),
-      ...misspelt(workload, run.consistencyModels),
-      ...(/^\d+$/.test(nodes.join()) ? [countForName(nodes.join())] : []),
-      ...(script !== null && script.faults.length + script.operations.length === 0 ? [EMPTY_SCRIPT] : []),
-    ],
-    meaningless: ignoredOptions.flatMap(({ flags }) => reader.spelling(longFlag(flags)) ?? []),
-  };
-}
-
-/** Reads `--bin` and `--module`, of which a command needs one. */
-export function readSubject(reader: OptionReader, args: readonly string[]): Subject {
-  const { bin, module } = clusterOptions;
-  return subjectOf({ bin: bin.read(reader, {}), module: module.read(reader, {}) }, args);
-}
-
-function subjectOf(
-  { bin, module }: { readonly bin: string | null; readonly module: string | null },
-  args: readonly string[],
-): Subject {
-  if (bin !== null && module !== null) {
-    throw new OptionError(
-      "Expected --bin or --module, not both: a program runs in real time, a module in virtual time",
-    );
-  }
-  if (bin !== null) return { kind: "bin", file: bin, args };
-  if (module === null) {
-    throw new OptionError("Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time)");
-  }
-  return { kind: "module", file: module, args };
-}
-
-/** The words after `glomers test` that give these options, without seed and defaults. The inverse of `readTestOptions`. */
-export function testWords(options: TestOptions): readonly string[] {
-  const { subject, workload, nodes, script } = options;
-  const isCounted = nodes.every((node, index) => node === `n${index}`);
-  const others = runValues(options).flatMap(({ name, flags, fallback, value }) => {
-    const typed = name === "concurrency" ? clientsText(options) : textOf(value);
-    if (name === "script" || typed === null || typed === fallback) return [];
-    return typeof value === "boolean" ? [flags] : [longFlag(flags), typed];
-  });
-  return [
-    ...["-w", workload, `--${subject.kind}`, subject.file],
-    ...(isCounted ? ["--node-count", String(nodes.length)] : ["--nodes", nodes.join(",")]),
-    ...others,
-    ...(script === null ? [] : scriptLines(script, nodes)).flatMap((line) => ["--at", line]),
-  ];
-}
-
-/** The first line of a trace: the options that shape a run. Without paths and times, it is the same on every machine. */
-export function traceHeader(options: TestOptions, seed: number): TraceHeader {
-  const { workload, nodes, subject, script } = options;
-  const said = runValues(options).flatMap(({ name, flags, value }) => {
-    if (name === "script") return script === null ? [] : [[name, scriptLines(script, nodes)]];
-    const json = value instanceof Map ? Object.fromEntries(value) : value;
-    return [[longFlag(flags).slice(2), json]];
-  });
-  return {
-    kind: "run",
-    version: 1,
-    workload,
-    nodes,
-    clock: subject.kind === "module" ? "virtual" : "wall",
-    seed,
-    options: Object.fromEntries(said),
-  };
-}
-
-function runValues(options: TestOptions) {
-  const entries = Object.entries<OptionEntry>(runOptions);
-  return entries.map(([name, entry]) => {
-    const value: unknown = Reflect.get(options, name);
-    return { ...entry, name, value };
-  });
-}
-
-function textOf(value: unknown): string | null {
-  if (value === null || value === false) return null;
-  if (value instanceof Map) return [...value].map((pair) => pair.join("=")).join(",") || null;
-  return Array.isArray(value) ? value.join(",") || null : String(value);
-}
-
-function clientsText({ concurrency, nodes }: TestOptions): string {
-  return concurrency % nodes.length === 0 ? `${concurrency / nodes.length}n` : String(concurrency);
-}
 
 /** How many clients work at once (MAELSTROM.md 1.1): `10`, or `2n` for twice the number of nodes. */
 function concurrency(typed: string, nodeCount: number): number {
@@ -511,26 +351,4 @@ function slowNodes(typed: string, nodes: readonly string[]): ReadonlyMap<string,
   const byNode = new Map(slow);
   if (byNode.size < slow.length) throw new InvalidValue("Must name each node once");
   return byNode;
-}
-
-const NO_WORKLOAD = "no -w given, so the workload is lin-kv, as in Maelstrom";
-
-const TOO_LOW =
-  "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option";
-
-const EMPTY_SCRIPT = "the script contains no faults or operations";
-
-/** A run of a minute with a single node called 5 is seldom what was meant by `--nodes 5`. */
-function countForName(name: string): string {
-  return `there is a single node, named ${name}; for ${name} nodes, use --node-count ${name}`;
-}
-
-/** Maelstrom takes any name, runs the test to its end, and only then does not know the model; that much can be said before. */
-function misspelt(workload: WorkloadName, models: readonly string[]): readonly string[] {
-  if (!workload.startsWith("txn-")) return [];
-  return unknownModels(models).map(
-    (name) =>
-      `${name} is not a known consistency model, so the verdict will be unknown, as in Maelstrom; known models are read-uncommitted, ` +
-      "read-committed, read-atomic, snapshot-isolation, serializable, strict-serializable and many more",
-  );
 }

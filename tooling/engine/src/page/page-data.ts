@@ -2,7 +2,7 @@
 import { latencies, quantiles, type Run } from "@gossip-glomers/checkers";
 import type { DatumRecord, TraceHeader } from "@gossip-glomers/history";
 import type { Figure, Figures, Kill, PageData } from "@gossip-glomers/report";
-import type { Judged } from "../run/run-and-judge.ts";
+import type { Judged } from "../run/ending.ts";
 import { cutsOf, shownCut } from "../table/cuts.ts";
 import { type FigureName, figuresOf } from "../table/figures.ts";
 import { judge } from "../table/judge.ts";

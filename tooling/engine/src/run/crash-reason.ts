@@ -5,7 +5,8 @@ import { checkNodeFaults, type Run, tellUnheard } from "@gossip-glomers/checkers
  * The simulator's message, with likely causes after its first line. "n0 did not reply to init within 10 s" is also true
  * of a node that replied at once with `"in_reply_to": "1"`, and of one whose reply is still in a buffer.
  */
-export function crashReason(error: Error, run: Run): string {
+export function crashReason(thrown: unknown, run: Run): string {
+  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const [what = "", ...others] = error.message.split("\n");
   const unheard = tellUnheard(run).map(({ summary }) => summary);
   const silent = /^(\S+) did not reply to init/.exec(what)?.[1];

@@ -11,7 +11,7 @@ import {
   checkUniqueIds,
 } from "@gossip-glomers/checkers";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import type { TestOptions } from "../options/test-options.ts";
+import type { TestOptions } from "../options/read-options.ts";
 
 /** The checker that Maelstrom gives a workload. */
 export function checkerFor({

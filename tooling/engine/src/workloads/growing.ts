@@ -13,7 +13,7 @@ import {
   type Workload,
   type WorkloadClient,
 } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/test-options.ts";
+import type { TestOptions } from "../options/read-options.ts";
 
 const reads = repeat(() => ({ f: "read", value: null }));
 const finalReads = eachThread(once(repeat(() => ({ f: "read", value: null, final: true }))));

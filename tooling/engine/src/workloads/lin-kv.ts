@@ -12,7 +12,7 @@ import {
   reserve,
   type Workload,
 } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/test-options.ts";
+import type { TestOptions } from "../options/read-options.ts";
 
 /** Distinct processes that may take part in one key's history; more would make it too dear to judge. */
 const PROCESSES_PER_KEY = 20;

@@ -1,8 +1,7 @@
-/** The workloads, each with the checker that Maelstrom gives it. */
+/** The workloads: what clients ask for, and how they talk to a node. */
 import { echo, uniqueIds, type WorkloadName } from "@gossip-glomers/protocol";
 import { eachThread, repeat, type Workload } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/test-options.ts";
-import { checkerFor } from "./checkers.ts";
+import type { TestOptions } from "../options/read-options.ts";
 import { broadcastWorkload, gCounterWorkload, gSetWorkload, pnCounterWorkload } from "./growing.ts";
 import { kafkaWorkload } from "./kafka/kafka.ts";
 import { linKvWorkload } from "./lin-kv.ts";
@@ -51,7 +50,7 @@ const workloads: { readonly [name in WorkloadName]: (options: TestOptions) => Wo
   "unique-ids": () => uniqueIdsWorkload,
 };
 
-/** The workload that `options` ask for, with its own options (a topology, a number of keys) bound, and its checker. */
-export function workloadFor(options: TestOptions) {
-  return { workload: workloads[options.workload](options), check: checkerFor(options) };
+/** The workload that `options` ask for, with its own options (a topology, a number of keys) bound. */
+export function workloadFor(options: TestOptions): Workload {
+  return workloads[options.workload](options);
 }

@@ -23,7 +23,7 @@ test.each([
   ["txn-rw-register", ["txn,type,msg_id"]],
   ["unique-ids", ["type,msg_id"]],
 ])("requests of %s have their fields in Maelstrom's order", async (name, orders) => {
-  const { workload } = workloadFor(parseTestArguments(["-w", name, "--bin", "node"]));
+  const workload = workloadFor(parseTestArguments(["-w", name, "--bin", "node"]));
   const { events } = await play(workload, { server: refuses, concurrency: 6, seconds: 20 });
   const found = new Set<string>();
   for (const event of events) {

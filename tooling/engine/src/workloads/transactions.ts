@@ -8,7 +8,7 @@ import {
   unfold,
   type Workload,
 } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/test-options.ts";
+import type { TestOptions } from "../options/read-options.ts";
 
 /** The options that shape transactions. */
 export type TransactionOptions = Pick<TestOptions, "keyCount" | "maxTxnLength" | "maxWritesPerKey">;

@@ -37,7 +37,8 @@ import { wrapped } from "../report/text.ts";
 import { endLike } from "../run/interruption.ts";
 import { glomers } from "../run/own-name.ts";
 import { progressObserver } from "../run/progress.ts";
-import { keep, runAndKeep, runCase } from "../run/run.ts";
+import { runAndStore, storeRun } from "../run/run-and-store.ts";
+import { runCase } from "../run/run-case.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { Tail } from "../tail.ts";
 
@@ -78,17 +79,17 @@ export async function runRow(task: RowTask, context: Context, say: Say): Promise
   const subject = await resolveSubject(options.subject, directory);
   const again = repeatCommand(["test", ...typed], args, seed, glomers());
   const output = { interactive: true, print: say, status: (line: string | null) => say(line ?? "") };
-  const means = {
+  const setup = {
     ...{ subject, again, signal: interruption.signal },
     observer: progressObserver(output, seconds(options.timeLimitSeconds)),
   };
-  const keeping = { root: resolve(directory, options.store), version };
+  const storage = { root: resolve(directory, options.store), version };
   // In virtual time a run that passes is not written, as that takes a third of the work; its seed has it again.
   const one = { options, seed };
   const ran =
     subject.kind === "bin"
-      ? await runAndKeep(one, means, keeping)
-      : { ...(await runCase(one, means)), folder: null };
+      ? await runAndStore(one, setup, storage)
+      : { ...(await runCase(one, setup)), folder: null };
   const { ending, machineLoad } = ran;
   const judged = ending.kind === "judged" ? ending.judged : null;
   const valid = judged === null || judged.crashed ? "unknown" : judged.valid;
@@ -99,7 +100,7 @@ export async function runRow(task: RowTask, context: Context, say: Say): Promise
   const report = { valid, interrupted, measures: [...measures], machineLoad, notes: [] };
   if (passed) return { ...report, store: ran.folder && displayed(ran.folder, directory), text: "" };
 
-  const folder = ran.folder ?? keep(ran, keeping);
+  const folder = ran.folder ?? storeRun(ran, storage);
   const store = displayed(folder, directory);
   if (ending.kind === "crashed")
     return { ...report, store, text: crashText(ending.reason, store, again, machineLoad) };

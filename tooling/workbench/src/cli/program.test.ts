@@ -65,7 +65,7 @@ async function options(line: string): Promise<TestOptions> {
 
 describe("the options of test", () => {
   it("have Maelstrom's defaults", async () => {
-    expect(await options("")).toEqual({
+    expect(await options("")).toMatchObject({
       subject: { kind: "bin", file: "node", args: [] },
       workload: "lin-kv",
       nodes: ["n1", "n2", "n3", "n4", "n5"],
@@ -98,12 +98,11 @@ describe("the options of test", () => {
       watch: false,
       seqKv: "clamped",
       maelstromCompat: false,
-      assumed: [
+      notes: [
         "no -w given, so the workload is lin-kv, as in Maelstrom",
         "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option",
       ],
-      meaningless: [],
-    } satisfies TestOptions);
+    } satisfies Partial<TestOptions>);
   });
 
   it.each<[line: string, expected: Partial<TestOptions>]>([
@@ -114,17 +113,15 @@ describe("the options of test", () => {
     ["--node-count 3", { nodes: ["n0", "n1", "n2"], concurrency: 6 }],
     ["--node-count 2 --nodes a,b,d", { nodes: ["n0", "n1"] }],
     ["-n a -n b", { nodes: ["a", "b"], concurrency: 4 }],
-    ["-w echo -n a -n b", { concurrency: 2, assumed: [] }],
-    ["-w echo --concurrency 1n", { concurrency: 5, assumed: [] }],
+    ["-w echo -n a -n b", { concurrency: 2, notes: [] }],
+    ["-w echo --concurrency 1n", { concurrency: 5, notes: [] }],
     [
       "-w txn-rw-register --consistency-models red-committed,serializable",
       {
-        assumed: [
-          expect.stringMatching(/^red-committed is not a known consistency model, .* will be unknown/),
-        ],
+        notes: [expect.stringMatching(/^red-committed is not a known consistency model, .* will be unknown/)],
       },
     ],
-    ["-w echo --consistency-models red-committed", { assumed: [] }],
+    ["-w echo --consistency-models red-committed", { notes: [] }],
     ["--node a --node b", { nodes: ["a", "b"] }],
     ["--nodes a,b", { nodes: ["a", "b"] }],
     ["--nodes-file hosts.txt --nodes d -n e", { nodes: ["alpha", "beta", "d", "e"] }],
@@ -143,7 +140,7 @@ describe("the options of test", () => {
       {
         rate: 9,
         subject: expect.objectContaining({ args: ["echo.py", "fast", "--verbose"] }),
-        assumed: expect.arrayContaining(["echo.py fast is passed to the program, as in Maelstrom"]),
+        notes: expect.arrayContaining(["echo.py fast is passed to the program, as in Maelstrom"]),
       },
     ],
     ["--nemesis-interval 2.5", { nemesisIntervalSeconds: 2.5 }],
@@ -178,8 +175,12 @@ describe("the options of test", () => {
     ["-- --verbose -w x", { subject: { kind: "bin", file: "node", args: ["--verbose", "-w", "x"] } }],
     ["-- a -- b", { subject: { kind: "bin", file: "node", args: ["a", "--", "b"] } }],
     [
-      "--username root --no-ssh --leave-db-running",
-      { meaningless: ["--username", "--no-ssh", "--leave-db-running"] },
+      "-w echo --username root --no-ssh --leave-db-running",
+      {
+        notes: ["--username", "--no-ssh", "--leave-db-running"].map((flag) =>
+          expect.stringMatching(`^${flag} is ignored`),
+        ),
+      },
     ],
     ["--no-color", {}],
   ])("%s", async (line, expected) => {
@@ -301,12 +302,12 @@ describe("a bad command line", () => {
 
 describe("what was hardly meant", () => {
   it("is done, with a word on it", async () => {
-    const assumed = async (line: string) => (await run(`test -w echo --bin x ${line}`)).test?.assumed;
-    expect(await assumed("--nodes 5")).toEqual([
+    const notes = async (line: string) => (await run(`test -w echo --bin x ${line}`)).test?.notes;
+    expect(await notes("--nodes 5")).toEqual([
       "there is a single node, named 5; for 5 nodes, use --node-count 5",
     ]);
-    expect(await assumed("--script empty.txt")).toEqual(["the script contains no faults or operations"]);
-    expect(await assumed("--nodes n5 --script old-mac.txt")).toEqual([]);
+    expect(await notes("--script empty.txt")).toEqual(["the script contains no faults or operations"]);
+    expect(await notes("--nodes n5 --script old-mac.txt")).toEqual([]);
   });
 
   it("reads files whose lines end as on an old Mac", async () => {

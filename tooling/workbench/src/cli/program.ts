@@ -9,7 +9,7 @@ import { Command as Commander, CommanderError, Option } from "commander";
 import type { Context } from "../cli/context.ts";
 import { commands, type Entry, programHelp } from "../commands/index.ts";
 import { helpAsTyped } from "../run/own-name.ts";
-import type { Call, Command } from "./command.ts";
+import type { Call, Command, Line } from "./command.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import { operandsOf, refuseOperands, refuseRest, rowAdvice, whatThereIs } from "./operands.ts";
 import { readable, splitAtTerminator } from "./typed.ts";
@@ -37,7 +37,28 @@ export async function runProgram(
 ): Promise<ExitCode> {
   const [typed, rest] = splitAtTerminator(argv);
   let code: ExitCode = exitCode.valid;
+  const program = emptyProgram(output, version);
+  await addCommands(program, commands, { typed, rest }, async (command, name, parsed) => {
+    code = await start(command.read({ ...parsed, typed, rest, readFile }), name);
+  });
+  takeEverywhere(program);
+  try {
+    const advice = rowAdvice(typed[0]);
+    if (advice !== null) throw new OptionError(`glomers: unknown command '${typed[0]}'. ${advice}`);
+    await program.parseAsync([...readable(program, typed)], { from: "user" });
+    return code;
+  } catch (error) {
+    if (error instanceof OptionError) {
+      output.complain(error.message);
+      return exitCode.badArguments;
+    }
+    if (!(error instanceof CommanderError)) throw error;
+    // Help and version that were asked for end here too, with 0; commander has said the rest.
+    return error.exitCode === 0 ? exitCode.valid : exitCode.badArguments;
+  }
+}
 
+function emptyProgram(output: Surroundings["output"], version: string): Commander {
   const program = new Commander("glomers")
     .description("Tests Maelstrom nodes and shows which message caused a failure.")
     .version(version, "-V, --version", "print the version")
@@ -59,47 +80,34 @@ export async function runProgram(
     })
     .configureHelp({ minWidthToWrap: 20 })
     .showHelpAfterError(whatThereIs());
+  return program;
+}
 
-  const add = async (parent: Commander, path: string, entry: Entry): Promise<void> => {
+/** @param action - is called with the command that was typed, its full name, and what commander has parsed */
+async function addCommands(
+  parent: Commander,
+  entries: readonly Entry[],
+  words: Words,
+  action: (command: Command, name: string, parsed: Pick<Line, "raw" | "operands">) => Promise<void>,
+): Promise<void> {
+  for (const entry of entries) {
     // Each command inherits the settings of its parent, so it is made after them.
     const made = parent.command(entry.name, { hidden: entry.summary === "" }).summary(entry.summary);
-    const name = `${path}${entry.name}`;
     // Only what may have been asked for is loaded, as `check` must start quickly.
-    if (!typed.includes(entry.name)) return;
+    if (!words.typed.includes(entry.name)) continue;
     if ("load" in entry) {
       const command = await entry.load();
-      shape(made, command, { typed, rest });
-      made.action(async () => {
-        const operands =
-          command.strayWords === "for the program" ? operandsOf(made, typed) : operandsIn(made);
-        const line = { raw: made.opts<RawOptions>(), operands, typed, rest, readFile };
-        code = await start(command.read(line), name);
-      });
-      return;
+      shape(made, command, words);
+      const operands = () =>
+        command.strayWords === "for the program" ? operandsOf(made, words.typed) : operandsIn(made);
+      made.action(() => action(command, entry.name, { raw: made.opts<RawOptions>(), operands: operands() }));
+      continue;
     }
-    made
-      .description(entry.description)
-      .usage("COMMAND")
-      .helpCommand("help [command]", "print the help of a command")
-      .addHelpText("after", entry.help);
-    for (const one of entry.commands) await add(made, `${name} `, one);
-  };
-  for (const entry of commands) await add(program, "", entry);
-  takeEverywhere(program);
-
-  try {
-    const advice = rowAdvice(typed[0]);
-    if (advice !== null) throw new OptionError(`glomers: unknown command '${typed[0]}'. ${advice}`);
-    await program.parseAsync([...readable(program, typed)], { from: "user" });
-    return code;
-  } catch (error) {
-    if (error instanceof OptionError) {
-      output.complain(error.message);
-      return exitCode.badArguments;
-    }
-    if (!(error instanceof CommanderError)) throw error;
-    // Help and version that were asked for end here too, with 0; commander has said the rest.
-    return error.exitCode === 0 ? exitCode.valid : exitCode.badArguments;
+    made.description(entry.description).usage("COMMAND").addHelpText("after", entry.help);
+    made.helpCommand("help [command]", "print the help of a command");
+    await addCommands(made, entry.commands, words, (command, name, parsed) =>
+      action(command, `${entry.name} ${name}`, parsed),
+    );
   }
 }
 

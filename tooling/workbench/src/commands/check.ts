@@ -2,15 +2,15 @@
 
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { type CheckSettings, checkRun, judgedRunOf } from "@gossip-glomers/check";
 import {
-  type CheckSettings,
-  checkRun,
-  judgedRunOf,
+  flag,
+  OptionError,
+  option,
   parseAvailability,
   parseModels,
   parseWorkload,
-} from "@gossip-glomers/check";
-import { flag, OptionError, option } from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/engine/data";
 import { printExactJson, StoreError } from "@gossip-glomers/history";
 import { disk, findRuns, isFile } from "@gossip-glomers/history/store";
 import { type CheckRow, checkJson, checkRow, checkTable, checkText } from "../check/render.ts";

@@ -11,7 +11,7 @@ import { hastyCounter, hopefulBroadcast, patientBroadcast } from "../demo/server
 import { openBrowser } from "../page/browser.ts";
 import { PAGE, writePage } from "../page/write-page.ts";
 import { glomers } from "../run/own-name.ts";
-import { runAndKeep } from "../run/run.ts";
+import { runAndStore } from "../run/run-and-store.ts";
 
 export const demo = command({
   description:
@@ -57,9 +57,9 @@ async function demoCommand({ output, interruption, directory, version }: Context
   for (const { what, server, args, seed } of SCENES) {
     const options = parseTestArguments([...args.split(" "), "--module", "demo"]);
     const subject = { kind: "module", server } as const;
-    const means = { subject, signal: interruption.signal, again: `${glomers()} demo` };
-    const keeping = { root: resolve(directory, options.store), version };
-    const { ending, folder } = await runAndKeep({ options, seed }, means, keeping);
+    const setup = { subject, signal: interruption.signal, again: `${glomers()} demo` };
+    const storage = { root: resolve(directory, options.store), version };
+    const { ending, folder } = await runAndStore({ options, seed }, setup, storage);
     if (ending.kind === "crashed") throw new Error(`${what}: ${ending.reason}`);
     const address = writePage(folder, ending.judged);
     const page = join(folder, PAGE);

@@ -18,7 +18,8 @@ import { asTest, explore as tryOrders } from "../explore/explore.ts";
 import { usualOperations } from "../explore/operations.ts";
 import { printRun } from "../report/print-run.ts";
 import { glomers } from "../run/own-name.ts";
-import { keep, runCase } from "../run/run.ts";
+import { storeRun } from "../run/run-and-store.ts";
+import { runCase } from "../run/run-case.ts";
 import { scriptIn } from "../shrink/changes.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { shrinkAndReport } from "./shrink.ts";
@@ -96,7 +97,7 @@ Exit codes:
   async run(options, context) {
     const { output, interruption, directory, version } = context;
     const { seed, steps, losses, budgetSeconds } = options;
-    const means = {
+    const setup = {
       subject: await resolveSubject(options.subject, directory),
       signal: interruption.signal,
     };
@@ -113,14 +114,14 @@ Exit codes:
     const elapsed = (): number => (performance.now() - start) / 1000;
 
     // What shows too little to judge does so in every order.
-    const usual = await runCase(one, means);
+    const usual = await runCase(one, setup);
     if (codeOf(usual.ending) === exitCode.unknown) {
-      printRun(usual, keep(usual, { root, version }), context);
+      printRun(usual, storeRun(usual, { root, version }), context);
       return exitCode.unknown;
     }
 
     const again = repeatCommand(context.typed, context.rest, seed, glomers());
-    const scene = { ...one, subject: means.subject, again };
+    const scene = { ...one, subject: setup.subject, again };
     const found = await tryOrders(scene, { steps, losses }, ({ states, runs }) => {
       output.status(`${states} states in ${runs} runs, ${elapsed().toFixed(0)} s`);
       return elapsed() > budgetSeconds || interruption.cause !== null;
@@ -131,10 +132,10 @@ Exit codes:
     let code: ExitCode = exitCode.valid;
     if (failure !== null) {
       output.print(`Found a failing order after ${amount}.\n`);
-      const repeated = await asTest(failure, means);
-      if (repeated === null) printRun(failure, keep(failure, { root, version }), context);
+      const repeated = await asTest(failure, setup);
+      if (repeated === null) printRun(failure, storeRun(failure, { root, version }), context);
       const small =
-        repeated === null ? failure : await shrinkAndReport(repeated, means, SHRINKING_MS, root, context);
+        repeated === null ? failure : await shrinkAndReport(repeated, setup, SHRINKING_MS, root, context);
       code = codeOf(small.ending);
     } else if (states === 0) {
       output.print("The nodes exchanged no messages, so there is only one order, and it does not fail.");

@@ -8,7 +8,8 @@ import type { Context } from "../cli/context.ts";
 import { codeOf, exitCode } from "../cli/exit-code.ts";
 import { displayed } from "../files.ts";
 import { printRun } from "../report/print-run.ts";
-import { keep, type Means, type Ran, runCase } from "../run/run.ts";
+import { storeRun } from "../run/run-and-store.ts";
+import { type RunResult, type RunSetup, runCase } from "../run/run-case.ts";
 import { FINAL_REPEATS } from "../shrink/real-time.ts";
 import { shrink as simplest, sizeOf, sizeText } from "../shrink/shrink.ts";
 import { storedCase } from "../shrink/stored-case.ts";
@@ -41,12 +42,12 @@ Exit codes:
     const { output, directory, interruption, readFile } = context;
     const stored = storedCase(options.run, options.store, directory, readFile);
     const subject = await resolveSubject(stored.options.subject, directory);
-    const means = { subject, signal: interruption.signal };
+    const setup = { subject, signal: interruption.signal };
     // In real time what failed once does not always.
     const isReal = subject.kind === "bin";
-    let found: Ran | undefined;
+    let found: RunResult | undefined;
     for (let round = 0; round < (isReal ? 3 : 1) && found === undefined; round += 1) {
-      const copies = Array.from({ length: isReal ? 8 : 1 }, () => runCase(stored, means));
+      const copies = Array.from({ length: isReal ? 8 : 1 }, () => runCase(stored, setup));
       found = (await Promise.all(copies)).find(({ ending }) => causeOf(ending) !== null);
     }
     if (found === undefined) {
@@ -54,7 +55,7 @@ Exit codes:
       return interruption.cause?.code ?? exitCode.valid;
     }
     const budgetMs = (options.budgetSeconds ?? (isReal ? 120 : 30)) * 1000;
-    const small = await shrinkAndReport(found, means, budgetMs, resolve(directory, options.store), context);
+    const small = await shrinkAndReport(found, setup, budgetMs, resolve(directory, options.store), context);
     return interruption.cause?.code ?? codeOf(small.ending);
   },
 });
@@ -65,18 +66,18 @@ Exit codes:
  * @param root - the folder under which runs are kept
  */
 export async function shrinkAndReport(
-  found: Ran,
-  means: Means,
+  found: RunResult,
+  setup: RunSetup,
   budgetMs: number,
   root: string,
   context: Context,
-): Promise<Ran> {
+): Promise<RunResult> {
   const { output, directory, version } = context;
   // In real time what was found has still to be repeated when the search is over.
-  const trials = new Trials(found, means, budgetMs * (means.subject.kind === "bin" ? 0.6 : 1));
+  const trials = new Trials(found, setup, budgetMs * (setup.subject.kind === "bin" ? 0.6 : 1));
   const { ran: small, failures } = await simplest(found, trials);
   const { ending, again, options } = small;
-  const folder = keep(small, { root, version });
+  const folder = storeRun(small, { root, version });
   if (ending.kind === "judged" && found.ending.kind === "judged") {
     const headline = ending.judged.findings[0]?.story.headline ?? "";
     const size = sizeText(sizeOf(ending.judged.run, options));

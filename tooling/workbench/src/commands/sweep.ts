@@ -30,7 +30,8 @@ import type { Context } from "../cli/context.ts";
 import { codeOf, type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayed } from "../files.ts";
 import { nowAndThen } from "../run/progress.ts";
-import { keep, type Ran, runCase } from "../run/run.ts";
+import { storeRun } from "../run/run-and-store.ts";
+import { type RunResult, runCase } from "../run/run-case.ts";
 import { sideBySide } from "../run/side-by-side.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { causeOf, warningsOf } from "../sweep/cause.ts";
@@ -252,17 +253,16 @@ function shard(text: string): readonly [part: number, parts: number] {
  */
 async function sweepCommand(options: SweepOptions, context: Context): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const means = {
-    subject: await resolveSubject(options.subject, directory),
-    signal: interruption.signal,
-    print: (line: string) => output.print(line),
-  };
-  const keeping = { root: resolve(directory, options.store), version: context.version };
+  const setup = { subject: await resolveSubject(options.subject, directory), signal: interruption.signal };
+  const storage = { root: resolve(directory, options.store), version: context.version };
   const tally = new Tally();
   /** By cause, the first run that failed for it. */
-  const failures = new Map<string, Ran>();
+  const failures = new Map<string, RunResult>();
   /** Runs in which some operation never succeeded, which faults may explain; but not if it is so in every run. */
-  const excused: { readonly durations: Nanoseconds[]; first: Ran | null } = { durations: [], first: null };
+  const excused: { readonly durations: Nanoseconds[]; first: RunResult | null } = {
+    durations: [],
+    first: null,
+  };
   /** By kind, the valid runs in which Maelstrom would not have noticed a mistake. */
   const warnings = new Map<string, { readonly headline: string; readonly again: string; count: number }>();
   const start = performance.now();
@@ -271,7 +271,7 @@ async function sweepCommand(options: SweepOptions, context: Context): Promise<Ex
 
   await sideBySide(seedsIn(options), options.jobs, isOver, async (seed) => {
     const run = parseTestArguments(drawRun(options, seed), options.subject.args);
-    const ran = await runCase({ options: run, seed }, means);
+    const ran = await runCase({ options: run, seed }, setup);
     if (interruption.cause !== null) return;
     const cause = causeOf(ran.ending);
     if (cause === null && ran.ending.kind === "judged" && ran.ending.judged.valid === false) {
@@ -291,7 +291,7 @@ async function sweepCommand(options: SweepOptions, context: Context): Promise<Ex
     const isTold = isNew || (cause !== null && tally.failures <= options.maxFailures);
     // Of runs that show too little to judge, one is enough to see why.
     if (isTold || (codeOf(ran.ending) === exitCode.unknown && tally.count("unknown") === 1)) {
-      const store = displayed(keep(ran, keeping), directory);
+      const store = displayed(storeRun(ran, storage), directory);
       output.print(failureText({ ...ran, store }, output.colours));
     }
     if (!isOver())
@@ -302,7 +302,7 @@ async function sweepCommand(options: SweepOptions, context: Context): Promise<Ex
   const isExcused = tally.count("valid") > 0 || tally.failures > 0;
   for (const duration of excused.durations) tally.add(isExcused ? "valid" : "invalid", new Map(), duration);
   if (excused.first !== null && !isExcused) {
-    const store = displayed(keep(excused.first, keeping), directory);
+    const store = displayed(storeRun(excused.first, storage), directory);
     output.print(failureText({ ...excused.first, store }, output.colours));
   }
   output.print(sweepSummary(tally, performance.now() - start, output.colours));
@@ -317,7 +317,7 @@ async function sweepCommand(options: SweepOptions, context: Context): Promise<Ex
     // What does not even begin is as small as it gets.
     if (found.ending.kind === "crashed") continue;
     output.print("");
-    await shrinkAndReport(found, means, budgetMs, keeping.root, context);
+    await shrinkAndReport(found, setup, budgetMs, storage.root, context);
   }
   return interruption.cause?.code ?? tally.code;
 }
@@ -327,7 +327,7 @@ function seedsIn({ from, seeds, shard: [part, parts] }: SweepOptions): readonly 
   return all.filter((_, index) => index % parts === part - 1);
 }
 
-function count(tally: Tally, { ending }: Ran, cause: string | null): void {
+function count(tally: Tally, { ending }: RunResult, cause: string | null): void {
   const fate = cause === null && codeOf(ending) !== exitCode.unknown ? "valid" : fateOf(codeOf(ending));
   if (ending.kind === "crashed") tally.add(fate, new Map(), 0);
   else tally.add(fate, figuresOf(ending.judged.results), ending.judged.duration);

@@ -1,15 +1,24 @@
 /** `glomers test`: runs one workload, as often as asked, and says what came of it. */
 
 import { resolve } from "node:path";
-import { readTestOptions, repeatCommand, testOptions } from "@gossip-glomers/engine";
+import {
+  type Ending,
+  readTestOptions,
+  repeatCommand,
+  type TestOptions,
+  testOptions,
+} from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
 import { command } from "../cli/command.ts";
+import type { Context } from "../cli/context.ts";
 import { codeOf, type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
 import { printRun } from "../report/print-run.ts";
 import { glomers } from "../run/own-name.ts";
 import { progressObserver } from "../run/progress.ts";
-import { runAndKeep } from "../run/run.ts";
+import { runAndStore } from "../run/run-and-store.ts";
+import type { Case, ResolvedSubject } from "../run/run-case.ts";
+import { shownEvents } from "../run/shown-events.ts";
 import { noteOnSize } from "../store-size.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { watchCommand } from "./watch.ts";
@@ -37,38 +46,48 @@ Exit codes:
     const options = readTestOptions(reader, [...operands, ...rest], readFile);
     if (operands.length === 0) return options;
     const note = `${operands.join(" ")} is passed to the program, as in Maelstrom`;
-    return { ...options, assumed: [...options.assumed, note] };
+    return { ...options, notes: [...options.notes, note] };
   },
-  async run(options, context) {
-    if (options.watch) return watchCommand(options, context);
-    const { output, interruption, directory, version } = context;
-    const subject = await resolveSubject(options.subject, directory);
-    const root = resolve(directory, options.store);
-    prepareStore(root, options.store);
-    for (const flag of options.meaningless) {
-      output.complain(`note: ${flag} is ignored; glomers accepts it for compatibility with Maelstrom`);
-    }
-    for (const assumption of options.assumed) output.complain(`note: ${assumption}`);
-    const first = options.seed ?? context.drawSeed();
-    let code: ExitCode = exitCode.valid;
-    for (let repetition = 0; repetition < options.testCount && code === exitCode.valid; repetition += 1) {
-      // Each run has another seed, or a virtual one would be the same again.
-      const seed = first + repetition;
-      if (options.testCount > 1)
-        output.print(`── run ${repetition + 1} of ${options.testCount}, seed ${seed}`);
-      const means = {
-        ...{ subject, signal: interruption.signal },
-        again: repeatCommand(context.typed, context.rest, seed, glomers()),
-        observer: progressObserver(output, seconds(options.timeLimitSeconds)),
-        print: (line: string) => output.print(line),
-      };
-      const ran = await runAndKeep({ options, seed }, means, { root, version });
-      output.status(null);
-      printRun(ran, ran.folder, context);
-      const note = noteOnSize(root, options.store);
-      if (note !== null) output.complain(note);
-      code = interruption.cause?.code ?? codeOf(ran.ending);
-    }
-    return code;
-  },
+  run: (options, context) => (options.watch ? watchCommand : testCommand)(options, context),
 });
+
+/** Runs `--test-count` seeds, and stops at the first that is not valid. */
+async function testCommand(options: TestOptions, context: Context): Promise<ExitCode> {
+  const { output, interruption, directory } = context;
+  const subject = await resolveSubject(options.subject, directory);
+  prepareStore(resolve(directory, options.store), options.store);
+  for (const note of options.notes) output.complain(`note: ${note}`);
+  const firstSeed = options.seed ?? context.drawSeed();
+  for (let index = 0; index < options.testCount; index += 1) {
+    // Each run has another seed, or a virtual one would be the same again.
+    const seed = firstSeed + index;
+    if (options.testCount > 1) output.print(`── run ${index + 1} of ${options.testCount}, seed ${seed}`);
+    const code = codeOf(await testSeed({ options, seed }, subject, context));
+    if (interruption.cause !== null) return interruption.cause.code;
+    if (code !== exitCode.valid) return code;
+  }
+  return exitCode.valid;
+}
+
+/** Makes one run, stores it and prints its report. */
+async function testSeed(
+  { options, seed }: Case,
+  subject: ResolvedSubject,
+  context: Context,
+): Promise<Ending> {
+  const { output, interruption, directory, version } = context;
+  const root = resolve(directory, options.store);
+  const setup = {
+    subject,
+    signal: interruption.signal,
+    again: repeatCommand(context.typed, context.rest, seed, glomers()),
+    observer: progressObserver(output, seconds(options.timeLimitSeconds)),
+    trace: shownEvents(options, (line) => output.print(line)),
+  };
+  const ran = await runAndStore({ options, seed }, setup, { root, version });
+  output.status(null);
+  printRun(ran, ran.folder, context);
+  const note = noteOnSize(root, options.store);
+  if (note !== null) output.complain(note);
+  return ran.ending;
+}

@@ -6,7 +6,7 @@
  */
 import type { JudgedRun, TestOptions } from "@gossip-glomers/engine";
 import { milliseconds, type ScriptedOperation } from "@gossip-glomers/simulator";
-import { type Means, type Ran, runCase } from "../run/run.ts";
+import { type RunResult, type RunSetup, runCase } from "../run/run-case.ts";
 import { calm, scripted } from "../shrink/changes.ts";
 import { scriptOf } from "../shrink/script-of-run.ts";
 import { minimise } from "../shrink/simplify.ts";
@@ -27,25 +27,25 @@ export async function smallScene(
   node: string,
   { run, findings }: Pick<JudgedRun, "run" | "findings">,
   options: TestOptions,
-  means: Means,
+  setup: RunSetup,
 ): Promise<Scene | null> {
   const kind = findings[0]?.kind;
   // Those of all clients: what the node mishandled may have come to it by way of another one.
   const requests = scriptOf(run, options).operations;
   const alone = calm({ ...options, nodes: [node], latencyMs: 0, latencyDistribution: "constant" });
   const start = performance.now();
-  let smallest: Ran | null = null;
+  let smallest: RunResult | null = null;
   const isWrong =
     (endsEarly: boolean) =>
     async (kept: readonly ScriptedOperation[]): Promise<boolean> => {
-      const isOver = means.signal?.aborted === true || performance.now() - start > BUDGET_MS;
+      const isOver = setup.signal?.aborted === true || performance.now() - start > BUDGET_MS;
       // A script without operations would leave them to chance.
       if (isOver || kept.length === 0) return false;
       const operations = kept.map((request, index) => ({ ...request, at: index * APART }));
       const context = scripted(alone, { faults: [], operations });
       const ran = await runCase(
         { options: { ...context, recoverySeconds: 0 }, seed: 0 },
-        { ...means, endsEarly },
+        { ...setup, endsEarly },
       );
       const { ending } = ran;
       const isSame = ending.kind === "judged" && ending.judged.findings.some((one) => one.kind === kind);
@@ -61,7 +61,7 @@ export async function smallScene(
   return smallest === null ? null : sceneOf(node, smallest);
 }
 
-function sceneOf(node: string, { ending }: Ran): Scene | null {
+function sceneOf(node: string, { ending }: RunResult): Scene | null {
   if (ending.kind === "crashed") return null;
   return sceneAt(node, ending.judged.run.events, ending.judged.findings);
 }

@@ -56,7 +56,7 @@ export async function judgeAgain(
   // Of a node that is right, and of what only Maelstrom's log tells, there is nothing to judge.
   if (kind === undefined || !findingsIn(run).some((finding) => finding.kind === kind)) return same;
 
-  const { workload } = workloadFor(parseTestArguments(["-w", circumstances.workload, "--bin", "node"]));
+  const workload = workloadFor(parseTestArguments(["-w", circumstances.workload, "--bin", "node"]));
   const requests = transcript.flatMap((line) => (line.kind === "input" ? [line.message] : []));
   const spliced = splice(run.events, node, peers.pairs);
   const events = await readAgain(spliced, run.events, { node, requests, workload });

@@ -48,7 +48,7 @@ function run(
 }
 
 function workloadOf(name: string): Workload {
-  return workloadFor(parseTestArguments(["-w", name, "--bin", "node"])).workload;
+  return workloadFor(parseTestArguments(["-w", name, "--bin", "node"]));
 }
 
 /** How the operations ended, had the node written what it writes in `now`. */

@@ -9,7 +9,7 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import type { Ending, TestOptions } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
-import { type Case, type Means, type Ran, type ResolvedSubject, runCase } from "../run/run.ts";
+import { type Case, type ResolvedSubject, type RunResult, type RunSetup, runCase } from "../run/run-case.ts";
 import { scripted, scriptIn } from "../shrink/changes.ts";
 import { accidentsIn, scriptOf } from "../shrink/script-of-run.ts";
 import { causeOf } from "../sweep/cause.ts";
@@ -31,7 +31,7 @@ export interface Explored extends Amount {
   /** Every order within the bounds has been tried that differs from the first in at most so many places. */
   readonly detours: number;
   /** Null if none failed. */
-  readonly failure: Ran | null;
+  readonly failure: RunResult | null;
 }
 
 /** Stops at the first failure. */
@@ -63,7 +63,7 @@ export async function explore(
   return { states: states.count, runs, detours: Number.POSITIVE_INFINITY, failure: null };
 }
 
-async function runBy(schedule: Schedule, scene: Scene): Promise<Ran> {
+async function runBy(schedule: Schedule, scene: Scene): Promise<RunResult> {
   const ready = async (): Promise<void> => schedule.begin();
   // Without a signal: a run that ends halfway never stops listening to it, and one for all would keep them all in memory.
   const { subject, again } = scene;
@@ -75,13 +75,13 @@ async function runBy(schedule: Schedule, scene: Scene): Promise<Ran> {
  * asked anything before, so each node is asked in turn.
  */
 async function failureOf(
-  ran: Ran,
+  ran: RunResult,
   choices: readonly number[],
   scene: Scene,
   bounds: Bounds,
-): Promise<Ran | null> {
+): Promise<RunResult | null> {
   // Whoever holds up messages must not wonder that no operation succeeds.
-  const hasFailed = ({ ending }: Ran): boolean => causeOf(ending, choices.length > 0) !== null;
+  const hasFailed = ({ ending }: RunResult): boolean => causeOf(ending, choices.length > 0) !== null;
   if (hasFailed(ran)) return ran;
   if (!lacksValues(ran.ending)) return null;
   for (const thread of scene.options.nodes.keys()) {
@@ -111,11 +111,11 @@ function withLastRead(options: TestOptions, thread: number, at: Nanoseconds): Te
 /**
  * An order that fails, told as a script: `glomers test` repeats it, and it can be made smaller line by line. Null if it does not fail that way: a script cannot tell two messages apart that a node sends another one at the same moment.
  */
-export async function asTest(found: Ran, means: Means): Promise<Ran | null> {
+export async function asTest(found: RunResult, setup: RunSetup): Promise<RunResult | null> {
   const { options, seed, ending } = found;
   const run = runOfEvents(ending.events);
   const { operations } = scriptOf(run, options);
   const faults = accidentsIn(run, options.latencyMs);
-  const ran = await runCase({ options: scripted(options, { faults, operations }), seed }, means);
+  const ran = await runCase({ options: scripted(options, { faults, operations }), seed }, setup);
   return causeOf(ran.ending) === null ? null : ran;
 }

@@ -12,7 +12,7 @@ import {
 import { limitsOf } from "@gossip-glomers/playground/limits";
 import type { Outcome } from "@gossip-glomers/playground/outcome";
 import { glomers } from "../run/own-name.ts";
-import { runCase } from "../run/run.ts";
+import { runCase } from "../run/run-case.ts";
 import { changed, fingerprint, watchedPath } from "../watch/program-files.ts";
 
 export interface ProgramOrder {

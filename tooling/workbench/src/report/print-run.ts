@@ -2,12 +2,12 @@
 import type { Context } from "../cli/context.ts";
 import { displayed } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
-import type { Ran } from "../run/run.ts";
+import type { RunResult } from "../run/run-case.ts";
 import { crashText, reportText } from "./report.ts";
 
 /** @param folder - of the run */
 export function printRun(
-  { ending, again, machineLoad }: Ran,
+  { ending, again, machineLoad }: RunResult,
   folder: string,
   { output, directory }: Pick<Context, "output" | "directory">,
 ): void {

@@ -6,6 +6,7 @@
  */
 import { cpus } from "node:os";
 import { demandsOf, type MachineLoad, type Row } from "@gossip-glomers/engine/data";
+import type { Observer, Progress } from "@gossip-glomers/simulator";
 
 /** Below this share of idle time, what is ready to run has to wait. */
 const STARVED_BELOW = 0.05;
@@ -61,11 +62,16 @@ export class MachineWatch {
     this.#due = now + TICK_MS;
   }, TICK_MS).unref();
 
-  /**
-   * Ends a second. To be called by the reports of progress, so that neither the start of the nodes, before the first of
-   * them, nor the checkers' work, after the last, is counted.
-   */
-  endSecond(): void {
+  /** Seconds end with the reports of progress, so that neither the start of the nodes nor the checkers' work is counted. */
+  observer(other: Observer = {}): Observer {
+    const progress = (report: Progress): void => {
+      this.#endSecond();
+      other.progress?.(report);
+    };
+    return { ...other, progress };
+  }
+
+  #endSecond(): void {
     const { seconds, latestMs, starvedSeconds } = this.#load;
     // The second before the first report still has the start of the nodes in it.
     const isFirst = seconds === 0;

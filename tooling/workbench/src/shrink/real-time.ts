@@ -12,7 +12,7 @@ import { type TestOptions, testWords } from "@gossip-glomers/engine";
 import { type Operation, printEdn } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { Random, type Script, type ScriptedOperation, seconds } from "@gossip-glomers/simulator";
-import type { Ran } from "../run/run.ts";
+import type { RunResult } from "../run/run-case.ts";
 import { calm, hurried, rounded, scripted, scriptIn, withLatency, withoutNode } from "./changes.ts";
 import { scriptOf, timesNamed } from "./script-of-run.ts";
 import type { Trials } from "./trials.ts";
@@ -29,7 +29,7 @@ const LARGE = 800;
 /** After so many runs in which nothing simpler failed, nothing will. */
 const PATIENCE = 3 * SIDE_BY_SIDE;
 
-export async function simplifyInRealTime(found: Ran, trials: Trials): Promise<Repeated> {
+export async function simplifyInRealTime(found: RunResult, trials: Trials): Promise<Repeated> {
   if (found.ending.kind === "crashed") return { ran: found, failures: null };
   const random = Random.fromSeed(found.seed).split("parts");
   const all = scripted(found.options, scriptOf(found.ending.judged.run, found.options));
@@ -38,7 +38,7 @@ export async function simplifyInRealTime(found: Ran, trials: Trials): Promise<Re
   const mayStage =
     scriptIn(found.options).operations.length === 0 && known.successes.length > 0 && all.nodes.length > 1;
   let best = { ran: found, options: all, cost: Number.POSITIVE_INFINITY };
-  const smallest: Ran[] = [];
+  const smallest: RunResult[] = [];
   let idle = 0;
   const draw = (): TestOptions =>
     mayStage && best.cost > LARGE && random.float() < 0.8
@@ -72,11 +72,11 @@ export async function simplifyInRealTime(found: Ran, trials: Trials): Promise<Re
 
 /** A run, and how many of `FINAL_REPEATS` failed again; null if nobody tried. */
 export interface Repeated {
-  readonly ran: Ran;
+  readonly ran: RunResult;
   readonly failures: number | null;
 }
 
-async function repeated(ran: Ran, trials: Trials): Promise<Repeated> {
+async function repeated(ran: RunResult, trials: Trials): Promise<Repeated> {
   const failures = (await trials.repeat(ran, FINAL_REPEATS)).length;
   return { ran, failures: trials.isInterrupted ? null : failures };
 }
@@ -89,7 +89,7 @@ function costOf({ ran, failures }: Repeated): number {
 const MAY_REFUSE: readonly WorkloadName[] = ["lin-kv", "txn-list-append", "txn-rw-register"];
 
 /** A run in which no read ever succeeds is invalid. So that a mended node passes, one of each kind must succeed before the first fault. */
-function canPass({ ending, options }: Ran): boolean {
+function canPass({ ending, options }: RunResult): boolean {
   if (ending.kind === "crashed" || !MAY_REFUSE.includes(options.workload)) return true;
   const { history } = ending.judged.run;
   const begin = history.findIndex(({ process }) => process === "nemesis");
@@ -209,7 +209,7 @@ interface Known {
 }
 
 /** The operations of a run that a small one is made of. */
-function knownOf(found: Ran, run: Run): Known {
+function knownOf(found: RunResult, run: Run): Known {
   const named = timesNamed(found);
   return {
     named: scriptOf(run, found.options).operations.filter(({ at }) => named.has(at)),

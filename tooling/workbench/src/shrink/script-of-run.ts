@@ -4,7 +4,7 @@ import type { Run } from "@gossip-glomers/checkers";
 import { grudgeIn, shownCut, sidesOf, type TestOptions } from "@gossip-glomers/engine";
 import type { Datum, Nanoseconds, Operation } from "@gossip-glomers/history";
 import { milliseconds, type Script, type ScriptedFault, seconds } from "@gossip-glomers/simulator";
-import type { Ran } from "../run/run.ts";
+import type { RunResult } from "../run/run-case.ts";
 
 /** Which operation of the nemesis ends which other one, and what that does. */
 const COURSES: ReadonlyMap<string, { readonly end: string; readonly verb: ScriptedFault["verb"] }> = new Map([
@@ -70,7 +70,7 @@ export function scriptOf(run: Run, { nodes, timeLimitSeconds, concurrency, scrip
  * At which times of the script the operations stand that the first finding names. In real time they begin a little later than the script
  * says, so each is found by its place among those of its client.
  */
-export function timesNamed({ ending, options }: Ran): ReadonlySet<number> {
+export function timesNamed({ ending, options }: RunResult): ReadonlySet<number> {
   if (ending.kind === "crashed") return new Set();
   const { history } = ending.judged.run;
   const { operations } = scriptOf(ending.judged.run, options);

@@ -2,7 +2,7 @@
 import type { Run } from "@gossip-glomers/checkers";
 import type { TestOptions } from "@gossip-glomers/engine";
 import { Random } from "@gossip-glomers/simulator";
-import type { Ran } from "../run/run.ts";
+import type { RunResult } from "../run/run-case.ts";
 import { scriptIn } from "./changes.ts";
 import { type Repeated, simplifyInRealTime } from "./real-time.ts";
 import { simplify } from "./simplify.ts";
@@ -12,7 +12,7 @@ import type { Trials } from "./trials.ts";
 const SMALL_RUNS = 8;
 
 /** The smallest run that was found to fail for the same cause; at worst the one that was given. */
-export async function shrink(found: Ran, trials: Trials): Promise<Repeated> {
+export async function shrink(found: RunResult, trials: Trials): Promise<Repeated> {
   if (found.options.subject.kind === "bin") return simplifyInRealTime(found, trials);
   // What clients are told to do is seldom much, and what somebody looked for in it would be lost in another run.
   const isScripted = scriptIn(found.options).operations.length > 0;
@@ -22,8 +22,8 @@ export async function shrink(found: Ran, trials: Trials): Promise<Repeated> {
 }
 
 /** Of some small runs, one may have nothing that can be left out, and yet be larger than what is left of another. */
-async function smallestOfSome(found: Ran, trials: Trials): Promise<Ran | null> {
-  let smallest: Ran | null = null;
+async function smallestOfSome(found: RunResult, trials: Trials): Promise<RunResult | null> {
+  let smallest: RunResult | null = null;
   let count = 0;
   for await (const run of smallRuns(found, trials)) {
     const small = await simplify(run, trials);
@@ -34,7 +34,7 @@ async function smallestOfSome(found: Ran, trials: Trials): Promise<Ran | null> {
 }
 
 /** How much there is to read. */
-function lengthOf({ ending, options }: Ran): number {
+function lengthOf({ ending, options }: RunResult): number {
   if (ending.kind === "crashed") return 0;
   return Object.values(sizeOf(ending.judged.run, options)).reduce((sum, count) => sum + count, 0);
 }
@@ -59,7 +59,7 @@ const LONGEST_SEARCH = 0.4;
  * show in five on two, if only one knew which. In virtual time such a run takes a millisecond or two; so hundreds of small ones are tried
  * before a large one is taken apart.
  */
-async function* smallRuns(large: Ran, trials: Trials): AsyncGenerator<Ran> {
+async function* smallRuns(large: RunResult, trials: Trials): AsyncGenerator<RunResult> {
   const random = Random.fromSeed(large.seed).split("small worlds");
   let hasFailed = false;
   for (const { operations, runs } of SIZES) {

@@ -6,7 +6,7 @@
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import type { Script } from "@gossip-glomers/simulator";
-import type { Ran } from "../run/run.ts";
+import type { RunResult } from "../run/run-case.ts";
 import {
   calm,
   inStep,
@@ -27,12 +27,12 @@ const MOST_ACCIDENTS = 3;
 /** A script is part of the command that repeats the run. With more operations than that a seed says it better. */
 const MOST_OPERATIONS = 300;
 
-export async function simplify(found: Ran, trials: Trials): Promise<Ran> {
+export async function simplify(found: RunResult, trials: Trials): Promise<RunResult> {
   if (found.ending.kind === "crashed") return found;
   const { operations, faults } = scriptOf(found.ending.judged.run, found.options);
   const times = timesNamed(found);
   const named = operations.filter(({ at }) => times.has(at));
-  const tell = (some: Script["operations"]): Promise<Ran | null> =>
+  const tell = (some: Script["operations"]): Promise<RunResult | null> =>
     trials.failure({ ...found, options: scripted(found.options, { faults, operations: some }) });
   // Often it takes no more than the operations that the verdict names.
   const told = (named.length === 0 ? null : await tell(named)) ?? (await tell(operations));
@@ -74,13 +74,13 @@ export async function simplify(found: Ran, trials: Trials): Promise<Ran> {
   return isShorter || found.options.script !== null ? best : found;
 }
 
-function sizeOf({ options }: Ran): number {
+function sizeOf({ options }: RunResult): number {
   const { faults, operations } = scriptIn(options);
   return faults.length + operations.length + options.nodes.length;
 }
 
 /** What chance did to messages, said one by one. */
-function withAccidents({ options, ending }: Ran): TestOptions {
+function withAccidents({ options, ending }: RunResult): TestOptions {
   if (ending.kind === "crashed") return options;
   const { faults, operations } = scriptIn(options);
   return scripted(calm(options), {

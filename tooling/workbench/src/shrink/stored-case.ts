@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { OptionError, parseTestArguments, type ReadFile, testArgumentsIn } from "@gossip-glomers/engine";
 import { findRuns } from "@gossip-glomers/history/store";
 import { splitAtTerminator } from "../cli/typed.ts";
-import type { Case } from "../run/run.ts";
+import type { Case } from "../run/run-case.ts";
 
 /**
  * @param name - a folder, or the seed of a run in `store`, of which the last one counts

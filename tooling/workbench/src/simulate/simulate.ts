@@ -4,7 +4,8 @@
  */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
-import { type Ran, runCase } from "../run/run.ts";
+import { type RunResult, runCase } from "../run/run-case.ts";
+import { shownEvents } from "../run/shown-events.ts";
 import { causeOf } from "../sweep/cause.ts";
 import { drawRun, HARMS, type Range } from "../sweep/swarm.ts";
 import type * as api from "./api.ts";
@@ -26,12 +27,12 @@ const NAMES: readonly (keyof api.SimulateOptions)[] = [
 export const simulate: typeof api.simulate = async (server, options, also) => {
   refuseTypos(options);
   const range = rangeOf(options);
-  const means = { subject: { kind: "module", server }, print: toStderr } as const;
+  const subject = { kind: "module", server } as const;
   let hasShown = false;
-  let undecided: Ran | null = null;
+  let undecided: RunResult | null = null;
   for (const seed of seedsOf(options)) {
     const run = parseTestArguments(drawRun(range, seed));
-    const ran = await runCase({ options: run, seed }, means);
+    const ran = await runCase({ options: run, seed }, { subject, trace: shownEvents(run, toStderr) });
     const { ending } = ran;
     if (ending.kind === "crashed" || causeOf(ending) !== null) throw failureOf(ran);
     if (ending.judged.valid === true) hasShown = true;

@@ -16,7 +16,7 @@ import {
   typescriptAdvice,
 } from "@gossip-glomers/engine";
 import { examineProgram } from "@gossip-glomers/simulator/node";
-import type { ResolvedSubject } from "../run/run.ts";
+import type { ResolvedSubject } from "../run/run-case.ts";
 import { configuredServer } from "./configured-server.ts";
 import { mainModuleOf } from "./package-manifest.ts";
 

@@ -2,7 +2,7 @@
 import { parseTestArguments } from "@gossip-glomers/engine";
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { Node, WorkloadName } from "@gossip-glomers/protocol";
-import { runCase } from "../../src/run/run.ts";
+import { runCase } from "../../src/run/run-case.ts";
 import { drawRun } from "../../src/sweep/swarm.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz";

@@ -1,0 +1,49 @@
+/** What the options of `glomers test` do. How they are parsed is in `src/cli/program.test.ts`. */
+import { copyFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { fixture, glomers, scratch } from "./glomers.ts";
+
+const CORRECT = "servers.mjs";
+/** Gives out the same ID every time. */
+const BROKEN = "same-id.mjs";
+
+/** Tests two nodes of unique-ids in virtual time. `options` override the ones here; `stored` reads a file of the last run. */
+async function glomersTest(options: string) {
+  const folder = scratch();
+  onTestFinished(folder.remove);
+  for (const name of [CORRECT, BROKEN]) copyFileSync(fixture(name), join(folder.path, name));
+  const line = `test -w unique-ids --node-count 2 --time-limit 2 --seed 7 --module ${CORRECT} ${options}`;
+  const { code, out, err } = await glomers(folder.path, ...line.split(" "));
+  return { code, out, err, stored: folder.current };
+}
+
+it("--test-count runs one seed after the other", async () => {
+  const { code, out } = await glomersTest("--test-count 2");
+  expect(out.match(/^── .*/gm)).toEqual(["── run 1 of 2, seed 7", "── run 2 of 2, seed 8"]);
+  expect(code).toBe(0);
+});
+
+it("--test-count stops at the first failure, and prints the command for that run alone", async () => {
+  const { code, out } = await glomersTest(`--test-count 2 --module ${BROKEN}`);
+  expect(out).not.toContain("run 2 of 2");
+  expect(out).toMatch(/^Again +(?!.*--test-count).* --seed 7$/m);
+  expect(code).toBe(1);
+});
+
+it("--rate sets the number of operations", async () => {
+  const { stored } = await glomersTest("--rate 100");
+  expect(stored("history.txt").match(/:ok/g)?.length).toBeCloseTo(200, -2);
+});
+
+it("--log-net-send prints messages, and the trace still has them", async () => {
+  const { out, stored } = await glomersTest("--log-net-send");
+  expect(out).toMatch(/^send .* c0 → n0 {2}\{"type":"init"/m);
+  expect(stored("trace.jsonl")).toContain('"type":"init"');
+});
+
+it("--no-ssh is ignored, with a note", async () => {
+  const { code, err } = await glomersTest("--no-ssh");
+  expect(err).toMatch(/^note: --no-ssh is ignored/);
+  expect(code).toBe(0);
+});
