@@ -4,7 +4,7 @@
  * It is something beside the verdict: whatever goes wrong with it, the run has its verdict all the same.
  */
 
-import { renameSync, writeFileSync } from "node:fs";
+import { renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { traceLines } from "@gossip-glomers/check";
 import { type JudgedRun, pageDataOf } from "@gossip-glomers/engine";
@@ -46,6 +46,8 @@ function pagePath(directory: string): string {
 function traceOf(directory: string, judged: JudgedRun): string | null {
   const file = traceFile(directory);
   if (file === null) return traceLines(judged);
+  // Finding out by unpacking it would take 300 MB more, at the end of a run that is already large.
+  if (file.endsWith(".gz") && statSync(file).size > MOST_TRACE / 2) return null;
   try {
     return traceText(file, MOST_TRACE);
   } catch (error) {
