@@ -9,5 +9,4 @@ export type { Difference } from "./agreement.ts";
 export { type CheckedRun, checkRun, isOfTheRun, type Latencies, latenciesOf } from "./check-run.ts";
 export { type CheckSettings, lastValue, readSettings } from "./circumstances.ts";
 export { judgedRunIn, judgedRunOf, NOTHING_SAID, traceLines } from "./judged-run.ts";
-export { journalEvents } from "./maelstrom-events.ts";
 export { crashSentence } from "./unfinished.ts";

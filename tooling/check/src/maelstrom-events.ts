@@ -59,13 +59,6 @@ export function maelstromEvents(
   return events.sort((one, other) => one.at - other.at);
 }
 
-/** The journal as events of a trace. Its times are by another clock than those of the history. */
-export function journalEvents(journal: readonly JournalEvent[] | null): readonly TraceEvent[] {
-  return (journal ?? []).map(({ type, time, message }) =>
-    type === "send" ? sendOf(message, time) : { kind: "recv", at: time, id: message.id },
-  );
-}
-
 /** Field by field, which takes half the time of `...message`; there may be millions. */
 function sendOf({ id, src, dest, body }: JournalEvent["message"], at: Nanoseconds): SendEvent {
   return { kind: "send", at, id, src, dest, body };

@@ -1,8 +1,8 @@
 /** Which real runs are said to have answers that no client took for one. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { journalEvents } from "@gossip-glomers/check";
 import { runOfEvents, tellUnheard } from "@gossip-glomers/checkers";
+import type { TraceEvent } from "@gossip-glomers/history";
 import { findRuns, readStoredRun } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { CORPUS } from "./stored-runs.ts";
@@ -10,7 +10,11 @@ import { CORPUS } from "./stored-runs.ts";
 // The others are correct, or have another defect.
 describe.skipIf(!existsSync(CORPUS))("in the corpus", () => {
   const accuses = (directory: string): boolean => {
-    return tellUnheard(runOfEvents(journalEvents(readStoredRun(directory).journal))).length > 0;
+    const events = (readStoredRun(directory).journal ?? []).map(
+      ({ type, time: at, message }): TraceEvent =>
+        type === "send" ? { kind: "send", at, ...message } : { kind: "recv", at, id: message.id },
+    );
+    return tellUnheard(runOfEvents(events)).length > 0;
   };
 
   test("of the nodes with a defect those that write a wrong in_reply_to are accused", () => {

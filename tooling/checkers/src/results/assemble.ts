@@ -28,7 +28,7 @@ export interface Results {
 }
 
 /**
- * Puts the parts together in the order given. Nothing is told before somebody asks for it.
+ * Puts the parts together in the order given. Findings are computed on first use.
  *
  * @param beyond verdicts that Maelstrom knows nothing of: they count, and their findings are told, but they have no part
  * @param tell gives the findings of a verdict

@@ -1,6 +1,6 @@
 /**
- * All checkers on one run: the verdict, the findings, and the results as Maelstrom stores them. Read first
- * `../run/run.ts` for what they look at and `../verdict.ts` for what they say.
+ * Runs all checkers on one run, and combines the verdict, the findings, and the results as Maelstrom stores them.
+ * A checker takes a `Run`, which indexes the events, and returns a `Verdict`.
  */
 import { checkAnswers } from "../answers/answers.ts";
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
@@ -37,7 +37,7 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
     { name: "stats", verdict: options.isBareHistory === true ? asWarnings(stats) : stats },
     { name: "availability", verdict: attempt(run, () => checkAvailability(run, options.availability)) },
   ];
-  // Of a run of the real Maelstrom the messages are in its journal, not here; no figures are better than zeros.
+  // A history alone has no messages, and zeros in their place would mislead.
   if (run.events.length > 0) parts.push({ name: "net", verdict: attempt(run, () => checkNet(run)) });
   parts.push({ name: "workload", verdict: attempt(run, () => checkWorkload(run, options)) });
   return assembleResults(
@@ -63,7 +63,7 @@ function attempt(run: Run, check: () => Verdict): Verdict {
   }
 }
 
-/** The verdict stands, whether anybody can tell what led to it or not. */
+/** The verdict stands even if explaining it fails. */
 function findingsOf(run: Run, verdict: Verdict): readonly Finding[] {
   try {
     return verdict.findings;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { repeatCommand } from "./command-line.ts";
+import { repeatCommand, withoutOptions } from "./command-line.ts";
 
 it.each<[typed: string[], args: string[], command: string]>([
   [["test", "-w", "echo", "--bin", "./echo.py"], [], "glomers test -w echo --bin ./echo.py --seed 7"],
@@ -15,4 +15,14 @@ it.each<[typed: string[], args: string[], command: string]>([
   [["test"], ["a\nb's", "=x"], "glomers test --seed 7 -- $'a\\x0ab\\'s' '=x'"],
 ])("%j with arguments %j is repeated by %s", (typed, args, command) => {
   expect(repeatCommand(typed, args, 7)).toBe(command);
+});
+
+it("a flag without a value is left out without the word after it", () => {
+  const quiet = { flags: "-q, --quiet", description: "" };
+  expect(withoutOptions(["--quiet", "--rate", "5", "-q", "-w", "echo"], [quiet])).toEqual([
+    "--rate",
+    "5",
+    "-w",
+    "echo",
+  ]);
 });

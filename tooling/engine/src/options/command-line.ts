@@ -22,7 +22,10 @@ export function repeatCommand(
   seed: number,
   program = "glomers",
 ): string {
-  const own = withoutOptions(typed, ["--seed", "--test-count"]);
+  const own = withoutOptions(
+    typed,
+    entries.filter(({ notInAgain }) => notInAgain),
+  );
   const words = [...own, "--seed", String(seed), ...(args.length > 0 ? ["--", ...args] : [])];
   return [program, ...words.map(quoted)].join(" ");
 }
@@ -43,13 +46,13 @@ export function testArgumentsIn(command: string): readonly string[] {
   return wordsOf(command.slice(command.indexOf(" test ") + 6));
 }
 
-/** Leaves out options that take a value, in both forms: `--seed 3` and `--seed=3`. */
-function withoutOptions(words: readonly string[], flags: readonly string[]): readonly string[] {
-  return words.filter((word, index) => {
-    const before = words[index - 1];
-    const isValue = before !== undefined && flags.includes(before);
-    return !isValue && !flags.some((flag) => word === flag || word.startsWith(`${flag}=`));
-  });
+/** Leaves out options in all their forms: `--seed 3`, `--seed=3`, and a flag without a value. */
+export function withoutOptions(words: readonly string[], options: readonly OptionEntry[]): readonly string[] {
+  const names = options.flatMap(namesOf);
+  const withValue = options.filter(({ flags }) => flags.includes("<")).flatMap(namesOf);
+  return words.filter(
+    (word, at) => !names.includes(word.replace(/=.*/s, "")) && !withValue.includes(words[at - 1] ?? ""),
+  );
 }
 
 /** Quotes a word for a shell (zsh also expands a leading `=`). Control characters would end the command or be obeyed. */

@@ -20,6 +20,8 @@ export interface OptionEntry {
   readonly fallback?: string;
   /** May be given several times; the texts are read as one list. */
   readonly repeatable?: true;
+  /** Left out of the `Again` command, which repeats a single run. */
+  readonly notInAgain?: true;
 }
 
 /** Options as they were typed, by their long name in camel case: `timeLimit: "20"`. */

@@ -282,12 +282,14 @@ export const callOptions = {
     fallback: "1",
     parse: integerFrom(1),
     description: "number of runs; stops at the first failure",
+    notInAgain: true,
   }),
   seed: option({
     ...OWN,
     flags: "--seed <n>",
     parse: integerFrom(0),
     description: "random seed; generated and printed by default",
+    notInAgain: true,
   }),
   store: option({
     ...OWN,

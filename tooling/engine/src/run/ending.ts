@@ -12,7 +12,7 @@ export type Ending = {
   | { readonly kind: "crashed"; readonly reason: string }
 );
 
-/** A run that was judged: all that a report, a page or a test may want to know of it. */
+/** Everything that a report, a page or a test needs to know about a judged run. */
 export interface Judged {
   /** What was run. */
   readonly header: TraceHeader;
@@ -21,14 +21,14 @@ export interface Judged {
   readonly results: DatumRecord;
   readonly findings: readonly Finding[];
   readonly run: Run;
-  /** What the machine had to bear; null if nobody watched it. */
+  /** Null in virtual time. */
   readonly machineLoad: MachineLoad | null;
   /** When the last event happened. */
   readonly duration: Nanoseconds;
   /** Why the run was ended early; null if it was not. */
   readonly interrupted: string | null;
-  /** Whether Maelstrom would have judged nothing, because a node had exited by itself. */
-  readonly crashed: boolean;
+  /** Whether a node exited by itself. Maelstrom would not judge such a run. */
+  readonly nodeExited: boolean;
   /** The command line that repeats the run. */
   readonly again: string;
 }

@@ -44,8 +44,8 @@ function judgeEvents(plan: RunPlan, events: readonly TraceEvent[]): Judged {
   return {
     header: traceHeader(options, seed),
     valid: interrupted === null ? verdict.valid : "unknown",
-    results: interrupted === null ? verdict.datum : withoutEnd(verdict.datum, interrupted),
-    // To explain takes longer than to judge, and of a good run most callers never ask.
+    results: interrupted === null ? verdict.datum : asInterrupted(verdict.datum, interrupted),
+    // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
       return verdict.findings;
     },
@@ -53,18 +53,18 @@ function judgeEvents(plan: RunPlan, events: readonly TraceEvent[]): Judged {
     machineLoad,
     duration: events.at(-1)?.at ?? 0,
     interrupted,
-    crashed: run.faults.some(({ fault }) => fault.fault === "exited"),
+    nodeExited: run.faults.some(({ fault }) => fault.fault === "exited"),
     again: plan.again ?? commandFor(options, seed),
   };
 }
 
-/** The ending of a run that says nothing about its history. */
+/** A run that cannot be judged. */
 export function crashed(events: readonly TraceEvent[], reason: string): Ending {
   return { kind: "crashed", events, reason, results: { error: reason, "valid?": keyword("unknown") } };
 }
 
-/** What was found until then is kept, but of a run without its end nobody can say that it is good. */
-function withoutEnd(datum: DatumRecord, interrupted: string): DatumRecord {
+/** An interrupted run keeps the checkers' results, but its verdict is unknown. */
+function asInterrupted(datum: DatumRecord, interrupted: string): DatumRecord {
   const { "valid?": _, ...parts } = datum;
   return { ...parts, interrupted, "valid?": keyword("unknown") };
 }

@@ -20,16 +20,16 @@ export interface RunPlan {
   readonly stage: MakeStage;
   /** The command line that repeats the run; made from the options if not given. */
   readonly again?: string;
-  /** Is told of each event when it happens. */
+  /** Gets each event as it happens. */
   readonly trace?: TraceSink;
-  /** Ends the run early. Its reason is told in the results. */
+  /** Ends the run early. The results contain its reason. */
   readonly signal?: AbortSignal;
   readonly observer?: Observer;
-  /** What the machine did to a run in real time, asked for when it is over; null if nobody watched. */
+  /** In real time, tells how busy the machine was. Called when the run is over. */
   readonly machineLoad?: () => MachineLoad | null;
   /** Called when all nodes are ready; the first operation waits for it. */
   readonly ready?: () => Promise<void>;
-  /** Leaves out the final operations, which take ten seconds where a node never shows what they wait for. */
+  /** Leaves out the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
@@ -38,7 +38,7 @@ export interface RunPlan {
 /** @param sink - gets every event of the run */
 export function testPlanOf(plan: RunPlan, sink: TraceSink): TestPlan {
   const { options, scheduler, observer = {}, signal = new AbortController().signal } = plan;
-  // Processes take a while to start. Time counts from when they are ready, as that of `--at` does.
+  // Processes take a while to start. The trace counts time from when they are ready, as `--at` does.
   let began: Nanoseconds | null = null;
   const trace: TraceSink = { write: (event) => sink.write(since(began ?? event.at, event)) };
   const random = Random.fromSeed(plan.seed);
@@ -86,7 +86,7 @@ function since(began: Nanoseconds, event: TraceEvent): TraceEvent {
     : { ...event, at };
 }
 
-/** What is not asked for is absent, so that a run without faults has no nemesis in its history. */
+/** Leaves out faults that nobody asked for, so that a run without faults has no nemesis in its history. */
 function faultsOf(
   options: TestOptions,
 ): Pick<TestPlan, "partitions" | "faults" | "impairment" | "script" | "recovery"> {

@@ -1,4 +1,4 @@
-/** Which checker judges a workload (MAELSTROM.md section 10): of a run of now, and of one that is stored. */
+/** Which checker judges a workload (MAELSTROM.md section 10), for new and for stored runs. */
 import {
   type Checker,
   checkCounter,

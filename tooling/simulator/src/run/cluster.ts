@@ -15,7 +15,7 @@ export class Cluster {
   readonly #source: ClientSource;
   readonly #host: Host;
   readonly #recorder: NodeRecorder;
-  /** Of each node the latest start; of one that was killed the start of what was killed. */
+  /** Each node's latest start. It stays here after the node is killed. */
   readonly #starts = new Map<string, Promise<HostedNode>>();
   readonly #paused = new Set<string>();
   readonly #down = new Set<string>();

@@ -2,8 +2,7 @@
  * The life of a test (MAELSTROM.md section 2): nodes are started and initialised, clients set up, then come the main
  * phase, recovery and the final phase.
  *
- * Clock, network and host are part of the plan, so this runs processes in real time and nodes in virtual time. Read
- * `plan.ts` first; `interpreter.ts` is the heart.
+ * Clock, network and host are part of the plan, so this runs processes in real time and nodes in virtual time.
  */
 import { NetworkClient } from "../client/network-client.ts";
 import type { Clock, Scheduled } from "../clock/clock.ts";
@@ -22,7 +21,35 @@ import { finalPhase, mainPhase, recoveryPhase } from "./schedule.ts";
  * @throws {SetupError} a node could not be initialised or set up. All nodes have been killed.
  */
 export async function runTest(plan: TestPlan): Promise<TestRun> {
-  const { clock, network, trace, random, concurrency, workload, signal, observer = {} } = plan;
+  const { clock, workload, signal } = plan;
+  const { cluster, interpreter, recorder, nodeRecorder, reportProgress, stop } = assemble(plan);
+  const phases = async (): Promise<void> => {
+    await unlessAborted(signal, () => cluster.start());
+    await unlessAborted(signal, () => cluster.initialise());
+    await unlessAborted(signal, () => cluster.setUpClients());
+    await unlessAborted(signal, async () => plan.ready?.());
+    // No earlier: a virtual clock recognises a test that can never begin by its empty schedule.
+    reportProgress();
+    await unlessAborted(signal, () => interpreter.run(mainPhase(plan)));
+    if (workload.finalGenerator === undefined) return;
+    await unlessAborted(signal, () => interpreter.run(recoveryPhase(plan)));
+    await unlessAborted(signal, () => interpreter.run(finalPhase(plan, recorder.history)));
+  };
+  let interrupted = false;
+  try {
+    await clock.run(phases());
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+    interrupted = true;
+  } finally {
+    await stop();
+  }
+  return { history: recorder.history, faults: nodeRecorder.faults, interrupted };
+}
+
+/** Creates the parts of a test and connects them. */
+function assemble(plan: TestPlan) {
+  const { clock, network, trace, random, concurrency, observer = {} } = plan;
   const nodeRecorder = new NodeRecorder(clock, trace);
   const recorder = new Recorder(clock, trace);
   let clientCount = 0;
@@ -50,29 +77,12 @@ export async function runTest(plan: TestPlan): Promise<TestRun> {
       partitioned: nemesis.isPartitioned,
     });
   let stopReports = (): void => {};
-
-  const live = async (): Promise<void> => {
-    await unlessAborted(signal, () => cluster.start());
-    await unlessAborted(signal, () => cluster.initialise());
-    await unlessAborted(signal, () => cluster.setUpClients());
-    await unlessAborted(signal, async () => plan.ready?.());
-    // Not before the first operation: a virtual clock knows a test that can never begin by its having nothing scheduled,
-    // and these reports would be something.
+  const reportProgress = (): void => {
     if (observer.progress !== undefined) stopReports = everySecond(clock, report);
-    await unlessAborted(signal, () => interpreter.run(mainPhase(plan)));
-    if (workload.finalGenerator === undefined) return;
-    await unlessAborted(signal, () => interpreter.run(recoveryPhase(plan)));
-    await unlessAborted(signal, () => interpreter.run(finalPhase(plan, recorder.history)));
   };
-  let interrupted = false;
-  try {
-    await clock.run(live());
-  } catch (error) {
-    if (!(error instanceof Interrupted)) throw error;
-    interrupted = true;
-  } finally {
+  /** Completes the history and kills the nodes, the second even if the first fails. */
+  const stop = async (): Promise<void> => {
     stopReports();
-    // However the test ended, it leaves a whole history and no process behind; each of the two also if the other fails.
     try {
       interpreter.interrupt(({ thread }) => threads.carrierOf(thread));
     } finally {
@@ -80,8 +90,8 @@ export async function runTest(plan: TestPlan): Promise<TestRun> {
       threads.close();
       for (const line of await cluster.end()) observer.log?.(line);
     }
-  }
-  return { history: recorder.history, faults: nodeRecorder.faults, interrupted };
+  };
+  return { cluster, interpreter, recorder, nodeRecorder, reportProgress, stop };
 }
 
 class Interrupted extends Error {}

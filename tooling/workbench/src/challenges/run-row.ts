@@ -92,7 +92,7 @@ export async function runRow(task: RowTask, context: Context, say: Say): Promise
       : { ...(await runCase(one, setup)), folder: null };
   const { ending, machineLoad } = ran;
   const judged = ending.kind === "judged" ? ending.judged : null;
-  const valid = judged === null || judged.crashed ? "unknown" : judged.valid;
+  const valid = judged === null || judged.nodeExited ? "unknown" : judged.valid;
   const measures: Measures =
     judged === null ? new Map() : measuresOf(row, judged.results, judged.run, options.nodes);
   const { passed, missed } = judge(row, valid, measures);

@@ -1,10 +1,10 @@
-/** What the process says to its caller: Maelstrom's codes (MAELSTROM.md 1.2), and the shell's for a run cut short. */
+/** Maelstrom's exit codes (MAELSTROM.md 1.2), and the shell's for a run that a signal ended. */
 import type { Ending, Judged } from "@gossip-glomers/engine";
 
 export const exitCode = {
   valid: 0,
   invalid: 1,
-  /** Of what judges no run: it could not be done, or something is missing. */
+  /** For commands without a verdict, such as `doctor`. */
   failed: 1,
   unknown: 2,
   /** SIGHUP: 128 + 1. */
@@ -14,19 +14,19 @@ export const exitCode = {
   /** SIGTERM: 128 + 15. */
   terminated: 143,
   badArguments: 254,
-  /** The test itself crashed; a node that exited by itself counts as that. */
+  /** The test crashed, or a node exited by itself. */
   crashed: 255,
 } as const;
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** The exit code of a run that finished. */
 export function codeOf(ending: Ending): ExitCode {
-  return ending.kind === "crashed" ? exitCode.crashed : verdictCode(ending.judged);
+  return ending.kind === "crashed" || ending.judged.nodeExited
+    ? exitCode.crashed
+    : verdictCode(ending.judged.valid);
 }
 
-export function verdictCode({ valid, crashed }: Pick<Judged, "valid" | "crashed">): ExitCode {
-  if (crashed) return exitCode.crashed;
+export function verdictCode(valid: Judged["valid"]): ExitCode {
   if (valid === "unknown") return exitCode.unknown;
   return valid ? exitCode.valid : exitCode.invalid;
 }

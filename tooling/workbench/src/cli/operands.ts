@@ -66,11 +66,7 @@ export function refuseOperands(command: Command, typed: readonly string[]): void
  * @param rest - what stood after `--`
  * @param hasProgram - whether the options name a program that takes it all the same
  */
-export function refuseRest(
-  command: Command,
-  rest: readonly string[],
-  hasProgram: () => boolean = () => false,
-): void {
+export function refuseRest(command: Command, rest: readonly string[], hasProgram: () => boolean): void {
   command.hook("preAction", () => {
     if (rest.length === 0 || hasProgram()) return;
     const words = rest.join(" ");

@@ -1,8 +1,8 @@
 /**
  * The command line: finds the command that was asked for, and hands it what was typed.
  *
- * Commander parses and prints help. What differs from its habits is Maelstrom's: a bad command line ends with 254, and
- * everything after `--` belongs to the node's program.
+ * Commander parses and prints help. As in Maelstrom, a bad command line exits with 254, and everything after `--` belongs to the
+ * node's program.
  */
 import { OptionError, type RawOptions } from "@gossip-glomers/engine/data";
 import { Command as Commander, CommanderError, Option } from "commander";
@@ -13,6 +13,8 @@ import type { Call, Command, Line } from "./command.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import { operandsOf, refuseOperands, refuseRest, rowAdvice, whatThereIs } from "./operands.ts";
 import { readable, splitAtTerminator } from "./typed.ts";
+
+const noColour = "--no-color";
 
 /** What the command line needs of its process. */
 type Surroundings = Pick<Context, "version" | "output" | "readFile">;
@@ -41,7 +43,6 @@ export async function runProgram(
   await addCommands(program, commands, { typed, rest }, async (command, name, parsed) => {
     code = await start(command.read({ ...parsed, typed, rest, readFile }), name);
   });
-  takeEverywhere(program);
   try {
     const advice = rowAdvice(typed[0]);
     if (advice !== null) throw new OptionError(`glomers: unknown command '${typed[0]}'. ${advice}`);
@@ -53,19 +54,19 @@ export async function runProgram(
       return exitCode.badArguments;
     }
     if (!(error instanceof CommanderError)) throw error;
-    // Help and version that were asked for end here too, with 0; commander has said the rest.
+    // Commander has already printed its message. It also throws after --help and --version, with 0.
     return error.exitCode === 0 ? exitCode.valid : exitCode.badArguments;
   }
 }
 
+/** Options after a command belong to it: `maelstrom install --version 0.2.3` does not ask for our version. */
 function emptyProgram(output: Surroundings["output"], version: string): Commander {
-  const program = new Commander("glomers")
+  return new Commander("glomers")
     .description("Tests Maelstrom nodes and shows which message caused a failure.")
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print this help")
     .helpCommand("help [command]", "print the help of a command")
     .option(noColour, "disable colours, like NO_COLOR=1 in the environment")
-    // What stands after a command is the command's: `maelstrom install --version 0.2.3` does not ask for ours.
     .enablePositionalOptions()
     .addHelpText("after", programHelp)
     .exitOverride()
@@ -80,7 +81,6 @@ function emptyProgram(output: Surroundings["output"], version: string): Commande
     })
     .configureHelp({ minWidthToWrap: 20 })
     .showHelpAfterError(whatThereIs());
-  return program;
 }
 
 /** @param action - is called with the command that was typed, its full name, and what commander has parsed */
@@ -93,6 +93,7 @@ async function addCommands(
   for (const entry of entries) {
     // Each command inherits the settings of its parent, so it is made after them.
     const made = parent.command(entry.name, { hidden: entry.summary === "" }).summary(entry.summary);
+    made.addOption(new Option(noColour).hideHelp());
     // Only what may have been asked for is loaded, as `check` must start quickly.
     if (!words.typed.includes(entry.name)) continue;
     if ("load" in entry) {
@@ -138,14 +139,4 @@ function operandsIn(made: Commander): readonly string[] {
   const declared = made.registeredArguments.length;
   const processed: readonly unknown[] = made.processedArgs.slice(0, declared);
   return declared === 0 ? made.args : processed.flat().filter((word) => typeof word === "string");
-}
-
-const noColour = "--no-color";
-
-/** Lets `--no-color` stand after a command, too. */
-function takeEverywhere(command: Commander): void {
-  for (const subcommand of command.commands) {
-    subcommand.addOption(new Option(noColour).hideHelp());
-    takeEverywhere(subcommand);
-  }
 }

@@ -102,7 +102,7 @@ export async function checkCommand(
     const run = attempt(() => checkRun(path, settings, disk));
     if (run === null) continue;
     const name = displayed(path, directory);
-    codes.push(verdictCode(run));
+    codes.push(run.crashed ? exitCode.crashed : verdictCode(run.valid));
     if (json) values.push(printExactJson(single ? checkJson(run) : { directory: name, ...checkJson(run) }));
     else if (single) output.print(checkText({ name, run }, output.colours, output.columns));
     else rows.push(checkRow({ name, run }, output.colours));

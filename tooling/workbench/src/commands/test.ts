@@ -1,4 +1,4 @@
-/** `glomers test`: runs one workload, as often as asked, and says what came of it. */
+/** `glomers test`: runs one workload and prints the verdict. docs/architecture.md follows it from here. */
 
 import { resolve } from "node:path";
 import {

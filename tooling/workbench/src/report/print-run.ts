@@ -1,11 +1,10 @@
-/** Prints the report of a run that is kept, and writes its page. */
+/** Prints the report of a stored run, and writes its HTML page. */
 import type { Context } from "../cli/context.ts";
 import { displayed } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
 import type { RunResult } from "../run/run-case.ts";
 import { crashText, reportText } from "./report.ts";
 
-/** @param folder - of the run */
 export function printRun(
   { ending, again, machineLoad }: RunResult,
   folder: string,

@@ -29,7 +29,7 @@ const run: Judged = {
   duration: 10_000_000_000,
   interrupted: null,
   machineLoad: null,
-  crashed: false,
+  nodeExited: false,
   again: "glomers test -w echo --bin ./echo.py --seed 7",
 };
 
@@ -157,7 +157,7 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
   });
 
   it("of a run in which a node exited does not end as if all were well", () => {
-    const text = reportText({ ...run, crashed: true }, store, false);
+    const text = reportText({ ...run, nodeExited: true }, store, false);
     expect(text.split("\n").at(-1)).toMatch(/^A node exited: .*255/);
   });
 

@@ -129,8 +129,8 @@ const LAST_LINES = {
  * Maelstrom's last line, except where it would deny what stands above: that all is good, or that nothing was found. It has none
  * for a run in which a node exited, because it judges nothing then (2.6).
  */
-function lastLine({ valid, crashed, interrupted, findings, header }: Judged, paint: Colours): string {
-  if (crashed && interrupted === null) return paint.red(LAST_LINES.exited);
+function lastLine({ valid, nodeExited, interrupted, findings, header }: Judged, paint: Colours): string {
+  if (nodeExited && interrupted === null) return paint.red(LAST_LINES.exited);
   if (valid === false) return paint.red(LAST_LINES.invalid);
   if (interrupted !== null) return paint.yellow(LAST_LINES.interrupted);
   const isMaelstroms = findings.length === 0 || header.options["maelstrom-compat"] === true;
