@@ -1,20 +1,17 @@
 /** What the options of `glomers test` do. How they are parsed is in `src/cli/program.test.ts`. */
-import { copyFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { fixture, glomers, scratch } from "./glomers.ts";
 
-const CORRECT = "servers.mjs";
-/** Gives out the same ID every time. */
-const BROKEN = "same-id.mjs";
-
-/** Tests two nodes of unique-ids in virtual time. `options` override the ones here; `stored` reads a file of the last run. */
+/**
+ * Tests two correct nodes of unique-ids in virtual time, with seed 7. `options` override this: `--module same-id.mjs` makes the run
+ * invalid, and any other module in `fixtures` works too. `stored` reads a file of the last run.
+ */
 async function glomersTest(options: string) {
   const folder = scratch();
   onTestFinished(folder.remove);
-  for (const name of [CORRECT, BROKEN]) copyFileSync(fixture(name), join(folder.path, name));
-  const line = `test -w unique-ids --node-count 2 --time-limit 2 --seed 7 --module ${CORRECT} ${options}`;
-  const { code, out, err } = await glomers(folder.path, ...line.split(" "));
+  const line = `test -w unique-ids --node-count 2 --time-limit 2 --seed 7 --module servers.mjs ${options}`;
+  const words = line.split(" ").map((word) => (word.endsWith(".mjs") ? fixture(word) : word));
+  const { code, out, err } = await glomers(folder.path, ...words);
   return { code, out, err, stored: folder.current };
 }
 
@@ -25,7 +22,7 @@ it("--test-count runs one seed after the other", async () => {
 });
 
 it("--test-count stops at the first failure, and prints the command for that run alone", async () => {
-  const { code, out } = await glomersTest(`--test-count 2 --module ${BROKEN}`);
+  const { code, out } = await glomersTest("--test-count 2 --module same-id.mjs");
   expect(out).not.toContain("run 2 of 2");
   expect(out).toMatch(/^Again +(?!.*--test-count).* --seed 7$/m);
   expect(code).toBe(1);

@@ -1,6 +1,6 @@
 /**
- * What only messages tell: answers that no client took for one or that never came, errors that nobody can read, commits that a log forgot.
- * Maelstrom bears all of it in silence, so that these are warnings.
+ * Warnings that only the messages reveal: replies that were missing or that no client could use, unreadable errors, and commits that a
+ * log forgot. Maelstrom reports none of them.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { isTimeout } from "../finding/wishes.ts";
@@ -15,7 +15,7 @@ import { tellUnreadableErrors } from "./unreadable-errors.ts";
 /** On a machine that stood still for so long, a node may not have come to its answer. */
 const TOO_LATE: Nanoseconds = 1e9;
 
-/** Never invalid. To walk through all messages of each of a sweep's runs takes time; so nothing is looked for that cannot be there. */
+/** Never invalid. Scanning all messages would slow down a sweep, so each search runs only if the history gives a reason. */
 export function checkAnswers(run: Run, { lateness = 0 }: Partial<CheckOptions> = {}): Verdict {
   const hasFailures = run.history.some(
     ({ error, exception }) => error !== undefined || exception !== undefined,

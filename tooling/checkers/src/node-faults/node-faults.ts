@@ -16,7 +16,7 @@ import { toldLater, type Verdict } from "../verdict.ts";
 import { lateForTheMachine, tellBusyMachine } from "./busy-machine.ts";
 import { printedBefore, tellFault } from "./tell-fault.ts";
 
-/** The faults that make a run invalid; the others are said, as Maelstrom bears them. */
+/** The faults that make a run invalid; the others are warnings, because Maelstrom tolerates them. */
 const ERRORS: ReadonlySet<NodeFault["fault"]> = new Set<NodeFault["fault"]>([
   "not-json",
   "malformed-message",

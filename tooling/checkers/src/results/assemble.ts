@@ -29,8 +29,7 @@ export interface Results {
 
 /**
  * Puts the parts together in the order given. Findings are computed on first use.
- *
- * @param beyond verdicts that Maelstrom knows nothing of: they count, and their findings are told, but they have no part
+ * @param beyond verdicts that Maelstrom lacks: they count and their findings are reported, but results.edn has no part for them
  * @param tell gives the findings of a verdict
  */
 export function assembleResults(

@@ -31,6 +31,7 @@ export interface JudgeOptions extends CheckOptions {
 export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): Results {
   const stats = attempt(run, () => checkStats(run));
   const parts: Part[] = [
+    // Maelstrom's first two checkers only draw pictures, so they always pass.
     { name: "perf", verdict: checkPerf() },
     { name: "timeline", verdict: { valid: true, result: {}, findings: [] } },
     { name: "exceptions", verdict: attempt(run, () => checkExceptions(run)) },
@@ -40,11 +41,10 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
   // A history alone has no messages, and zeros in their place would mislead.
   if (run.events.length > 0) parts.push({ name: "net", verdict: attempt(run, () => checkNet(run)) });
   parts.push({ name: "workload", verdict: attempt(run, () => checkWorkload(run, options)) });
-  return assembleResults(
-    parts,
-    [attempt(run, () => checkNodeFaults(run, options)), attempt(run, () => checkAnswers(run, options))],
-    (verdict) => findingsOf(run, verdict),
-  );
+  // Maelstrom has neither: broken protocol, such as stray output, and warnings about replies that no client could use.
+  const nodeFaults = attempt(run, () => checkNodeFaults(run, options));
+  const answers = attempt(run, () => checkAnswers(run, options));
+  return assembleResults(parts, [nodeFaults, answers], (verdict) => findingsOf(run, verdict));
 }
 
 function asWarnings({ result, findings }: Verdict): Verdict {

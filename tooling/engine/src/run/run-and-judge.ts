@@ -27,6 +27,7 @@ export async function runAndJudge(plan: RunPlan): Promise<Ending> {
   try {
     await runTest(test);
   } catch (error) {
+    // After Ctrl-C, an error is probably its consequence, so the run counts as interrupted.
     if (plan.signal?.aborted !== true) return crashed(events, crashReason(error, runOfEvents(events)));
   }
   const judged = judgeEvents(plan, events);

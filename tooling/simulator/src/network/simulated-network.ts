@@ -155,7 +155,7 @@ export class SimulatedNetwork {
     this.#cuts[cause].clear();
   }
 
-  /** Does its work as badly as `impairment` says from now on, and well again after null. */
+  /** From now on, loses, repeats and delays messages as `impairment` says. Null ends that. */
   impair(impairment: Impairment | null, nodes: ReadonlySet<string>): void {
     this.#drawDelays =
       impairment === null ? null : delaysUnder(impairment, this.#random.split("impairment"), nodes);

@@ -28,7 +28,7 @@ export async function runTest(plan: TestPlan): Promise<TestRun> {
     await unlessAborted(signal, () => cluster.initialise());
     await unlessAborted(signal, () => cluster.setUpClients());
     await unlessAborted(signal, async () => plan.ready?.());
-    // No earlier: a virtual clock recognises a test that can never begin by its empty schedule.
+    // Only now, because its timer would keep a virtual clock from noticing that the setup is stuck.
     reportProgress();
     await unlessAborted(signal, () => interpreter.run(mainPhase(plan)));
     if (workload.finalGenerator === undefined) return;

@@ -177,7 +177,7 @@ class NodeProcess implements HostedNode {
     this.#context.faults.finish();
   }
 
-  /** A line on stdout. What a node says after it was killed, and before it died of it, is said to nobody. */
+  /** A line on stdout. It is ignored if the node has been killed but has not exited yet. */
   #print(line: string): void {
     const { network, faults } = this.#context;
     if (this.#killing !== null || faults.isMuted) return;
@@ -196,7 +196,7 @@ class NodeProcess implements HostedNode {
       flood: (line, reason) => {
         if (this.#killing === null) faults.report({ fault: "flood", stream, line: quote(line), reason });
       },
-      // Maelstrom never reads a mute node again. Its log is another thread's affair.
+      // Maelstrom never reads a mute node again. Another thread reads its stderr, so that goes on.
       isDeaf: () => stream === "stdout" && faults.isMuted,
       isLast: () =>
         this.#killing !== null || this.#child.exitCode !== null || this.#child.signalCode !== null,
