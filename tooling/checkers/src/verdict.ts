@@ -31,7 +31,7 @@ export function toldLater(verdict: Omit<Verdict, "findings">, tell: () => readon
 export interface Finding {
   /** A stable name for the kind, for instance `duplicate-id` or `late-reply`. */
   readonly kind: string;
-  /** An `error` makes the run invalid; a `warning` is something that Maelstrom does not mind. */
+  /** An `error` is why a run is invalid or unknown; a `warning` does not affect the verdict. */
   readonly severity: "error" | "warning";
   /** The headline of the story and its reason, as one text. */
   readonly summary: string;

@@ -39,7 +39,7 @@ test("the tour of a test names functions and files that exist", () => {
   const read = (path: string): string => readFileSync(join(root, "tooling", path), "utf8");
   const tour = read("../docs/architecture.md");
   const calls = [...tour.matchAll(/^ *(\w+)[ *]{2,}(\S+\.ts) /gm)];
-  const files = [...tour.slice(tour.indexOf("## One operation")).matchAll(/`(\S+\.ts)`/g)];
+  const files = [...tour.matchAll(/`(\S+\.ts)`/g)];
   expect(Math.min(calls.length, files.length)).toBeGreaterThan(0);
   for (const [, name, path = ""] of calls) expect(read(path)).toContain(`function ${name}(`);
   for (const [, path] of files) expect(read(`simulator/src/${path}`)).not.toBe("");

@@ -1,4 +1,5 @@
 /** What the options of `glomers test` do. How they are parsed is in `src/cli/program.test.ts`. */
+import { wordsOf } from "@gossip-glomers/engine";
 import { expect, it, onTestFinished } from "vitest";
 import { fixture, glomers, scratch } from "./glomers.ts";
 
@@ -10,7 +11,7 @@ async function glomersTest(options: string) {
   const folder = scratch();
   onTestFinished(folder.remove);
   const line = `test -w unique-ids --node-count 2 --time-limit 2 --seed 7 --module servers.mjs ${options}`;
-  const words = line.split(" ").map((word) => (word.endsWith(".mjs") ? fixture(word) : word));
+  const words = wordsOf(line).map((word) => (word.endsWith(".mjs") ? fixture(word) : word));
   const { code, out, err } = await glomers(folder.path, ...words);
   return { code, out, err, stored: folder.current };
 }
@@ -31,6 +32,11 @@ it("--test-count stops at the first failure, and prints the command for that run
 it("--rate sets the number of operations", async () => {
   const { stored } = await glomersTest("--rate 100");
   expect(stored("history.txt").match(/:ok/g)?.length).toBeCloseTo(200, -2);
+});
+
+it("--at makes a fault happen at its time", async () => {
+  const { stored } = await glomersTest("--at '0.5-1s pause n0'");
+  expect(stored("history.txt")).toMatch(/:nemesis.*:pause/);
 });
 
 it("--log-net-send prints messages, and the trace still has them", async () => {

@@ -31,7 +31,7 @@ export interface JudgeOptions extends CheckOptions {
 export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): Results {
   const stats = attempt(run, () => checkStats(run));
   const parts: Part[] = [
-    // Maelstrom's first two checkers only draw pictures, so they always pass.
+    // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     { name: "perf", verdict: checkPerf() },
     { name: "timeline", verdict: { valid: true, result: {}, findings: [] } },
     { name: "exceptions", verdict: attempt(run, () => checkExceptions(run)) },
@@ -41,7 +41,7 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
   // A history alone has no messages, and zeros in their place would mislead.
   if (run.events.length > 0) parts.push({ name: "net", verdict: attempt(run, () => checkNet(run)) });
   parts.push({ name: "workload", verdict: attempt(run, () => checkWorkload(run, options)) });
-  // Maelstrom has neither: broken protocol, such as stray output, and warnings about replies that no client could use.
+  // Our own checks, which results.edn has no parts for: protocol violations, and warnings about unusable replies.
   const nodeFaults = attempt(run, () => checkNodeFaults(run, options));
   const answers = attempt(run, () => checkAnswers(run, options));
   return assembleResults(parts, [nodeFaults, answers], (verdict) => findingsOf(run, verdict));

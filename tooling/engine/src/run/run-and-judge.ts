@@ -25,6 +25,7 @@ export async function runAndJudge(plan: RunPlan): Promise<Ending> {
     },
   });
   try {
+    // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
     await runTest(test);
   } catch (error) {
     // After Ctrl-C, an error is probably its consequence, so the run counts as interrupted.

@@ -22,13 +22,13 @@ import { finalPhase, mainPhase, recoveryPhase } from "./schedule.ts";
  */
 export async function runTest(plan: TestPlan): Promise<TestRun> {
   const { clock, workload, signal } = plan;
-  const { cluster, interpreter, recorder, nodeRecorder, reportProgress, stop } = assemble(plan);
+  const { cluster, interpreter, recorder, nodeRecorder, reportProgress, stop } = createParts(plan);
   const phases = async (): Promise<void> => {
     await unlessAborted(signal, () => cluster.start());
     await unlessAborted(signal, () => cluster.initialise());
     await unlessAborted(signal, () => cluster.setUpClients());
     await unlessAborted(signal, async () => plan.ready?.());
-    // Only now, because its timer would keep a virtual clock from noticing that the setup is stuck.
+    // After the setup: with this timer running, a virtual clock could not notice that the setup is stuck.
     reportProgress();
     await unlessAborted(signal, () => interpreter.run(mainPhase(plan)));
     if (workload.finalGenerator === undefined) return;
@@ -47,8 +47,7 @@ export async function runTest(plan: TestPlan): Promise<TestRun> {
   return { history: recorder.history, faults: nodeRecorder.faults, interrupted };
 }
 
-/** Creates the parts of a test and connects them. */
-function assemble(plan: TestPlan) {
+function createParts(plan: TestPlan) {
   const { clock, network, trace, random, concurrency, observer = {} } = plan;
   const nodeRecorder = new NodeRecorder(clock, trace);
   const recorder = new Recorder(clock, trace);
