@@ -1,5 +1,5 @@
 /** What a reader of the documents would stumble over, and no build notices. */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { documents, root } from "./documents.ts";
@@ -35,14 +35,21 @@ test.each(documents)("no message in a picture of $path has a semicolon", ({ text
   for (const picture of pictures) expect(picture).not.toContain(";");
 });
 
-test("the tour of a test names functions and files that exist", () => {
-  const read = (path: string): string => readFileSync(join(root, "tooling", path), "utf8");
-  const tour = read("../docs/architecture.md");
-  const calls = [...tour.matchAll(/^ *(\w+)[ *]{2,}(\S+\.ts) /gm)];
-  const files = [...tour.matchAll(/`(\S+\.ts)`/g)];
-  expect(Math.min(calls.length, files.length)).toBeGreaterThan(0);
-  for (const [, name, path = ""] of calls) expect(read(path)).toContain(`function ${name}(`);
-  for (const [, path] of files) expect(read(`simulator/src/${path}`)).not.toBe("");
+test("the tour of a test names files and functions that exist", () => {
+  const tour = readFileSync(join(root, "docs/architecture.md"), "utf8");
+  const sources = ["workbench", "engine", "simulator", "checkers", "history"]
+    .map((name) => `tooling/${name}/src`)
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`),
+    )
+    .filter((path) => path.endsWith(".ts"));
+  const paths = sources.map((path) => `/${path.replace("/src/", "/")}`);
+  const files = tour.match(/(?<=`)(?!tooling)[\w/-]+\.ts(?=`)/g) ?? [];
+  const functions = /```text(.*?)```/s.exec(tour)?.[1]?.match(/\w+/g) ?? [];
+  const code = sources.map((path) => readFileSync(join(root, path), "utf8")).join("\n");
+  expect(Math.min(files.length, functions.length)).toBeGreaterThan(0);
+  expect(files.filter((file) => !paths.some((path) => path.endsWith(`/${file}`)))).toEqual([]);
+  expect(functions.filter((name) => !code.includes(`function ${name}(`))).toEqual([]);
 });
 
 test("the documents are short enough to be read", () => {

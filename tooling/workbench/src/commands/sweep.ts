@@ -66,7 +66,7 @@ function unless(name: keyof typeof USUAL.bin): string {
   return `; ${USUAL.module[name]} by default, ${USUAL.bin[name]} with --bin`;
 }
 
-/** Options of `glomers test` that every run is to have if they are given. */
+/** Options of `glomers test` that are passed on to every run. */
 const HANDED_ON: readonly string[] = [
   "--concurrency",
   "--topology",
