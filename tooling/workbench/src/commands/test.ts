@@ -59,7 +59,7 @@ async function testCommand(options: TestOptions, context: Context): Promise<Exit
   for (const note of options.notes) output.complain(`note: ${note}`);
   const firstSeed = options.seed ?? context.drawSeed();
   for (let index = 0; index < options.testCount; index += 1) {
-    // Each run has another seed, or a virtual one would be the same again.
+    // In virtual time, the same seed would repeat the same run.
     const seed = firstSeed + index;
     if (options.testCount > 1) output.print(`── run ${index + 1} of ${options.testCount}, seed ${seed}`);
     const code = codeOf(await testSeed({ options, seed }, subject, context));
