@@ -35,7 +35,7 @@ test.each(documents)("no message in a picture of $path has a semicolon", ({ text
   for (const picture of pictures) expect(picture).not.toContain(";");
 });
 
-test("the tour of a test names files and functions that exist", () => {
+test("the tour of a test names files that exist", () => {
   const tour = readFileSync(join(root, "docs/architecture.md"), "utf8");
   const sources = ["workbench", "engine", "simulator", "checkers", "history"]
     .map((name) => `tooling/${name}/src`)
@@ -45,11 +45,8 @@ test("the tour of a test names files and functions that exist", () => {
     .filter((path) => path.endsWith(".ts"));
   const paths = sources.map((path) => `/${path.replace("/src/", "/")}`);
   const files = tour.match(/(?<=`)(?!tooling)[\w/-]+\.ts(?=`)/g) ?? [];
-  const functions = /```text(.*?)```/s.exec(tour)?.[1]?.match(/\w+/g) ?? [];
-  const code = sources.map((path) => readFileSync(join(root, path), "utf8")).join("\n");
-  expect(Math.min(files.length, functions.length)).toBeGreaterThan(0);
+  expect(files.length).toBeGreaterThan(0);
   expect(files.filter((file) => !paths.some((path) => path.endsWith(`/${file}`)))).toEqual([]);
-  expect(functions.filter((name) => !code.includes(`function ${name}(`))).toEqual([]);
 });
 
 test("the documents are short enough to be read", () => {

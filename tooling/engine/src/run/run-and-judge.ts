@@ -8,7 +8,7 @@
  */
 import { judge, runOfEvents } from "@gossip-glomers/checkers";
 import { type DatumRecord, keyword, type TraceEvent } from "@gossip-glomers/history";
-import { runTest } from "@gossip-glomers/simulator";
+import { milliseconds, runTest } from "@gossip-glomers/simulator";
 import { commandFor } from "../options/command-line.ts";
 import { traceHeader } from "../options/write-options.ts";
 import { checkerFor } from "../workloads/checkers.ts";
@@ -40,7 +40,7 @@ function judgeEvents(plan: RunPlan, events: readonly TraceEvent[]): Judged {
   const run = runOfEvents(events);
   const machineLoad = plan.machineLoad?.() ?? null;
   // A node is not to blame for the time by which a busy machine delayed its messages.
-  const lateness = (machineLoad?.latestMs ?? 0) * 1e6;
+  const lateness = milliseconds(machineLoad?.latestMs ?? 0);
   const verdict = judge(run, checkerFor(options), { ...options, lateness });
   const interrupted = signal?.aborted === true ? reasonOf(signal) : null;
   return {

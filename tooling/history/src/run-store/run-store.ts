@@ -6,7 +6,7 @@
  *       node-logs/<node>.log       what the node wrote to stderr
  *       trace.jsonl                every event; the one file that is ours alone, compressed when the run is over
  *       run.json                   what differs between two runs of one seed: date, versions, command line
- *       results.edn                at the end; a run without it was interrupted
+ *       results.edn                at the end; a run without it was killed
  *     <root>/current               the run that began last
  *     <root>/latest  <root>/<workload>/latest     the run that ended last
  *

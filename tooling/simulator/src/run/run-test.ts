@@ -28,7 +28,7 @@ export async function runTest(plan: TestPlan): Promise<TestRun> {
     await unlessAborted(signal, () => cluster.initialise());
     await unlessAborted(signal, () => cluster.setUpClients());
     await unlessAborted(signal, async () => plan.ready?.());
-    // After the setup: with this timer running, a virtual clock could not notice that the setup is stuck.
+    // After the setup, because the timer of these reports would keep a virtual clock from noticing a stuck setup.
     reportProgress();
     await unlessAborted(signal, () => interpreter.run(mainPhase(plan)));
     if (workload.finalGenerator === undefined) return;
