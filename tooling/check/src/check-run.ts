@@ -125,18 +125,18 @@ export function checkRun(directory: string, given: CheckSettings, files: Files):
       : compareResults(datum, results, { workload: circumstances.workload, timed: stored.timed });
   const silent = stored.trace === null ? findSilentNodes(stored, explainedNodes(run, crash)) : [];
   // Of a node that fell silent in a run of Maelstrom's there is more to suspect than in one of ours.
-  const isTold = ({ kind, node }: Finding): boolean =>
+  const isReported = ({ kind, node }: Finding): boolean =>
     kind === "unresponsive" && silent.some((other) => other.node === node);
   // Of a folder of runs most want to know the verdicts alone.
   const findings = lazily(() =>
     byCause([
       ...(unfinished === null ? [] : [unfinished.finding]),
-      ...judged.findings.filter((finding) => !isTold(finding)),
+      ...judged.findings.filter((finding) => !isReported(finding)),
       ...silent,
       ...(stored.trace === null ? findIdlePartitions(stored, run) : []),
       ...circumstances.assumed.map((text) => warningOf("assumed", text)),
       ...(stored.timed || isBareHistory ? [] : [warningOf("no-times", KNOWN_EXCEPTIONS.noTimes)]),
-      ...(comparison?.excused ?? []).map(told),
+      ...(comparison?.excused ?? []).map(excuseFinding),
     ]),
   );
   return {
@@ -206,7 +206,7 @@ function runOf({ trace, history, journal }: StoredRun, log: LogStory | null): Ru
   return runOfEvents([...maelstromEvents(history, journal), ...faults]);
 }
 
-function told({ field, ours, stored, reason }: ExcusedDifference): Finding {
+function excuseFinding({ field, ours, stored, reason }: ExcusedDifference): Finding {
   const story = { headline: `${field} differs from the stored value for a known reason.`, because: reason };
   return findingOf("excused-difference", "warning", story, {
     details: [`ours ${printEdn(ours)}, stored ${printEdn(stored)}`],

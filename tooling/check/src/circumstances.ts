@@ -30,19 +30,19 @@ const DEFAULT_MODELS: readonly string[] = ["strict-serializable"];
 
 /** @throws {OptionError} if nothing tells the workload, or the run's own arguments are no such */
 export function circumstancesOf(run: StoredRun, given: CheckSettings): Circumstances {
-  const told = toldBy(run);
+  const stored = settingsOf(run);
   const workload =
-    given.workload ?? told?.workload ?? workloadByFolder(run) ?? inferWorkload(run.history, run.results);
+    given.workload ?? stored?.workload ?? workloadByFolder(run) ?? inferWorkload(run.history, run.results);
   if (workload === null) throw new OptionError(`${run.directory}: ${whyUnknown(run.history)}`);
   const assumed: string[] = [];
-  const consistencyModels = given.consistencyModels ?? told?.consistencyModels ?? null;
-  if (consistencyModels === null && told === null && workload.startsWith("txn-")) {
+  const consistencyModels = given.consistencyModels ?? stored?.consistencyModels ?? null;
+  if (consistencyModels === null && stored === null && workload.startsWith("txn-")) {
     assumed.push(
       `The run does not contain its consistency models, so it was checked against ${DEFAULT_MODELS.join(", ")}, Maelstrom's default. To change this, use --consistency-models.`,
     );
   }
-  const availability = given.availability ?? told?.availability ?? null;
-  const missed = availability === null && told === null && wasUnavailable(run);
+  const availability = given.availability ?? stored?.availability ?? null;
+  const missed = availability === null && stored === null && wasUnavailable(run);
   if (missed) {
     assumed.push(
       "The stored verdict says that too few operations succeeded, but not how many were required, so this was checked with --availability total.",
@@ -53,7 +53,7 @@ export function circumstancesOf(run: StoredRun, given: CheckSettings): Circumsta
     consistencyModels: consistencyModels ?? DEFAULT_MODELS,
     availability: missed ? "total" : availability,
     // A run of Maelstrom's is judged as Maelstrom does; what it overlooks is told beside that.
-    maelstromCompat: given.maelstromCompat || (told?.maelstromCompat ?? true),
+    maelstromCompat: given.maelstromCompat || (stored?.maelstromCompat ?? true),
     assumed,
   };
 }
@@ -66,7 +66,7 @@ function whyUnknown(history: readonly Operation[]): string {
     : `no workload has the function ${strange.f}, so this cannot be checked; the workloads are ${workloadNames.join(", ")}`;
 }
 
-function toldBy({ trace, arguments: argv }: StoredRun): CheckSettings | null {
+function settingsOf({ trace, arguments: argv }: StoredRun): CheckSettings | null {
   if (trace !== null) {
     const { workload, options } = trace.header;
     const models = options["consistency-models"];

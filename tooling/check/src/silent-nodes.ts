@@ -14,7 +14,7 @@ const PATIENCE_NS = 1e9;
 /** @param told - nodes of which it is said already why they fell silent */
 export function findSilentNodes(
   { journal, nodeLogs }: Pick<StoredRun, "journal" | "nodeLogs">,
-  told: ReadonlySet<string>,
+  reported: ReadonlySet<string>,
 ): readonly Finding[] {
   if (journal === null) return [];
   /** By node, when it last sent anything, and the requests of clients that reached it after that. */
@@ -31,7 +31,7 @@ export function findSilentNodes(
   const end = journal.reduce((last, { time }) => Math.max(last, time), 0);
   return [...silences].flatMap(([node, { since, unanswered }]) => {
     const [first] = unanswered;
-    if (told.has(node) || first === undefined || end - first.time < PATIENCE_NS) return [];
+    if (reported.has(node) || first === undefined || end - first.time < PATIENCE_NS) return [];
     const when = since === null ? "nothing at all" : `nothing more after ${(since / 1e9).toFixed(3)} s`;
     const requests = unanswered.length === 1 ? "1 request" : `${unanswered.length} requests`;
     const story = {

@@ -12,7 +12,7 @@ import type { Address } from "./address.ts";
 import { follow } from "./follow.ts";
 import { Grid, possessionOf } from "./grid.tsx";
 import { Command, Findings, Logs, Numbers, UntimedLogs } from "./parts.tsx";
-import { casesOf, leftOutOf, nameValue, toldOf } from "./story/cases.ts";
+import { caseAt, casesOf, leftOutOf, nameValue } from "./story/cases.ts";
 import { Telling } from "./story/telling.tsx";
 import type { Unpacked } from "./trace.ts";
 import { choicesOf, type Way, wayOf, wayText } from "./way.ts";
@@ -66,9 +66,9 @@ export function Page(props: Props): JSX.Element {
         : null,
     [isPraised, run, ways, value, nodes],
   );
-  const told = toldOf(cases, address);
+  const selected = caseAt(cases, address);
   const column = possession?.values.find((one) => String(one.value) === address.value);
-  const story = isPraised || told === undefined ? null : nameValue(told, column);
+  const story = isPraised || selected === undefined ? null : nameValue(selected, column);
 
   const show = (window: Span): void => {
     choose({ window });
@@ -137,7 +137,7 @@ export function Page(props: Props): JSX.Element {
       </section>
       {children}
       {possession !== null && !isBrief && (
-        <Grid possession={possession} value={value ?? told?.subject ?? null} tell={tellValue} />
+        <Grid possession={possession} value={value ?? selected?.subject ?? null} tell={tellValue} />
       )}
       {run !== null && (!isBrief || (isPraised && way === null)) && (
         <Explore

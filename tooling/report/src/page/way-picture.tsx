@@ -23,11 +23,11 @@ export function WayPicture({ way, data: { nodes, cuts } }: Props): JSX.Element {
   const { src: client, dest: first = "" } = arrivals[0]?.message ?? {};
   // Each beside the one that told it, which may be a service. Only the first has such neighbours above, too.
   const senders = arrivals.slice(1).map(({ message }) => message.src);
-  const told = arrivals.reduce<readonly string[]>((above, { node, message }) => {
+  const reached = arrivals.reduce<readonly string[]>((above, { node, message }) => {
     const place = above.indexOf(message.src);
     return above.toSpliced(place === 0 && above.length > 1 ? 0 : place + 1, 0, node);
   }, []);
-  const lanes = [...new Set([...told, ...nodes, ...senders])];
+  const lanes = [...new Set([...reached, ...nodes, ...senders])];
   const lane = lanes.length > 10 ? 18 : 44;
   const height = TOP + lane * lanes.length;
   const layout = { left: 96, right: width - 8, lane, height };

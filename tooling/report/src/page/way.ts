@@ -98,14 +98,14 @@ const LONG = 0.15;
 
 function longestWait(arrivals: readonly Arrival[], whole: Nanoseconds): string | null {
   const waits = arrivals.flatMap(({ node, at }) => {
-    const told = arrivals.filter(({ message }) => message.src === node);
-    const time = Math.min(...told.map(({ message }) => message.at)) - at;
-    return told.length === 0 || time < whole * LONG ? [] : [{ node, told, time }];
+    const sent = arrivals.filter(({ message }) => message.src === node);
+    const time = Math.min(...sent.map(({ message }) => message.at)) - at;
+    return sent.length === 0 || time < whole * LONG ? [] : [{ node, sent, time }];
   });
   const longest = greatest(waits, ({ time }) => time);
   if (longest === undefined) return null;
-  const { node, told, time } = longest;
-  const whom = told.length === 1 ? told[0]?.node : `${told.length} nodes`;
+  const { node, sent, time } = longest;
+  const whom = sent.length === 1 ? sent[0]?.node : `${sent.length} nodes`;
   return `${node} waited ${duration(time)}, then told ${whom}`;
 }
 

@@ -330,12 +330,12 @@ function difference(node: string, dry: MockPeers, differences: MockPeers["differ
 }
 
 function sceneText({ scene: { node, cues, wrong }, headline }: MadeAgain): string {
-  const told = cues.map(({ message }) => `  ${message.src} → ${node}  ${shortened(message.body)}`);
+  const lines = cues.map(({ message }) => `  ${message.src} → ${node}  ${shortened(message.body)}`);
   // The next time it will have other values once more.
   const mistake = headline === null ? "Its mistake will be:" : "This was its mistake just now:";
   return [
-    `${node} will stop before ${told.length === 1 ? "this message" : "each of these messages"}:`,
-    ...told,
+    `${node} will stop before ${lines.length === 1 ? "this message" : "each of these messages"}:`,
+    ...lines,
     ...(wrong === null ? [] : [mistake, `  ${outputText(node, wrong)}`]),
   ].join("\n");
 }

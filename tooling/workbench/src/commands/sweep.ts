@@ -288,9 +288,9 @@ async function sweepCommand(options: SweepOptions, context: Context): Promise<Ex
     const isNew = cause !== null && !failures.has(cause);
     if (isNew) failures.set(cause, ran);
     // Runs that were under way when it was over may have failed, too, and all for the same cause.
-    const isTold = isNew || (cause !== null && tally.failures <= options.maxFailures);
+    const isShown = isNew || (cause !== null && tally.failures <= options.maxFailures);
     // Of runs that show too little to judge, one is enough to see why.
-    if (isTold || (codeOf(ran.ending) === exitCode.unknown && tally.count("unknown") === 1)) {
+    if (isShown || (codeOf(ran.ending) === exitCode.unknown && tally.count("unknown") === 1)) {
       const store = displayed(storeRun(ran, storage), directory);
       output.print(failureText({ ...ran, store }, output.colours));
     }

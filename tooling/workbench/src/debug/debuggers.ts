@@ -112,7 +112,7 @@ export function hooked(home: string, folder: string, terminal: string): NodeJS.P
 }
 
 /** What a hook has written into a file of the folder; null if it did not within some seconds. */
-async function toldBy(folder: string, file: "pid" | "address"): Promise<string | null> {
+async function awaitFile(folder: string, file: "pid" | "address"): Promise<string | null> {
   for (let waited = 0; waited < 10_000; waited += 50) {
     try {
       return readFileSync(join(folder, file), "utf8");
@@ -124,7 +124,7 @@ async function toldBy(folder: string, file: "pid" | "address"): Promise<string |
 }
 
 async function stopByHook({ folder }: Held): Promise<void> {
-  const pid = await toldBy(folder, "pid");
+  const pid = await awaitFile(folder, "pid");
   if (pid === null)
     throw new OptionError("The node does not seem to be in this debugger's language; try --with attach");
   process.kill(Number(pid), "SIGUSR2");
@@ -134,7 +134,7 @@ async function stopByHook({ folder }: Held): Promise<void> {
 async function stopNode(held: Held): Promise<string> {
   rmSync(join(held.folder, "address"), { force: true });
   await stopByHook(held);
-  return (await toldBy(held.folder, "address")) ?? "127.0.0.1:9229";
+  return (await awaitFile(held.folder, "address")) ?? "127.0.0.1:9229";
 }
 
 /** It may still be in the last lines of what it did before, and would stop there. */

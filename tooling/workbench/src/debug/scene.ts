@@ -62,8 +62,8 @@ export function mistakeOf(
     for (const other of finding.story.others) {
       // A finding names the node of its first case alone. Where that is one, it is the one that answers wrongly.
       const reader = first && other.steps.find(({ isWrong }) => isWrong === true)?.node;
-      const told = { ...nobodys, ...(reader && { node: reader }), story: { ...finding.story, ...other } };
-      if (blamedIn([told], nodes) === node) return told;
+      const variant = { ...nobodys, ...(reader && { node: reader }), story: { ...finding.story, ...other } };
+      if (blamedIn([variant], nodes) === node) return variant;
     }
   }
   return null;
@@ -84,20 +84,20 @@ export function wholeTranscript({ node, transcript }: Scene, events: readonly Tr
 export function sceneAt(node: string, events: readonly TraceEvent[], findings: readonly Finding[]): Scene {
   const transcript = transcriptOf(events, node);
   const steps = findings[0]?.story.steps ?? [];
-  const told = telling(steps)
-    .map((step) => transcript.findIndex((line) => isTold(line, step)))
+  const cited = telling(steps)
+    .map((step) => transcript.findIndex((line) => isCited(line, step)))
     .filter((place) => place >= 0);
   const named = transcript.findIndex((line) => findings[0]?.messages.some((id) => idOf(line) === id));
   // A line that is no message has no id, and neither has an exit.
   const fault = transcript.findIndex((line) => line.kind === "output" && line.id === null);
-  const place = told[0] ?? (fault < 0 ? named : fault);
-  const end = endOf(transcript, place, told);
+  const place = cited[0] ?? (fault < 0 ? named : fault);
+  const end = endOf(transcript, place, cited);
   // Whoever was killed began again with an empty memory.
   const start = Math.max(
     0,
     transcript.findLastIndex((line, index) => index <= end && isInit(line)),
   );
-  const within = [place, ...told].filter((one) => one >= start && one <= end);
+  const within = [place, ...cited].filter((one) => one >= start && one <= end);
   const cues = new Set(within.map((one) => cueOf(transcript, one)));
   const last = transcript[end];
   // To confirm a value is right, though nothing follows from it.
@@ -106,7 +106,7 @@ export function sceneAt(node: string, events: readonly TraceEvent[], findings: r
       ? place >= 0
       : steps.some(
           (step) =>
-            (step.isGuilty === true || step.isWrong === true) && last !== undefined && isTold(last, step),
+            (step.isGuilty === true || step.isWrong === true) && last !== undefined && isCited(last, step),
         );
   return {
     node,
@@ -136,7 +136,7 @@ function telling(steps: readonly StoryStep[]): readonly StoryStep[] {
 }
 
 /** Whether a step tells of this line. What never entered the network, such as an answer that was late, has only its time. */
-function isTold(line: Line, { message, at }: StoryStep): boolean {
+function isCited(line: Line, { message, at }: StoryStep): boolean {
   return message === undefined
     ? line.kind === "output" && line.id === null && line.at === at
     : idOf(line) === message;
@@ -159,10 +159,10 @@ function cueOf(transcript: readonly Line[], place: number): number {
 }
 
 /** The last line to play: the mistake, or what followed the input at `place`. */
-function endOf(transcript: readonly Line[], place: number, told: readonly number[]): number {
+function endOf(transcript: readonly Line[], place: number, cited: readonly number[]): number {
   if (place < 0) return transcript.length - 1;
   if (transcript[place]?.kind === "output") return place;
-  const next = told.find((one) => one > place && transcript[one]?.kind === "output");
+  const next = cited.find((one) => one > place && transcript[one]?.kind === "output");
   if (next !== undefined) return next;
   const readsOn = transcript.findIndex(({ kind }, index) => index > place && kind === "input");
   return readsOn < 0 ? transcript.length - 1 : readsOn - 1;

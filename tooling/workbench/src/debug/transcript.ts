@@ -90,7 +90,7 @@ function outputOfFault(fault: NodeFault, at: Nanoseconds): Output | null {
     if (!isExactRecord(message)) return null;
     return outputOf({ at, id: null, dest: String(message.dest), body: message.body ?? null });
   }
-  const told = {
+  const common = {
     kind: "output",
     at,
     id: null,
@@ -100,10 +100,10 @@ function outputOfFault(fault: NodeFault, at: Nanoseconds): Output | null {
   } as const;
   if (fault.fault === "exited") {
     const end = fault.signal === null ? `exits with code ${fault.code}` : `dies of ${fault.signal}`;
-    return { ...told, body: end, content: end, topic: "exit" };
+    return { ...common, body: end, content: end, topic: "exit" };
   }
   if (fault.fault === "repeated" || fault.fault === "flood" || fault.fault === "trailing-text") return null;
-  return { ...told, body: fault.line, content: fault.line, topic: fault.fault };
+  return { ...common, body: fault.line, content: fault.line, topic: fault.fault };
 }
 
 /**

@@ -9,8 +9,8 @@ export function hopefulBroadcast(node: Node): void {
 /** Passes each new value on until the neighbour has acknowledged it. */
 export function patientBroadcast(node: Node): void {
   serveBroadcast(node, async (neighbour, message) => {
-    for (let isTold = false; !isTold; ) {
-      isTold = await node.rpc(neighbour, broadcast.broadcast, { message }).then(
+    for (let isAcked = false; !isAcked; ) {
+      isAcked = await node.rpc(neighbour, broadcast.broadcast, { message }).then(
         () => true,
         () => false,
       );

@@ -39,11 +39,11 @@ export function playServer({ page, program }: PlayPlan): Server {
 
 /** The same page, which evaluates no code but may ask this server. */
 function overProgram(html: string, name: string): string {
-  const told = JSON.stringify({ name }).replaceAll("<", "\\u003c");
+  const json = JSON.stringify({ name }).replaceAll("<", "\\u003c");
   return html
     .replace("default-src 'none'", "default-src 'none'; connect-src 'self'")
     .replace(" 'unsafe-eval'", "")
-    .replace('<div id="app">', `<script type="application/json" id="program">${told}</script><div id="app">`);
+    .replace('<div id="app">', `<script type="application/json" id="program">${json}</script><div id="app">`);
 }
 
 async function tellChanges(program: ProgramRuns, response: ServerResponse): Promise<void> {

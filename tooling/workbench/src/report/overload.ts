@@ -28,18 +28,18 @@ const MATTERS_OF_TIME: ReadonlySet<string> = new Set([
   "wrong-total",
 ]);
 
-interface Told extends Solved {
+interface Measured extends Solved {
   readonly findings?: readonly Pick<Finding, "kind" | "claims">[];
 }
 
 /** The paragraph above the verdict, if there is one. */
-export function overloadLines(solved: Told, answers: Latencies | null, look: Look): readonly string[] {
+export function overloadLines(solved: Measured, answers: Latencies | null, look: Look): readonly string[] {
   const text = overloadText(solved, answers);
   return text === null ? [] : [labelled(look.paint.yellow("BUSY"), text, look)];
 }
 
 /** Null if nothing came of it that a client or a challenge would notice, or if it cannot have caused the failure. */
-export function overloadText(solved: Told, answers: Latencies | null): string | null {
+export function overloadText(solved: Measured, answers: Latencies | null): string | null {
   const row = excusedRow(solved);
   const slowness = slownessText(solved, answers);
   const machine = loadText(solved.machineLoad, row ?? NO_LIMITS);
@@ -48,7 +48,7 @@ export function overloadText(solved: Told, answers: Latencies | null): string | 
   return solved.valid === false && !isOfTime(solved) ? null : wordsOf(slowness, machine);
 }
 
-function isOfTime({ findings = [], machineLoad }: Told): boolean {
+function isOfTime({ findings = [], machineLoad }: Measured): boolean {
   const [first] = findings;
   // A node that sends a value round for ever keeps itself busy, and an answer that went to somebody else was not late.
   const isOwn = findings.some(({ kind }) => kind === "flood");

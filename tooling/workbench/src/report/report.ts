@@ -52,14 +52,14 @@ export function bodyText(
   const look = { paint, columns };
   const { results, header, run, again, findings, valid, interrupted } = judged;
   // Where no story is told, or only a warning's, the verdict says it.
-  const isTold = valid !== true && findings[0]?.severity === "error" && interrupted === null;
+  const hasStory = valid !== true && findings[0]?.severity === "error" && interrupted === null;
   const names = maelstromNames(results);
   const debug = interrupted === null ? debugCommandFor(store, header, findings) : null;
   return [
     head(judged, look),
     ...evidence(findings, look),
     [
-      ...(!isTold ? [] : [figureLine("Run", `${summaryOf(judged)}.`, columns)]),
+      ...(!hasStory ? [] : [figureLine("Run", `${summaryOf(judged)}.`, columns)]),
       ...figureLines(results, latenciesOf(run), columns),
       ...(names === null ? [] : [paint.dim(figureLine("Maelstrom", `calls it ${names}`))]),
       ...(page === null ? [] : [figureLine("Page", page)]),

@@ -82,8 +82,8 @@ export function timesNamed({ ending, options }: RunResult): ReadonlySet<number> 
       const begun = history.filter(
         (one) => one.index <= index && one.type === "invoke" && threadOf(one) === threadOf(named),
       );
-      const told = operations.filter(({ thread }) => thread === threadOf(named))[begun.length - 1];
-      return told === undefined ? [] : [told.at];
+      const match = operations.filter(({ thread }) => thread === threadOf(named))[begun.length - 1];
+      return match === undefined ? [] : [match.at];
     }),
   );
 }

@@ -35,10 +35,10 @@ export async function simplify(found: RunResult, trials: Trials): Promise<RunRes
   const tell = (some: Script["operations"]): Promise<RunResult | null> =>
     trials.failure({ ...found, options: scripted(found.options, { faults, operations: some }) });
   // Often it takes no more than the operations that the verdict names.
-  const told = (named.length === 0 ? null : await tell(named)) ?? (await tell(operations));
-  if (told === null) return found;
+  const failing = (named.length === 0 ? null : await tell(named)) ?? (await tell(operations));
+  if (failing === null) return found;
 
-  let best = told;
+  let best = failing;
   const attempt = async (options: TestOptions): Promise<boolean> => {
     const failure = await trials.failure({ ...best, options });
     best = failure ?? best;

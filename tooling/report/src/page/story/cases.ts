@@ -35,7 +35,7 @@ export function casesOf(data: PageData, unpacked: Unpacked | null): readonly Cas
 }
 
 /** The case that the reader has chosen, or else the first; none if nothing was found. */
-export function toldOf(cases: readonly Case[], { value, finding, other }: Address): Case | undefined {
+export function caseAt(cases: readonly Case[], { value, finding, other }: Address): Case | undefined {
   const ofFinding = cases.filter((one) => one.finding === (finding ?? 0));
   const ofValue = value === null ? undefined : cases.find(({ subject }) => subject === value);
   return ofValue ?? ofFinding[other ?? 0] ?? ofFinding[0] ?? cases[0];
@@ -46,9 +46,10 @@ export function toldOf(cases: readonly Case[], { value, finding, other }: Addres
  *
  * @param column the value that was asked for
  */
-export function nameValue(told: Case, column: ValueColumn | undefined): Case {
-  if (!/^\d+ more value/.test(told.headline) || String(column?.value) !== told.subject) return told;
-  return { ...told, headline: `${told.subject} is missing on ${listed(column?.without ?? [])}.` };
+export function nameValue(selected: Case, column: ValueColumn | undefined): Case {
+  if (!/^\d+ more value/.test(selected.headline) || String(column?.value) !== selected.subject)
+    return selected;
+  return { ...selected, headline: `${selected.subject} is missing on ${listed(column?.without ?? [])}.` };
 }
 
 /** A kill of several nodes at once is one step, which names the first of them alone. */
@@ -89,9 +90,9 @@ function subjectOf(run: Run, steps: readonly StoryStep[]): string | null {
 export function leftOutOf(ways: Ways, nodes: readonly string[], { steps, subject }: Case): string | null {
   if (subject === null) return null;
   const shown = new Set(steps.flatMap(({ node, to }) => [node, to]));
-  const told = new Set(steps.map(({ message }) => message));
+  const inSteps = new Set(steps.map(({ message }) => message));
   const others = nodes.filter((node) => !shown.has(node)).length;
-  const messages = ways.telling(Number(subject)).filter(({ id }) => !told.has(id)).length;
+  const messages = ways.telling(Number(subject)).filter(({ id }) => !inSteps.has(id)).length;
   const parts = [
     ...(others > 0 ? [others === 1 ? "1 node" : `${others} nodes`] : []),
     ...(messages > 0 ? [messages === 1 ? "1 message" : `${messages} messages`] : []),

@@ -202,8 +202,8 @@ export function endOfLost({ columns, walls }: Plan, from: number, to: number): n
 export function arrivesAt(rows: readonly Row[], sent: Row): number {
   const { message, to, arrives } = sent.step;
   const later = rows.slice(rows.indexOf(sent) + 1);
-  const told = message === undefined ? undefined : later.find(({ step }) => step.message === message);
-  if (told !== undefined) return told.y;
+  const arrival = message === undefined ? undefined : later.find(({ step }) => step.message === message);
+  if (arrival !== undefined) return arrival.y;
   const before = later.findLast(
     ({ step }) => arrives !== undefined && step.at < arrives && (step.node === to || step.to === to),
   );

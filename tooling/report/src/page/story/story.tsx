@@ -13,7 +13,7 @@ interface Props {
   readonly room: number;
   readonly chosen: number;
   /** How many steps are told; the others are there, but pale. */
-  readonly told: number;
+  readonly revealed: number;
   readonly point: (step: number | null) => void;
   readonly choose: (step: number) => void;
   /** Shows a part of the whole run. */
@@ -21,10 +21,10 @@ interface Props {
 }
 
 export function Story(props: Props): JSX.Element {
-  const { steps, data, room, chosen, told, point, choose, show } = props;
+  const { steps, data, room, chosen, revealed, point, choose, show } = props;
   const plan = useMemo(() => planOf(steps, data, room, widthOf), [steps, data, room]);
   const { rows, text, width, height, isNarrow } = plan;
-  const toldTo = told < rows.length ? (rows[told]?.top ?? height) : height;
+  const veilTop = revealed < rows.length ? (rows[revealed]?.top ?? height) : height;
   return (
     <div class={`story ${isNarrow ? "narrow" : ""}`} style={`width:${width}px;height:${height}px`}>
       <Picture plan={plan} kills={data.kills} chosen={rows[chosen]} />
@@ -33,7 +33,7 @@ export function Story(props: Props): JSX.Element {
           <li
             key={index}
             style={`top:${top}px;height:${bottom - top}px`}
-            class={index < told ? "" : "untold"}
+            class={index < revealed ? "" : "untold"}
           >
             <button
               type="button"
@@ -58,7 +58,7 @@ export function Story(props: Props): JSX.Element {
           </li>
         ))}
       </ol>
-      {toldTo < height && <div class="veil" style={`top:${toldTo}px;height:${height - toldTo}px`} />}
+      {veilTop < height && <div class="veil" style={`top:${veilTop}px;height:${height - veilTop}px`} />}
     </div>
   );
 }

@@ -35,12 +35,12 @@ export function Telling({ story, leftOut, data, run, tell, show, point: hear }: 
   const [ref, room] = useWidth();
   const [chosen, choose] = useState(guilty);
   const [pointed, point] = useState<number | null>(null);
-  const [told, walk] = useSteps(steps);
+  const [revealed, walk] = useSteps(steps);
   // Each story begins with the step that matters most; while it is told step by step, with the last one told.
   useEffect(() => {
-    choose(told === null ? guilty : told - 1);
+    choose(revealed === null ? guilty : revealed - 1);
     point(null);
-  }, [told, guilty]);
+  }, [revealed, guilty]);
   useEffect(() => hear?.(pointed === null ? null : (steps[pointed] ?? null)), [pointed]);
   const shown = Math.min(pointed ?? chosen, steps.length - 1);
   const step = steps[shown];
@@ -53,7 +53,7 @@ export function Telling({ story, leftOut, data, run, tell, show, point: hear }: 
             data={data}
             room={room}
             chosen={shown}
-            told={told ?? steps.length}
+            revealed={revealed ?? steps.length}
             point={point}
             choose={choose}
             show={show}
@@ -66,13 +66,13 @@ export function Telling({ story, leftOut, data, run, tell, show, point: hear }: 
       )}
       <div class="after">
         {steps.length > 1 && (
-          <button type="button" class="button" aria-pressed={told !== null} onClick={walk}>
+          <button type="button" class="button" aria-pressed={revealed !== null} onClick={walk}>
             Step by step
           </button>
         )}
-        {told !== null && (
+        {revealed !== null && (
           <span>
-            {told} of {steps.length}
+            {revealed} of {steps.length}
           </span>
         )}
         {leftOut !== null && <span>{leftOut}</span>}
@@ -109,7 +109,7 @@ export function Telling({ story, leftOut, data, run, tell, show, point: hear }: 
 
 interface Walk {
   readonly steps: readonly StoryStep[];
-  readonly told: number;
+  readonly revealed: number;
 }
 
 /**
@@ -121,13 +121,13 @@ function useSteps(steps: readonly StoryStep[]): readonly [number | null, () => v
   const [walk, setWalk] = useState<Walk | null>(null);
   const count = steps.length;
   // Another story is told whole.
-  const toldIn = (now: Walk | null): number | null => (now?.steps === steps ? now.told : null);
-  const told = toldIn(walk);
+  const countIn = (now: Walk | null): number | null => (now?.steps === steps ? now.revealed : null);
+  const revealed = countIn(walk);
   // From what is told now, and not when the page was last drawn: two keys may come before that.
   const go = (by: number): void =>
     setWalk((now) => {
-      const next = Math.max((toldIn(now) ?? 0) + by, 1);
-      return next > count ? null : { steps, told: next };
+      const next = Math.max((countIn(now) ?? 0) + by, 1);
+      return next > count ? null : { steps, revealed: next };
     });
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
@@ -135,14 +135,14 @@ function useSteps(steps: readonly StoryStep[]): readonly [number | null, () => v
       const isTyping =
         target instanceof HTMLInputElement || (target instanceof HTMLElement && target.isContentEditable);
       if (isTyping || event.ctrlKey || event.metaKey || event.altKey || count < 2) return;
-      if (event.key === "n" || (told !== null && event.key === "PageDown")) go(1);
-      else if (told !== null && (event.key === "p" || event.key === "PageUp")) go(-1);
-      else if (told !== null && event.key === "Escape") setWalk(null);
+      if (event.key === "n" || (revealed !== null && event.key === "PageDown")) go(1);
+      else if (revealed !== null && (event.key === "p" || event.key === "PageUp")) go(-1);
+      else if (revealed !== null && event.key === "Escape") setWalk(null);
       else return;
       event.preventDefault();
     };
     addEventListener("keydown", press);
     return () => removeEventListener("keydown", press);
   });
-  return [told, () => go(1)];
+  return [revealed, () => go(1)];
 }
