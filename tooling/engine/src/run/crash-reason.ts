@@ -40,8 +40,8 @@ function hasSpoken(run: Run, node: string): boolean {
 }
 
 /**
- * What to do if Node refuses TypeScript, which 22.18 is the first to run; null if `said` is another error. The version
- * is not checked, because the program may use another Node than this one, or a loader such as tsx.
+ * What to do if Node cannot run TypeScript, which needs 22.18; null if `said` is another error. The version
+ * is not checked, because the program may use a different Node, or a loader such as tsx.
  */
 export function typescriptAdvice(said: string): string | null {
   return /Unknown file extension "\.m?ts"/.test(said)

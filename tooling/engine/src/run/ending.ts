@@ -35,9 +35,9 @@ export interface Judged {
 
 /** How busy the machine was during a run in real time. */
 export interface MachineLoad {
-  /** How many seconds were looked at. */
+  /** How many seconds were measured. */
   readonly seconds: number;
-  /** The latest that a timer fired, in milliseconds. */
+  /** The longest delay of a timer, in milliseconds. */
   readonly latestMs: number;
   /** Seconds in which hardly any processor was idle. */
   readonly starvedSeconds: number;

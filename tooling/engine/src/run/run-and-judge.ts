@@ -28,7 +28,7 @@ export async function runAndJudge(plan: RunPlan): Promise<Ending> {
     // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
     await runTest(test);
   } catch (error) {
-    // After an abort, an error is probably its consequence, so the run counts as interrupted.
+    // The abort probably caused this error, so the run counts as interrupted.
     if (plan.signal?.aborted !== true) return crashed(events, crashReason(error, runOfEvents(events)));
   }
   const judged = judgeEvents(plan, events);

@@ -10,7 +10,7 @@ import {
   VirtualClock,
 } from "@gossip-glomers/simulator";
 
-/** Equips a node with its handlers. It is called for each node, and again whenever one starts anew. */
+/** Equips a node with its handlers. It is called for each node, and again whenever one restarts. */
 export type Server = (node: Node) => void;
 
 export interface Stage {
@@ -18,12 +18,12 @@ export interface Stage {
   readonly host: Host;
 }
 
-/** What a run tells of itself when its stage is made. */
+/** What a stage needs from its run. */
 export interface Staging {
-  /** What nodes draw from. */
+  /** The nodes' source of randomness. */
   readonly random: Random;
   readonly muteOnFault: boolean;
-  /** To be called when all that was due has happened, in virtual time. */
+  /** In virtual time, called before the clock advances. */
   readonly beforeTimePasses: (next: Nanoseconds) => void;
 }
 
@@ -31,7 +31,7 @@ export type MakeStage = (staging: Staging) => Stage;
 
 /**
  * Nodes in this process, in virtual time.
- * @param guard - keeps nodes from real time and randomness; without one, give them `simulatedGlobals`
+ * @param guard - stops nodes from using real time and randomness; without one, give them `simulatedGlobals`
  */
 export function inVirtualTime(server: Server, guard?: NodeGuard): MakeStage {
   return ({ random, muteOnFault, beforeTimePasses }) => {

@@ -44,7 +44,7 @@ export function testPlanOf(plan: RunPlan, sink: TraceSink): TestPlan {
   const random = Random.fromSeed(plan.seed);
   const { clock, host } = plan.stage({
     random: random.split("nodes"),
-    // Maelstrom never reads a node again after a fault (MAELSTROM.md 4.2); we read on, unless asked to do as it does.
+    // Maelstrom ignores a node after its first fault (MAELSTROM.md 4.2). We do that only with --maelstrom-compat.
     muteOnFault: options.maelstromCompat,
     beforeTimePasses: (next: Nanoseconds) => scheduler?.beforeTimePasses(next),
   });
