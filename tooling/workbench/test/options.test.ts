@@ -1,5 +1,5 @@
 /** What the options of `glomers test` do. How they are parsed is in `src/cli/program.test.ts`. */
-import { wordsOf } from "@gossip-glomers/engine";
+import { parseTestArguments, wordsOf } from "@gossip-glomers/engine";
 import { expect, it, onTestFinished } from "vitest";
 import { fixture, glomers, scratch } from "./glomers.ts";
 
@@ -15,6 +15,11 @@ async function glomersTest(options: string) {
   const { code, out, err } = await glomers(folder.path, ...words);
   return { code, out, err, stored: folder.current };
 }
+
+// `pnpm test:options` updates the snapshot, so a new option shows up in the diff without a second edit.
+it("there are no other options or defaults than these", () => {
+  expect(parseTestArguments(["--bin", "node"])).toMatchSnapshot();
+});
 
 it("--test-count runs one seed after the other", async () => {
   const { code, out } = await glomersTest("--test-count 2");
