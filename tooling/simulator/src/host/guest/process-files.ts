@@ -1,0 +1,253 @@
+/**
+ * The file system calls of one process on a `MemoryDisk`: its descriptors and its working directory.
+ *
+ * The methods are named after POSIX's calls, and throw a `DiskError`. There are no links or permissions, and
+ * no `fsync`, because every write is durable.
+ */
+import {
+  DATA_DIRECTORY,
+  type DirectoryInode,
+  DiskError,
+  type FileInode,
+  type Inode,
+  type MemoryDisk,
+} from "./memory-disk.ts";
+
+/** 0, 1 and 2 are the standard streams, which the guest handles. */
+const FIRST_DESCRIPTOR = 3;
+const MAX_OPEN_FILES = 65_536;
+const MAX_NAME_LENGTH = 255;
+const MAX_PATH_LENGTH = 4_096;
+
+export interface OpenFlags {
+  readonly read?: boolean;
+  readonly write?: boolean;
+  readonly append?: boolean;
+  readonly create?: boolean;
+  /** With `create`: fail if the file exists. */
+  readonly exclusive?: boolean;
+  readonly truncate?: boolean;
+}
+
+export interface FileStatus {
+  readonly kind: "file" | "directory";
+  readonly inodeId: number;
+  readonly size: number;
+  readonly modifiedAtMs: number;
+}
+
+interface OpenFile {
+  readonly inode: Inode;
+  readonly flags: OpenFlags;
+  offset: number;
+}
+
+/** A name in a directory, and the inode that it refers to, if it exists. */
+interface Entry {
+  readonly parent: DirectoryInode;
+  readonly name: string;
+  readonly inode: Inode | undefined;
+}
+
+export class ProcessFiles {
+  readonly #disk: MemoryDisk;
+  readonly #openFiles = new Map<number, OpenFile>();
+  #nextDescriptor = FIRST_DESCRIPTOR;
+  #workingDirectory = DATA_DIRECTORY;
+
+  constructor(disk: MemoryDisk) {
+    this.#disk = disk;
+  }
+
+  getcwd(): string {
+    return this.#workingDirectory;
+  }
+
+  chdir(path: string): void {
+    this.#findDirectory(path);
+    this.#workingDirectory = this.resolve(path);
+  }
+
+  /** Returns the absolute path, without `.` and `..`. It need not exist. */
+  resolve(path: string): string {
+    return `/${this.#split(path).join("/")}`;
+  }
+
+  open(path: string, flags: OpenFlags): number {
+    if (this.#openFiles.size >= MAX_OPEN_FILES) throw new DiskError("EMFILE", path);
+    const entry = this.#findEntry(path);
+    if (entry.inode === undefined && !flags.create) throw new DiskError("ENOENT", path);
+    if (entry.inode !== undefined && flags.create && flags.exclusive) throw new DiskError("EEXIST", path);
+    const inode = entry.inode ?? this.#disk.createFile(entry.parent, entry.name);
+    if (inode.kind === "file") {
+      if (flags.truncate) this.#disk.resize(inode, 0);
+      inode.references += 1;
+    } else if (flags.write) {
+      throw new DiskError("EISDIR", path);
+    }
+    const descriptor = this.#nextDescriptor++;
+    this.#openFiles.set(descriptor, { inode, flags, offset: 0 });
+    return descriptor;
+  }
+
+  close(descriptor: number): void {
+    const { inode } = this.#getOpenFile(descriptor);
+    this.#openFiles.delete(descriptor);
+    if (inode.kind === "file") this.#disk.release(inode);
+  }
+
+  /** Call this when the process ends, to free the space of files that were deleted while open. */
+  closeAll(): void {
+    for (const descriptor of this.#openFiles.keys()) this.close(descriptor);
+  }
+
+  /**
+   * Fills `target` as far as the file goes, and returns the number of bytes.
+   *
+   * @param position - null reads at the descriptor's offset, and advances it
+   */
+  read(descriptor: number, target: Uint8Array, position: number | null): number {
+    const openFile = this.#getOpenFile(descriptor);
+    if (!openFile.flags.read) throw new DiskError("EBADF");
+    const file = requireFile(openFile.inode);
+    const start = requireOffset(position ?? openFile.offset);
+    const bytes = file.buffer.subarray(start, Math.min(file.size, start + target.length));
+    target.set(bytes);
+    if (position === null) openFile.offset += bytes.length;
+    return bytes.length;
+  }
+
+  /** @param position - null writes at the descriptor's offset, and advances it */
+  write(descriptor: number, bytes: Uint8Array, position: number | null): void {
+    const openFile = this.#getOpenFile(descriptor);
+    if (!openFile.flags.write) throw new DiskError("EBADF");
+    const file = requireFile(openFile.inode);
+    const start = openFile.flags.append ? file.size : requireOffset(position ?? openFile.offset);
+    this.#disk.write(file, bytes, start);
+    if (position === null) openFile.offset = start + bytes.length;
+  }
+
+  ftruncate(descriptor: number, size: number): void {
+    const { inode, flags } = this.#getOpenFile(descriptor);
+    if (!flags.write) throw new DiskError("EINVAL");
+    this.#disk.resize(requireFile(inode), requireOffset(size));
+  }
+
+  truncate(path: string, size: number): void {
+    this.#disk.resize(requireFile(this.#findInode(path), path), requireOffset(size));
+  }
+
+  stat(path: string): FileStatus {
+    return describeInode(this.#findInode(path));
+  }
+
+  fstat(descriptor: number): FileStatus {
+    return describeInode(this.#getOpenFile(descriptor).inode);
+  }
+
+  mkdir(path: string): void {
+    const { parent, name, inode } = this.#findEntry(path);
+    if (inode !== undefined) throw new DiskError("EEXIST", path);
+    this.#disk.createDirectory(parent, name);
+  }
+
+  /** Returns the names in sorted order. */
+  readdir(path: string): string[] {
+    return [...this.#findDirectory(path).entries.keys()].sort();
+  }
+
+  unlink(path: string): void {
+    const file = requireFile(this.#findInode(path), path);
+    this.#remove(path, file);
+  }
+
+  rmdir(path: string): void {
+    const directory = this.#findDirectory(path);
+    if (directory === this.#disk.root) throw new DiskError("EINVAL", path);
+    if (directory.entries.size > 0) throw new DiskError("ENOTEMPTY", path);
+    this.#remove(path, directory);
+  }
+
+  /** Replaces `to` atomically, if it exists. */
+  rename(from: string, to: string): void {
+    const inode = this.#findInode(from);
+    const source = this.#findEntry(from);
+    const target = this.#findEntry(to);
+    if (target.inode === inode) return;
+    const isIntoItself = inode === this.#disk.root || this.resolve(to).startsWith(`${this.resolve(from)}/`);
+    if (isIntoItself) throw new DiskError("EINVAL", to);
+    if (target.inode !== undefined) {
+      if (inode.kind === "file") this.unlink(to);
+      else this.rmdir(to);
+    }
+    this.#disk.unlink(source.parent, source.name);
+    this.#disk.link(target.parent, target.name, inode);
+  }
+
+  #remove(path: string, inode: Inode): void {
+    const { parent, name } = this.#findEntry(path);
+    this.#disk.unlink(parent, name);
+    this.#disk.release(inode);
+  }
+
+  #getOpenFile(descriptor: number): OpenFile {
+    const openFile = this.#openFiles.get(descriptor);
+    if (openFile === undefined) throw new DiskError("EBADF");
+    return openFile;
+  }
+
+  #findInode(path: string): Inode {
+    const { inode } = this.#findEntry(path);
+    if (inode === undefined) throw new DiskError("ENOENT", path);
+    return inode;
+  }
+
+  #findDirectory(path: string): DirectoryInode {
+    const inode = this.#findInode(path);
+    if (inode.kind !== "directory") throw new DiskError("ENOTDIR", path);
+    return inode;
+  }
+
+  /** Every directory on the path must exist, but its last name need not. */
+  #findEntry(path: string): Entry {
+    const { root } = this.#disk;
+    let entry: Entry = { parent: root, name: "", inode: root };
+    for (const name of this.#split(path)) {
+      const parent = entry.inode;
+      if (parent === undefined) throw new DiskError("ENOENT", path);
+      if (parent.kind !== "directory") throw new DiskError("ENOTDIR", path);
+      entry = { parent, name, inode: parent.entries.get(name) };
+    }
+    return entry;
+  }
+
+  /** Returns the names from the root to the path. */
+  #split(path: string): string[] {
+    if (path === "") throw new DiskError("ENOENT", path);
+    if (path.includes("\0")) throw new DiskError("EINVAL", path);
+    const absolutePath = path.startsWith("/") ? path : `${this.#workingDirectory}/${path}`;
+    if (absolutePath.length > MAX_PATH_LENGTH) throw new DiskError("ENAMETOOLONG");
+    const names: string[] = [];
+    for (const name of absolutePath.split("/")) {
+      if (name.length > MAX_NAME_LENGTH) throw new DiskError("ENAMETOOLONG", path);
+      if (name === "..") names.pop();
+      else if (name !== "" && name !== ".") names.push(name);
+    }
+    return names;
+  }
+}
+
+function requireFile(inode: Inode, path?: string): FileInode {
+  if (inode.kind !== "file") throw new DiskError("EISDIR", path);
+  return inode;
+}
+
+function requireOffset(offset: number): number {
+  if (!Number.isSafeInteger(offset) || offset < 0) throw new DiskError("EINVAL");
+  return offset;
+}
+
+function describeInode(inode: Inode): FileStatus {
+  const size = inode.kind === "file" ? inode.size : 0;
+  return { kind: inode.kind, inodeId: inode.id, size, modifiedAtMs: inode.modifiedAtMs };
+}
