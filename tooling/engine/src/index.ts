@@ -7,7 +7,13 @@
 
 export { simulatedGlobals } from "@gossip-glomers/simulator";
 export * from "./data.ts";
-export { type CreateEnvironment, type Environment, inVirtualTime, type Server } from "./run/environment.ts";
+export {
+  asGuests,
+  type CreateEnvironment,
+  type Environment,
+  inVirtualTime,
+  type Server,
+} from "./run/environment.ts";
 export { createCrashedOutcome, runAndJudge } from "./run/run-and-judge.ts";
 export type { RunConfig } from "./run/simulation-config.ts";
 export { createWorkload } from "./workloads/registry.ts";

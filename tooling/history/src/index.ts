@@ -50,6 +50,7 @@ export type {
   NodeFaultEvent,
   OperationEvent,
   SendEvent,
+  SourceLocation,
   TraceEvent,
   TraceHeader,
   TraceSink,

@@ -27,6 +27,8 @@ export {
   independentKeys,
   reserve,
 } from "./generator/threads.ts";
+export { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./host/guest/guest.ts";
+export { GuestHost } from "./host/guest/guest-host.ts";
 export type { Host, HostedNode } from "./host/host.ts";
 export { InProcessHost, type NodeGuard } from "./host/in-process/in-process-host.ts";
 export { simulatedGlobals } from "./host/in-process/simulated-globals.ts";

@@ -3,6 +3,8 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type Clock,
+  type CreateGuest,
+  GuestHost,
   type Host,
   InProcessHost,
   type NodeGuard,
@@ -44,5 +46,13 @@ export function inVirtualTime(server: Server, guard?: NodeGuard): CreateEnvironm
       ...(guard !== undefined && { guard }),
     });
     return { clock, host };
+  };
+}
+
+/** Runs each node as a whole program, in this thread and in virtual time. */
+export function asGuests(createGuest: CreateGuest): CreateEnvironment {
+  return ({ random, muteOnFault, beforeTimePasses }) => {
+    const clock = new VirtualClock(beforeTimePasses);
+    return { clock, host: new GuestHost({ clock, random, muteOnFault, createGuest }) };
   };
 }

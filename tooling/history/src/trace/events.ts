@@ -34,6 +34,14 @@ export interface OperationEvent {
   readonly reply?: number;
 }
 
+/** A line in a node's source code. */
+export interface SourceLocation {
+  /** Relative to the program's folder, with forward slashes, so that the trace is the same on every machine. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+}
+
 /** A message entered the network. */
 export interface SendEvent {
   readonly kind: "send";
@@ -42,6 +50,8 @@ export interface SendEvent {
   readonly src: string;
   readonly dest: string;
   readonly body: ExactJson;
+  /** The line that sent the message. Only a host that sees inside the program knows it. */
+  readonly source?: SourceLocation;
 }
 
 /** A message reached its receiver. */

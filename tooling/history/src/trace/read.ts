@@ -108,6 +108,10 @@ const STRINGS: FieldType = {
 };
 const OBJECT: FieldType = { description: "an object", accepts: isExactRecord };
 const PRESENT: FieldType = { description: "there", accepts: (value) => value !== undefined };
+const SOURCE_LOCATION: FieldType = {
+  description: "an object with file and line",
+  accepts: (value) => isExactRecord(value) && STRING.accepts(value.file) && NUMBER.accepts(value.line),
+};
 
 function oneOf(...allowed: readonly ExactJson[]): FieldType {
   return {
@@ -145,7 +149,14 @@ const EVENT_SCHEMAS: SchemasByKind = {
     request: optional(NUMBER),
     reply: optional(NUMBER),
   },
-  send: { at: NUMBER, id: NUMBER, src: STRING, dest: STRING, body: PRESENT },
+  send: {
+    at: NUMBER,
+    id: NUMBER,
+    src: STRING,
+    dest: STRING,
+    body: PRESENT,
+    source: optional(SOURCE_LOCATION),
+  },
   recv: { at: NUMBER, id: NUMBER },
   drop: { at: NUMBER, id: NUMBER, reason: oneOf(...DROP_REASONS) },
   log: { at: NUMBER, node: STRING, line: STRING },

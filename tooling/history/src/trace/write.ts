@@ -25,9 +25,11 @@ export function traceLine(event: TraceEvent): string {
       return JSON.stringify({ kind, at, client, node, request, reply, op: operationToJson(event.op) });
     }
     case "send": {
-      const { id, src, dest } = event;
+      const { id, src, dest, source } = event;
       // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
-      return printExactJson({ kind, at, id, src, dest, body: sortKeys(event.body) });
+      const fields = { kind, at, id, src, dest, body: sortKeys(event.body) };
+      if (source === undefined) return printExactJson(fields);
+      return printExactJson({ ...fields, source: { file: source.file, line: source.line } });
     }
     case "recv":
       return JSON.stringify({ kind, at, id: event.id });

@@ -1,4 +1,4 @@
-/** A host runs the nodes of a test, either as child processes or as modules in this process. */
+/** A host runs the nodes of a test, as child processes, as modules in this process, or as guests. */
 import type { NodeFault } from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
@@ -26,6 +26,8 @@ export interface HostedNode {
    */
   pause(): void;
   resume(): void;
+  /** Called at the end of a complete run, while the node's logs and faults are still recorded. */
+  inspect?(): void;
   /**
    * Kills the node, even if it is paused, and resolves when it and all its children are gone. Its messages
    * are ignored from now on. Until the promise resolves, the host may still report its last log lines, an

@@ -5,6 +5,7 @@ import {
   isClient,
   isExactRecord,
   type NodeFault,
+  type SourceLocation,
   schemaView,
 } from "@gossip-glomers/history";
 import { checkEnvelope, type Violation } from "@gossip-glomers/protocol";
@@ -91,7 +92,12 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
 }
 
 /** Sends the message on a line of output, and reports any faults. */
-export function sendOutputLine(line: string, network: SimulatedNetwork, faults: FaultReporter): void {
+export function sendOutputLine(
+  line: string,
+  network: SimulatedNetwork,
+  faults: FaultReporter,
+  source?: SourceLocation,
+): void {
   const output = parseOutputLine(line);
   if ("fault" in output) {
     faults.report(output.fault);
@@ -99,7 +105,7 @@ export function sendOutputLine(line: string, network: SimulatedNetwork, faults: 
   }
   const { message, trailing } = output;
   try {
-    network.send(message);
+    network.send(message, source);
   } catch (error) {
     if (!(error instanceof UnknownAddressError)) throw error;
     const fault = toAddressFault(error, message, quoteLine(line));

@@ -5,7 +5,13 @@
  * Maelstrom's journal, a `drop` event for each loss. A duplicated message has one `send` and two `recv`
  * events. A message that a fault delays enters the receiver's mailbox late, so that others can overtake it.
  */
-import { type DropReason, involvesClient, type TraceSink } from "@gossip-glomers/history";
+import {
+  type DropReason,
+  involvesClient,
+  type SendEvent,
+  type SourceLocation,
+  type TraceSink,
+} from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { Random } from "../random/random.ts";
 import { Mailbox } from "./mailbox.ts";
@@ -143,9 +149,10 @@ export class SimulatedNetwork {
 
   /**
    * Sends a message and returns its id.
+   * @param source - the line that sent it, for the trace
    * @throws {UnknownAddressError} if an address is unknown; the id is consumed anyway
    */
-  send(outgoing: OutgoingMessage): number {
+  send(outgoing: OutgoingMessage, source?: SourceLocation): number {
     const { src, dest } = outgoing;
     // Maelstrom assigns the id before it checks the addresses. Doing the same keeps ids comparable.
     const id = this.#nextId++;
@@ -155,7 +162,8 @@ export class SimulatedNetwork {
     }
 
     const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
-    this.#trace.write({ kind: "send", at: this.#clock.now(), id, src, dest, body: message.body });
+    const event: SendEvent = { kind: "send", at: this.#clock.now(), id, src, dest, body: message.body };
+    this.#trace.write(source === undefined ? event : { ...event, source });
     const latencyMs = this.#sampleLatency(message);
     if (this.#scheduler !== undefined && !involvesClient(message)) {
       this.#scheduler.hold(message, (delays) => this.#transmit(message, latencyMs, delays));

@@ -151,6 +151,11 @@ export class Cluster {
     return down;
   }
 
+  /** Lets the host examine each node, once the last phase is over. */
+  async inspect(): Promise<void> {
+    await this.#applyToEach(this.#context.nodes, (hosted) => hosted.inspect?.());
+  }
+
   /** Closes the clients and kills the nodes. Returns a warning for each node that could not be killed. */
   async shutDown(): Promise<readonly string[]> {
     this.#isShuttingDown = true;

@@ -42,6 +42,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   let interrupted = false;
   try {
     await clock.run(runPhases());
+    await cluster.inspect();
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
     interrupted = true;

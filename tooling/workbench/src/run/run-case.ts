@@ -3,6 +3,7 @@
  * module (`--module`) runs in this process in virtual time. The engine does the rest, the same way for both.
  */
 import {
+  asGuests,
   buildTestCommand,
   type CreateEnvironment,
   inVirtualTime,
@@ -14,11 +15,15 @@ import {
 } from "@gossip-glomers/engine";
 import { forbiddenGlobals, ProcessHost, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
+import { type GuestProgram, loadGuestProgram } from "../guest/guest-program.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { watchRun } from "./watchdog.ts";
 
-/** The code under test: a program at its absolute path, or the server that a module exports. */
-export type ResolvedSubject = Program | { readonly kind: "module"; readonly server: Server };
+/** The code under test: an executable at its absolute path, the server that a module exports, or a guest. */
+export type ResolvedSubject =
+  | Program
+  | { readonly kind: "module"; readonly server: Server }
+  | { readonly kind: "guest"; readonly program: GuestProgram };
 type Program = { readonly kind: "bin"; readonly file: string; readonly args: readonly string[] };
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
@@ -50,9 +55,27 @@ export async function runCase(
 ): Promise<CompletedRun> {
   const again = shared.again ?? buildTestCommand(options, seed, getCliName());
   const config = { ...shared, options, seed, again };
-  const { outcome, machineLoad } =
-    subject.kind === "bin" ? await runProcesses(subject, config) : await runModule(subject.server, config);
+  const { outcome, machineLoad } = await execute(subject, config);
   return { options, seed, again, outcome, machineLoad };
+}
+
+function execute(subject: ResolvedSubject, config: BaseRunConfig): Promise<Execution> {
+  switch (subject.kind) {
+    case "bin":
+      return runProcesses(subject, config);
+    case "module":
+      return runModule(subject.server, config);
+    case "guest":
+      return runGuests(subject.program, config);
+  }
+}
+
+async function runGuests(
+  program: GuestProgram,
+  { observer: _, ...config }: BaseRunConfig,
+): Promise<Execution> {
+  const environment = asGuests(loadGuestProgram(program, config.options));
+  return { outcome: await runAndJudge({ ...config, environment }), machineLoad: null };
 }
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */

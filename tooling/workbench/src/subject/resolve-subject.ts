@@ -16,6 +16,7 @@ import {
   type Subject,
 } from "@gossip-glomers/engine";
 import { resolveProgram } from "@gossip-glomers/simulator/node";
+import { buildGuestProgram, type GuestProgram } from "../guest/guest-program.ts";
 import type { ResolvedSubject } from "../run/run-case.ts";
 import { createModuleServer } from "./module-server.ts";
 import { findMainModule } from "./package-manifest.ts";
@@ -28,7 +29,24 @@ import { findMainModule } from "./package-manifest.ts";
 export async function resolveSubject(subject: Subject, directory: string): Promise<ResolvedSubject> {
   const { kind, file, args } = subject;
   if (kind === "bin") return { kind, file: await resolveBin(file, directory), args };
+  const program = await buildGuest(file, args, directory);
+  if (program !== null) return { kind: "guest", program };
   return { kind, server: await importServer(file, args, directory) };
+}
+
+/** Returns null if `file` is not the source of a guest. */
+async function buildGuest(
+  file: string,
+  args: readonly string[],
+  directory: string,
+): Promise<GuestProgram | null> {
+  const path = resolve(directory, file);
+  try {
+    return existsSync(path) ? await buildGuestProgram(path, args) : null;
+  } catch (error) {
+    if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
+    throw error;
+  }
 }
 
 /**

@@ -18,11 +18,8 @@ import { milliseconds } from "../../vocabulary.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { sendOutputLine } from "../node-output.ts";
+import { drawStartWallTime } from "../start-time.ts";
 import { PauseGate } from "./pause-gate.ts";
-
-/** Every simulated run starts on 1 January 2026 (UTC). */
-const START_OF_DAY_MS = 1_767_225_600_000;
-const DAY_MS = 86_400_000;
 
 /**
  * Keeps nodes away from real time and randomness. In Node, `forbiddenGlobals` makes `Date.now()` and similar
@@ -54,15 +51,12 @@ export interface InProcessHostOptions {
 
 export class InProcessHost implements Host {
   readonly #options: InProcessHostOptions;
-  /**
-   * The time of day is random, because a node's behaviour may depend on it, and midnight is only one case.
-   */
   readonly #startWallTimeMs: number;
   readonly #startCounts = new Map<string, number>();
 
   constructor(options: InProcessHostOptions) {
     this.#options = options;
-    this.#startWallTimeMs = START_OF_DAY_MS + options.random.split("time of day").integer(DAY_MS);
+    this.#startWallTimeMs = drawStartWallTime(options.random);
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {

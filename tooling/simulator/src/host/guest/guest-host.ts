@@ -1,0 +1,240 @@
+/** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
+import {
+  type Nanoseconds,
+  type NodeFault,
+  printExactJson,
+  type SourceLocation,
+} from "@gossip-glomers/history";
+import type { Clock, Scheduled } from "../../clock/clock.ts";
+import type { Envelope } from "../../network/message.ts";
+import type { SimulatedNetwork } from "../../network/simulated-network.ts";
+import type { Random } from "../../random/random.ts";
+import { FaultReporter } from "../fault-reporter.ts";
+import type { Host, HostEvents, HostedNode } from "../host.ts";
+import { PauseGate } from "../in-process/pause-gate.ts";
+import { classifyOverlongLine, quoteLine, sendOutputLine } from "../node-output.ts";
+import { drawStartWallTime } from "../start-time.ts";
+import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
+import { GuestOutput, MAX_LINE_LENGTH } from "./guest-output.ts";
+
+/** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
+const CLOCK_READING_NS = 41;
+
+export interface GuestHostOptions {
+  /** The run's clock, which must be virtual. */
+  readonly clock: Clock;
+  /** The parent of each node's random stream, and of the stream for the time of day. */
+  readonly random: Random;
+  /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
+  readonly muteOnFault?: boolean;
+  readonly createGuest: CreateGuest;
+}
+
+/** The state that all nodes of a run share. */
+interface Machine {
+  readonly clock: Clock;
+  readonly startWallTimeMs: number;
+  /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
+  lastReading: Nanoseconds;
+}
+
+export class GuestHost implements Host {
+  readonly #options: GuestHostOptions;
+  readonly #machine: Machine;
+  readonly #startCounts = new Map<string, number>();
+
+  constructor(options: GuestHostOptions) {
+    const { clock, random } = options;
+    this.#options = options;
+    this.#machine = { clock, startWallTimeMs: drawStartWallTime(random), lastReading: 0 };
+  }
+
+  async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
+    const { random, muteOnFault = false, createGuest } = this.#options;
+    const startCount = (this.#startCounts.get(name) ?? 0) + 1;
+    this.#startCounts.set(name, startCount);
+    const context: NodeContext = {
+      name,
+      machine: this.#machine,
+      network,
+      events,
+      // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
+      random: random.split(name).split(`start ${startCount}`),
+      faults: new FaultReporter(name, events, muteOnFault),
+    };
+    const node = new GuestNode(context, createGuest);
+    network.attach(name, (message) => node.deliver(message));
+    return node;
+  }
+}
+
+interface NodeContext {
+  readonly name: string;
+  readonly machine: Machine;
+  readonly network: SimulatedNetwork;
+  readonly events: HostEvents;
+  readonly random: Random;
+  readonly faults: FaultReporter;
+}
+
+/** Both sides of a node: the `HostedNode` that the run controls, and the `GuestSystem` that the guest uses. */
+class GuestNode implements HostedNode, GuestSystem {
+  readonly name: string;
+  readonly node: string;
+  readonly random: Random;
+  readonly startWallTimeMs: number;
+  readonly #context: NodeContext;
+  /** Holds back input and timers during a pause. */
+  readonly #gate: PauseGate;
+  readonly #stdout: GuestOutput;
+  readonly #stderr: GuestOutput;
+  /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
+  #guest: Guest | null;
+  #state: "running" | "inspected" | "ended" = "running";
+  /** The source of the current write to stdout, and that of the line which it continues. */
+  #writeSource: SourceLocation | undefined;
+  #lineSource: SourceLocation | undefined;
+  #abort: RunAborted | null = null;
+
+  constructor(context: NodeContext, createGuest: CreateGuest) {
+    const { name, machine, events, faults } = context;
+    this.name = name;
+    this.node = name;
+    this.random = context.random;
+    this.startWallTimeMs = machine.startWallTimeMs;
+    this.#context = context;
+    this.#gate = new PauseGate(machine.clock);
+    this.#stdout = new GuestOutput(
+      (line) => this.#sendLine(line),
+      (prefix) => faults.report(classifyOverlongLine("stdout", prefix, MAX_LINE_LENGTH)),
+    );
+    this.#stderr = new GuestOutput(
+      (line) => events.log(name, line),
+      (prefix) => faults.report(classifyOverlongLine("stderr", prefix, MAX_LINE_LENGTH)),
+    );
+    this.#guest = createGuest(this);
+    this.setTimer(0, () => this.#guest?.start());
+  }
+
+  get unfinishedLine(): string | undefined {
+    const { unfinished } = this.#stdout;
+    return unfinished === "" ? undefined : quoteLine(unfinished);
+  }
+
+  deliver({ id, src, dest, body }: Envelope): void {
+    // The keys are in Maelstrom's order.
+    this.#dispatch(() => this.#guest?.input(`${printExactJson({ id, src, dest, body })}\n`));
+  }
+
+  pause(): void {
+    this.#gate.close();
+  }
+
+  resume(): void {
+    if (!this.#gate.isClosed) return;
+    this.#context.faults.tolerateLateReplies(this.#context.machine.clock);
+    this.#gate.open();
+  }
+
+  inspect(): void {
+    if (this.#state !== "running") return;
+    this.#state = "inspected";
+    this.#guest?.inspect?.();
+  }
+
+  async kill(): Promise<void> {
+    const guest = this.#guest;
+    if (guest === null) return;
+    this.#guest = null;
+    this.#state = "ended";
+    this.#context.network.detach(this.name);
+    this.#context.faults.finish();
+    guest.dispose?.();
+  }
+
+  now(): Nanoseconds {
+    return this.#context.machine.clock.now();
+  }
+
+  readClock(): Nanoseconds {
+    const { machine } = this.#context;
+    machine.lastReading = Math.max(Math.ceil(this.now()), machine.lastReading + CLOCK_READING_NS);
+    return machine.lastReading;
+  }
+
+  setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
+    const { clock, lastReading } = this.#context.machine;
+    let isCancelled = false;
+    const fire = (): void => {
+      if (!isCancelled) callback();
+    };
+    const at = delay > 0 ? Math.max(clock.now(), lastReading) + delay : clock.now();
+    const scheduled = clock.schedule(at, () => this.#dispatch(fire));
+    return {
+      cancel() {
+        // A timer that fired during a pause waits in the gate, possibly behind the input that cancels it.
+        isCancelled = true;
+        scheduled.cancel();
+      },
+    };
+  }
+
+  writeStdout(text: string, source?: SourceLocation): void {
+    if (this.#abort !== null) throw this.#abort;
+    if (this.#state !== "running") return;
+    this.#writeSource = source;
+    if (this.#stdout.unfinished === "") this.#lineSource = source;
+    else this.#lineSource ??= source;
+    this.#write(this.#stdout, "stdout", text);
+  }
+
+  writeStderr(text: string): void {
+    if (this.#abort !== null) throw this.#abort;
+    if (this.#state !== "ended") this.#write(this.#stderr, "stderr", text);
+  }
+
+  exit(code: number): void {
+    if (this.#state !== "running") return;
+    this.#stdout.end();
+    this.#stderr.end();
+    this.#state = "ended";
+    const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.tail };
+    this.#context.faults.report({ fault: "exited", code, signal: null, ...tails });
+  }
+
+  reportFault(fault: NodeFault): void {
+    if (this.#state !== "ended") this.#context.faults.report(fault);
+  }
+
+  abortRun(problem: string): never {
+    const abort = this.#abort ?? new RunAborted(`${this.name} ${problem}`);
+    this.#abort = abort;
+    this.#state = "ended";
+    // The program may catch what is thrown below, or be in a microtask. It cannot intercept this event.
+    this.#context.machine.clock.schedule(this.now(), () => {
+      throw abort;
+    });
+    throw abort;
+  }
+
+  /** A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends. */
+  #write(output: GuestOutput, stream: "stdout" | "stderr", text: string): void {
+    output.write(text, this.now());
+    if (output.flood === null) return;
+    const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, 200));
+    this.abortRun(`flooded ${stream} with ${output.flood} of virtual time. The last line: ${lastLine}`);
+  }
+
+  #sendLine(line: string): void {
+    const { network, faults } = this.#context;
+    if (!faults.isMuted) sendOutputLine(line, network, faults, this.#lineSource);
+    this.#lineSource = this.#writeSource;
+  }
+
+  /** Runs `task` after any pause, unless the process has ended by then. */
+  #dispatch(task: () => void): void {
+    this.#gate.runWhenOpen(() => {
+      if (this.#state === "running") task();
+    });
+  }
+}
