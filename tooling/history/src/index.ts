@@ -38,6 +38,7 @@ export type {
 } from "./operation.ts";
 export { flagValue } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
+export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
 export { isRun, operationError, readStoredRun, type StoredRun } from "./run-store/read-run.ts";
 export { StoreError } from "./run-store/store-error.ts";

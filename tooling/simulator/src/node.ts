@@ -11,3 +11,4 @@ export {
 } from "./host/process/process-groups.ts";
 export { ProcessHost, type ProcessHostOptions } from "./host/process/process-host.ts";
 export { resolveProgram } from "./host/process/resolve-program.ts";
+export { RunFolders } from "./host/process/run-folders.ts";

@@ -6,6 +6,8 @@
  *       node-logs/<node>.log       the node's stderr
  *       trace.jsonl                every event (not in Maelstrom); compressed when the run ends
  *       run.json                   data that differs between runs of one seed: date, versions, command
+ *       data/<node>/               the node's data directory, if the run failed
+ *       working-directory/         the files that nodes wrote there, if any
  *       results.edn                written last, so a run without it was killed
  *     <root>/current               link to the run that started last
  *     <root>/latest                link to the run that ended last; also <root>/<workload>/latest
@@ -14,7 +16,7 @@
  * complete up to that point.
  */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Json } from "@gossip-glomers/protocol";
 import type { DatumRecord } from "../datum.ts";
 import { prettyEdn, printEdn } from "../edn/print.ts";
@@ -24,6 +26,7 @@ import type { TraceEvent, TraceHeader, TraceSink } from "../trace/events.ts";
 import { traceHeaderLine, traceLine } from "../trace/write.ts";
 import { compressTrace, LineWriter, makeFolder, replaceLink } from "./file-writing.ts";
 import { TRACE_FILE } from "./files.ts";
+import type { SavedFile } from "./node-files.ts";
 import { withStoreError } from "./store-error.ts";
 
 // Captured at load time. In virtual time most events are written while a node's handler runs, and the
@@ -43,6 +46,8 @@ export interface RunStore extends TraceSink {
   readonly directory: string;
   /** @throws {StoreError} if this event, or a buffered earlier one, cannot be written */
   write(event: TraceEvent): void;
+  /** Writes files that the nodes left into the run's folder. */
+  saveFiles(files: readonly SavedFile[]): void;
   finish(results: DatumRecord): void;
   /** Flushes the files and points the `latest` links at this run. Idempotent. */
   close(): void;
@@ -107,6 +112,16 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     scheduledFlush ??= realSetImmediate(flush);
   }
 
+  function saveFiles(files: readonly SavedFile[]): void {
+    for (const file of files) {
+      const path = join(directory, file.path);
+      withStoreError(`${path} cannot be written`, "make room, or choose another folder", () => {
+        makeFolder(dirname(path));
+        writeFileSync(path, file.content);
+      });
+    }
+  }
+
   function finish(results: DatumRecord): void {
     closeWriters();
     rethrowFlushError();
@@ -131,7 +146,7 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   trace.flush();
   // `exit` listeners also run after an uncaught exception, so a crash loses no events.
   process.on("exit", flush);
-  return { directory, write, finish, close };
+  return { directory, write, saveFiles, finish, close };
 }
 
 /** Node names come from the command line, and one such as `../n1` must not escape the folder. */

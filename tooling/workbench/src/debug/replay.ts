@@ -1,7 +1,7 @@
 /** Starts a program as a process, and replays a node's transcript to it in real time. */
 import type { Nanoseconds, TraceEvent } from "@gossip-glomers/history";
 import { type HostedNode, Random, SimulatedNetwork } from "@gossip-glomers/simulator";
-import { ProcessHost, WallClock } from "@gossip-glomers/simulator/node";
+import { ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { MockPeers } from "./mock-peers.ts";
 import { type Input, type TranscriptLine, toOutput } from "./transcript.ts";
 
@@ -84,7 +84,8 @@ export async function replay(
   });
   const addresses = transcript.map((line) => (line.kind === "input" ? line.message.src : line.receiver));
   for (const peer of new Set(addresses)) if (peer !== "" && peer !== name) network.attach(peer, () => {});
-  const host = new ProcessHost({ clock, bin: file, args, ...(env !== undefined && { env }) });
+  const folders = new RunFolders();
+  const host = new ProcessHost({ clock, bin: file, args, folders, ...(env !== undefined && { env }) });
   const node = await host.start(name, network, {
     log: (_, line) => log(line),
     fault: (_, fault) => onEvent({ kind: "fault", at: clock.now(), node: name, fault }),
@@ -144,6 +145,7 @@ export async function replay(
     while (isUnderDebugger() && !signal.aborted && !hasExited) await waitForOutput(MAX_TIMER_MS);
   } finally {
     await node.kill();
+    folders.remove();
   }
   return peers;
 }

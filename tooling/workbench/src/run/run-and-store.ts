@@ -27,6 +27,7 @@ export async function runAndStore(
   };
   try {
     const run = await runCase(testCase, { ...config, trace: { write } });
+    store.saveFiles(run.files);
     store.finish(run.outcome.results);
     return { ...run, folder: store.directory };
   } finally {
@@ -42,6 +43,7 @@ export function storeRun(run: CompletedRun, storeConfig: StoreConfig): string {
   const store = openStore(run, run.again, storeConfig);
   try {
     for (const event of run.outcome.events) store.write(event);
+    store.saveFiles(run.files);
     store.finish(run.outcome.results);
     return store.directory;
   } finally {

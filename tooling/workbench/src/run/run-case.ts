@@ -13,7 +13,8 @@ import {
   runAndJudge,
   type Server,
 } from "@gossip-glomers/engine";
-import { forbiddenGlobals, ProcessHost, WallClock } from "@gossip-glomers/simulator/node";
+import type { SavedFile } from "@gossip-glomers/history";
+import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
 import { type GuestProgram, loadGuestProgram } from "../guest/guest-program.ts";
 import { LoadMonitor } from "./machine-load.ts";
@@ -44,9 +45,11 @@ export interface CompletedRun extends TestCase {
   readonly outcome: RunOutcome;
   /** Null in virtual time, which the machine's load does not affect. */
   readonly machineLoad: MachineLoad | null;
+  /** The files that the nodes left, with their paths in the run's folder. */
+  readonly files: readonly SavedFile[];
 }
 
-type Execution = Pick<CompletedRun, "outcome" | "machineLoad">;
+type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
 /** Runs and judges a test case. Stores nothing. */
 export async function runCase(
@@ -55,8 +58,7 @@ export async function runCase(
 ): Promise<CompletedRun> {
   const again = shared.again ?? buildTestCommand(options, seed, getCliName());
   const config = { ...shared, options, seed, again };
-  const { outcome, machineLoad } = await execute(subject, config);
-  return { options, seed, again, outcome, machineLoad };
+  return { options, seed, again, ...(await execute(subject, config)) };
 }
 
 function execute(subject: ResolvedSubject, config: BaseRunConfig): Promise<Execution> {
@@ -75,14 +77,15 @@ async function runGuests(
   { observer: _, ...config }: BaseRunConfig,
 ): Promise<Execution> {
   const environment = asGuests(loadGuestProgram(program, config.options));
-  return { outcome: await runAndJudge({ ...config, environment }), machineLoad: null };
+  return { outcome: await runAndJudge({ ...config, environment }), machineLoad: null, files: [] };
 }
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses({ file, args }: Program, config: BaseRunConfig): Promise<Execution> {
+  const folders = new RunFolders();
   const environment: CreateEnvironment = ({ muteOnFault }) => {
     const clock = new WallClock();
-    return { clock, host: new ProcessHost({ clock, bin: file, args, muteOnFault }) };
+    return { clock, host: new ProcessHost({ clock, bin: file, args, folders, muteOnFault }) };
   };
   const monitor = new LoadMonitor();
   try {
@@ -93,9 +96,11 @@ async function runProcesses({ file, args }: Program, config: BaseRunConfig): Pro
       observer,
       machineLoad: () => monitor.stop(),
     });
-    return { outcome, machineLoad: monitor.stop() };
+    const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
+    return { outcome, machineLoad: monitor.stop(), files: folders.readFiles(!isValid) };
   } finally {
     monitor.stop();
+    folders.remove();
   }
 }
 
@@ -114,7 +119,7 @@ async function runModule(server: Server, { observer: _, ...config }: BaseRunConf
   };
   try {
     const outcome = await runAndJudge({ ...config, environment, beforeJudging, mayShareState: true });
-    return { outcome, machineLoad: null };
+    return { outcome, machineLoad: null, files: [] };
   } finally {
     stopWatchdog();
   }

@@ -5,6 +5,7 @@
  * Each start of the node opens the disk through a new `ProcessFiles`. Timestamps come from the run's clock,
  * so that a seed repeats them; the in-memory file systems on npm read the real one.
  */
+import type { SavedFile } from "@gossip-glomers/history";
 
 /** The directory that GLOMERS_DATA_DIR names. It is also the working directory. */
 export const DATA_DIRECTORY = "/data";
@@ -56,12 +57,6 @@ export interface DirectoryInode {
 
 export type Inode = FileInode | DirectoryInode;
 
-/** A file to keep with a run. The path is relative, and separated by slashes. */
-export interface SavedFile {
-  readonly path: string;
-  readonly content: Uint8Array;
-}
-
 /** The inodes and the space that they use. `ProcessFiles` has the system calls. */
 export class MemoryDisk {
   readonly root: DirectoryInode;
@@ -71,7 +66,7 @@ export class MemoryDisk {
   #nextInodeId = 1;
 
   /** @param readClockMs - returns the run's wall time, in milliseconds since the Unix epoch */
-  constructor(readClockMs: () => number, capacityBytes = DEFAULT_CAPACITY_BYTES) {
+  constructor(readClockMs: () => number, capacityBytes: number = DEFAULT_CAPACITY_BYTES) {
     this.#readClockMs = readClockMs;
     this.#capacityBytes = capacityBytes;
     this.root = this.#allocateDirectory();

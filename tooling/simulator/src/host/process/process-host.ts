@@ -17,6 +17,7 @@ import { adoptGroup, killGroup, signalGroup, withMarker } from "./process-groups
 import { DEFAULT_RATE_LIMIT, type RateLimit } from "./rate-limiter.ts";
 import { type LineReader, type OutputListener, type ReadLimits, readLines } from "./read-lines.ts";
 import { createStartError, getErrorCode, resolveProgram } from "./resolve-program.ts";
+import type { RunFolders } from "./run-folders.ts";
 
 export interface ProcessHostOptions {
   /** The run's clock, which must run in real time. */
@@ -24,7 +25,9 @@ export interface ProcessHostOptions {
   /** The program, relative to this process's working directory. */
   readonly bin: string;
   readonly args?: readonly string[];
-  /** The nodes' working directory. Defaults to the system's temporary directory, as in Maelstrom. */
+  /** Provides each node's GLOMERS_DATA_DIR, and the default working directory. */
+  readonly folders?: RunFolders;
+  /** The nodes' working directory. Without `folders`, the default is the system's temporary directory. */
   readonly cwd?: string;
   /** The nodes' environment. Defaults to that of this process. */
   readonly env?: NodeJS.ProcessEnv;
@@ -49,7 +52,7 @@ export class ProcessHost implements Host {
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
     const { bin, clock, muteOnFault = false } = this.#options;
     const { rateLimit = DEFAULT_RATE_LIMIT, maxLineLength = DEFAULT_MAX_LINE_LENGTH } = this.#options;
-    const { child, programWarning } = await this.#spawn();
+    const { child, programWarning } = await this.#spawn(name);
     const { pid } = child;
     if (pid === undefined) throw createStartError(bin, "the system gave it no process id; try again");
     adoptGroup(pid);
@@ -66,12 +69,15 @@ export class ProcessHost implements Host {
     return node;
   }
 
-  async #spawn(): Promise<{
+  async #spawn(name: string): Promise<{
     readonly child: ChildProcessWithoutNullStreams;
     readonly programWarning: string | null;
   }> {
-    const { bin, args = [], cwd = tmpdir(), env = process.env } = this.#options;
+    const { bin, args = [], folders, env = process.env } = this.#options;
     const { path, programWarning } = await resolveProgram(bin);
+    const cwd = this.#options.cwd ?? folders?.prepareWorkingDirectory(path, args) ?? tmpdir();
+    const nodeEnv =
+      folders === undefined ? env : { ...env, GLOMERS_DATA_DIR: folders.prepareDataDirectory(name) };
     await access(cwd).catch(() => {
       throw createStartError(bin, `its working directory ${cwd} does not exist; create it`);
     });
@@ -79,7 +85,7 @@ export class ProcessHost implements Host {
       // Like Maelstrom, use no shell. `detached` makes the child a group leader (see `process-groups.ts`).
       const child = spawn(path, args, {
         cwd,
-        env: withMarker(env),
+        env: withMarker(nodeEnv),
         detached: true,
         stdio: ["pipe", "pipe", "pipe"],
       });

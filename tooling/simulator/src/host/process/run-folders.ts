@@ -1,0 +1,124 @@
+/**
+ * The temporary folders of one run in real time:
+ *
+ *     data/<node>/          the node's GLOMERS_DATA_DIR, which survives a kill
+ *     working-directory/    the working directory of all nodes
+ *
+ * Both start empty, so that no node reads the files of an earlier run. The working directory is shared, as on
+ * Maelstrom, where nodes may rely on that.
+ */
+import {
+  type Dirent,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, isAbsolute, join } from "node:path";
+import { nodeFolderName, type SavedFile } from "@gossip-glomers/history";
+
+const DATA_FOLDER = "data";
+const WORKING_FOLDER = "working-directory";
+
+/** Files are held in memory until their run is stored. */
+const MAX_SAVED_BYTES = 256 * 2 ** 20;
+
+export class RunFolders {
+  readonly #root = mkdtempSync(join(tmpdir(), "glomers-run-"));
+
+  constructor() {
+    process.on("exit", this.remove);
+  }
+
+  /** Returns the node's data directory, and creates it on the first call. */
+  prepareDataDirectory(node: string): string {
+    return this.#prepare(join(DATA_FOLDER, nodeFolderName(node)));
+  }
+
+  /**
+   * Returns the working directory for a program. Maelstrom starts nodes in the system's temporary directory,
+   * so a program that may depend on files in there starts there too.
+   */
+  prepareWorkingDirectory(program: string, args: readonly string[]): string {
+    return mayUseSystemTempFiles(program, args) ? tmpdir() : this.#prepare(WORKING_FOLDER);
+  }
+
+  /**
+   * Reads the regular files that the nodes left. Those beyond `maxBytes` are listed in `not-kept.txt`.
+   *
+   * @param includeData - false reads only the working directory, where programs put their logs
+   */
+  readFiles(includeData: boolean, maxBytes: number = MAX_SAVED_BYTES): SavedFile[] {
+    const folders = includeData ? [DATA_FOLDER, WORKING_FOLDER] : [WORKING_FOLDER];
+    const files: SavedFile[] = [];
+    const skipped: string[] = [];
+    let remainingBytes = maxBytes;
+    for (const path of folders.flatMap((folder) => this.#listFiles(folder))) {
+      const content = readFileUpTo(join(this.#root, path), remainingBytes);
+      if (content === null) {
+        skipped.push(path);
+        continue;
+      }
+      files.push({ path, content });
+      remainingBytes -= content.length;
+    }
+    if (skipped.length === 0) return files;
+    const note = `These files were unreadable, or beyond the limit of ${maxBytes} bytes per run:`;
+    return [...files, { path: "not-kept.txt", content: Buffer.from([note, ...skipped, ""].join("\n")) }];
+  }
+
+  /** Deletes the folders. Idempotent. */
+  readonly remove = (): void => {
+    process.off("exit", this.remove);
+    try {
+      rmSync(this.#root, { recursive: true, force: true });
+    } catch {
+      // A node may have made a folder read-only. That must not cost the run its verdict.
+    }
+  };
+
+  #prepare(folder: string): string {
+    const path = join(this.#root, folder);
+    mkdirSync(path, { recursive: true });
+    return path;
+  }
+
+  /** Symbolic links are not followed, because they may lead to anywhere on the machine. */
+  #listFiles(folder: string): string[] {
+    return listEntries(join(this.#root, folder)).flatMap((entry) => {
+      const path = `${folder}/${entry.name}`;
+      if (entry.isDirectory()) return this.#listFiles(path);
+      return entry.isFile() ? [path] : [];
+    });
+  }
+}
+
+/** Whether the program is itself in the temporary directory, or an argument is a path relative to it. */
+function mayUseSystemTempFiles(program: string, args: readonly string[]): boolean {
+  if (realpathSync(dirname(program)) === realpathSync(tmpdir())) return true;
+  const values = args.map((arg) => arg.replace(/^--?[\w-]+=/, ""));
+  return values.some((value) => value !== "" && !isAbsolute(value) && existsSync(join(tmpdir(), value)));
+}
+
+/** A folder that is missing or unreadable has no files to keep. */
+function listEntries(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    return [];
+  }
+}
+
+/** Returns null if the file is unreadable or too large. */
+function readFileUpTo(path: string, maxBytes: number): Uint8Array | null {
+  try {
+    return statSync(path).size > maxBytes ? null : readFileSync(path);
+  } catch {
+    return null;
+  }
+}
