@@ -23,6 +23,19 @@ export { checkKafka, type KafkaAnalysis } from "./maelstrom/kafka.ts";
 export type { MaelstromFailure, MaelstromFailureKind } from "./maelstrom/kafka-failures.ts";
 export { checkLinearizableByKey, type LinearizabilityAnalysis } from "./maelstrom/lin-kv.ts";
 export { checkUniqueIds } from "./maelstrom/unique-ids.ts";
+export { checkSpecification, type SpecificationAnalysis } from "./model/check-specification.ts";
+export type {
+  AnyOperation,
+  InvariantViolation,
+  Malformed,
+  Model,
+  ModelOperation,
+  OperationFacts,
+  RecordedOperation,
+  Specification,
+  Transition,
+} from "./model/model.ts";
+export { ModelError } from "./model/model-error.ts";
 export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";

@@ -5,11 +5,12 @@
  * is. Checking keys separately is what makes long histories feasible (Horn and Kroening, "Faster
  * linearizability checking via P-compositionality", 2015).
  */
-import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, isVector, type Operation } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { pairCalls } from "../run/calls.ts";
+import { readErrorName } from "../run/error-name.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 import { effectOf, type RegisterEffect, type RegisterOp } from "./register-op.ts";
 
@@ -92,18 +93,12 @@ export function splitByKey(history: readonly Operation[], isKeyed: boolean): rea
 function actualEffect(f: string, requested: RegisterEffect, end: Operation): RegisterEffect | null {
   if (end.type === "ok") return f === "read" && requested.expected === undefined ? OBSERVED_NIL : requested;
   if (end.type !== "fail") return requested;
-  const error = errorName(end);
+  const error = readErrorName(end);
   if (error === "key-does-not-exist" && f !== "write") return OBSERVED_NIL;
   if (error === "precondition-failed" && f === "cas") {
     return { expected: undefined, excluded: requested.expected, written: undefined };
   }
   return null;
-}
-
-/** Reads the name from `[:name "text"]` or `:name`. In JSON, names are strings. */
-function errorName({ error }: Operation): Datum | undefined {
-  const name = isVector(error) ? error[0] : error;
-  return name instanceof Keyword ? name.name : name;
 }
 
 function isPair(value: Datum): value is readonly Datum[] {

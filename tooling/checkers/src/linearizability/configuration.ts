@@ -1,6 +1,6 @@
 /** The states of the linearizability search, and the transitions between them. search.ts has the overview. */
 import { type Entry, isBlindWrite, isEnabled, NIL, NONE } from "./entries.ts";
-import type { Usage } from "./indeterminate-pool.ts";
+import type { Usage } from "./usage-counts.ts";
 
 /**
  * The register's value and the set of linearized operations, which is stored as its complement.

@@ -25,6 +25,7 @@ import {
 } from "./configuration.ts";
 import { type EncodedHistory, type Entry, isBlindWrite, isEnabled, NONE } from "./entries.ts";
 import { IndeterminatePool } from "./indeterminate-pool.ts";
+import type { ResumableSearch, SearchStatus } from "./search-runner.ts";
 
 /** Knossos reports ten configurations too. */
 const MAX_FURTHEST_CONFIGURATIONS = 10;
@@ -53,8 +54,6 @@ export interface SearchOptions {
   readonly isRelaxed: boolean;
 }
 
-export type SearchStatus = "reached-goal" | "exhausted" | "paused";
-
 /** An alternative to which the search can backtrack. */
 interface Branch<Op> {
   readonly from: Configuration<Op>;
@@ -67,8 +66,7 @@ interface CacheEntry<Op> {
   readonly next: CacheEntry<Op> | undefined;
 }
 
-export class Search<Op> {
-  /** The work done so far. A step is about one configuration. */
+export class Search<Op> implements ResumableSearch {
   steps = 0;
   /** Some of the configurations with the latest deadline so far. */
   furthest: Configuration<Op>[] = [];
@@ -90,7 +88,6 @@ export class Search<Op> {
     this.#visit(initialConfiguration(completed));
   }
 
-  /** Continues until the search ends or `steps` reaches `maxSteps`. */
   run(maxSteps: number): SearchStatus {
     while (this.#furthestDeadline < this.#options.goal) {
       if (this.steps >= maxSteps && this.#branches.length > 0) return "paused";

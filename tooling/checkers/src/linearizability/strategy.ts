@@ -17,14 +17,15 @@ import { deadline } from "./configuration.ts";
 import { type EncodedHistory, type Entry, encodeHistory } from "./entries.ts";
 import { findRefutedOp } from "./refutation.ts";
 import type { RegisterOp } from "./register-op.ts";
-import { Search, type SearchStatus } from "./search.ts";
-
-/** The budget's hooks are called once per this many steps. */
-const MONITOR_INTERVAL_STEPS = 4096;
+import { Search } from "./search.ts";
+import { SearchRunner } from "./search-runner.ts";
 
 /** A short search gets this many steps, plus `SHORT_SEARCH_STEPS_PER_OP` for each operation. */
 const SHORT_SEARCH_STEPS = 100_000;
 const SHORT_SEARCH_STEPS_PER_OP = 4;
+
+/** The relaxed search gets at most this share of the budget. */
+const RELAXED_SEARCH_SHARE = 1 / 4;
 
 export interface SearchResult<Op> {
   readonly valid: Validity;
@@ -56,50 +57,39 @@ export function searchLinearization<Op extends RegisterOp>(
   const runner = new SearchRunner(budget);
   const shortSteps = SHORT_SEARCH_STEPS + SHORT_SEARCH_STEPS_PER_OP * ops.length;
 
+  // An operation that is known to be unlinearizable. The search then only looks for an earlier one.
   let refuted = findRefutedOp(history);
   const goal = refuted?.completedAt ?? Number.POSITIVE_INFINITY;
   const search = new Search(history, { goal, isRelaxed: false });
   let status = runner.run(search, shortSteps);
-  if (status === "paused" && refuted === null && history.indeterminate.length > 0) {
-    const relaxed = new Search(history, { goal, isRelaxed: true });
-    if (runner.run(relaxed, budget.configurations / 4) === "exhausted") refuted = blockedOp(relaxed);
+  if (status === "paused" && refuted === null) {
+    refuted = refuteByRelaxedSearch(history, runner, budget.configurations * RELAXED_SEARCH_SHARE);
+    if (refuted === null) status = runner.run(search, budget.configurations);
   }
-  if (status === "paused" && refuted === null) status = runner.run(search, budget.configurations);
 
   const configurations = runner.steps;
-  if (status === "paused" && refuted !== null && refuted !== blockedOp(search)) {
-    return { valid: false, firstUnlinearizable: refuted.op, configurations, reached: [] };
+  const blocked = blockedOp(search);
+  if (status === "exhausted" || refuted === null) {
+    // The search has the last word. If it reached its goal, no operation is blocked.
+    const valid = status === "paused" ? "unknown" : status === "reached-goal";
+    const reached = describeFurthest(history, search);
+    return { valid, firstUnlinearizable: blocked?.op ?? null, configurations, reached };
   }
-  const reached = describeFurthest(history, search);
-  if (status === "exhausted") {
-    return { valid: false, firstUnlinearizable: blockedOp(search)?.op ?? null, configurations, reached };
-  }
-  if (refuted !== null) return { valid: false, firstUnlinearizable: refuted.op, configurations, reached };
-  if (status === "reached-goal") return { valid: true, firstUnlinearizable: null, configurations, reached };
-  return { valid: "unknown", firstUnlinearizable: blockedOp(search)?.op ?? null, configurations, reached };
+  // The search's configurations say nothing about the refuted operation unless the search got as far.
+  const hasReachedRefuted = status === "reached-goal" || blocked === refuted;
+  const reached = hasReachedRefuted ? describeFurthest(history, search) : [];
+  return { valid: false, firstUnlinearizable: refuted.op, configurations, reached };
 }
 
-/** Runs searches against one shared budget. */
-class SearchRunner {
-  steps = 0;
-  readonly #budget: SearchBudget;
-
-  constructor(budget: SearchBudget) {
-    this.#budget = budget;
-  }
-
-  /** Continues a search for at most `allowance` steps. */
-  run(search: Search<unknown>, allowance: number): SearchStatus {
-    const { configurations: maxSteps, aborted, onProgress } = this.#budget;
-    const limit = Math.min(maxSteps, this.steps + allowance);
-    for (;;) {
-      const before = search.steps;
-      const status = search.run(before + Math.min(MONITOR_INTERVAL_STEPS, limit - this.steps));
-      this.steps += search.steps - before;
-      if (status !== "paused" || this.steps >= limit || aborted?.() === true) return status;
-      onProgress?.({ steps: this.steps, maxSteps });
-    }
-  }
+/** Returns an operation that is unlinearizable even if indeterminate operations may repeat, or null. */
+function refuteByRelaxedSearch<Op>(
+  history: EncodedHistory<Op>,
+  runner: SearchRunner,
+  allowance: number,
+): Entry<Op> | null {
+  if (history.indeterminate.length === 0) return null;
+  const search = new Search(history, { goal: Number.POSITIVE_INFINITY, isRelaxed: true });
+  return runner.run(search, allowance) === "exhausted" ? blockedOp(search) : null;
 }
 
 /** Returns the operation that the search has not been able to linearize in time. */

@@ -5,6 +5,8 @@ import type { EchoAnalysis } from "../echo/echo.ts";
 import type { ExceptionsAnalysis } from "../exceptions/exceptions.ts";
 import type { KafkaAnalysis } from "../maelstrom/kafka.ts";
 import type { LinearizabilityAnalysis } from "../maelstrom/lin-kv.ts";
+import type { SpecificationAnalysis } from "../model/check-specification.ts";
+import type { ModelError } from "../model/model-error.ts";
 import type { NodeFaultsAnalysis } from "../node-faults/node-faults.ts";
 import type { MalformedOperationError } from "../run/malformed-operation.ts";
 import type { SetAnalysis } from "../set-full/set-full.ts";
@@ -18,6 +20,7 @@ export type WorkloadAnalysis =
   | KafkaAnalysis
   | LinearizabilityAnalysis
   | SetAnalysis
+  | SpecificationAnalysis
   | TransactionAnalysis
   | UncheckableAnalysis
   | UniqueIdsAnalysis;
@@ -28,10 +31,17 @@ export interface MalformedAnalysis {
   readonly error: MalformedOperationError;
 }
 
+/** Stands in for the analysis of a checker whose model or invariant is at fault. */
+export interface ModelErrorAnalysis {
+  readonly kind: "model-error";
+  readonly error: ModelError;
+}
+
 export type AnyAnalysis =
   | WorkloadAnalysis
   | AvailabilityAnalysis
   | ExceptionsAnalysis
   | MalformedAnalysis
+  | ModelErrorAnalysis
   | NodeFaultsAnalysis
   | StatsAnalysis;

@@ -6,6 +6,7 @@ import type { DatumRecord } from "@gossip-glomers/history";
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
+import { ModelError } from "../model/model-error.ts";
 import { checkNet } from "../net/net.ts";
 import { checkNodeFaults } from "../node-faults/node-faults.ts";
 import { checkPerf } from "../perf/perf.ts";
@@ -101,6 +102,9 @@ function runChecker(check: () => PartVerdict): PartVerdict {
         result: { error: error.message },
         analysis: { kind: "malformed-operation", error },
       };
+    }
+    if (error instanceof ModelError) {
+      return { valid: "unknown", result: { error: error.message }, analysis: { kind: "model-error", error } };
     }
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { valid: "unknown", result: { error: text }, analysis: null };

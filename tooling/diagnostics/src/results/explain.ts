@@ -35,6 +35,9 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
       return explainLinearizability(run, analysis);
     case "malformed-operation":
       return explainMalformedOperation(run, analysis.error);
+    case "model-error":
+    case "specification":
+      return [];
     case "node-faults":
       return explainNodeFaults(run, analysis);
     case "set-full":

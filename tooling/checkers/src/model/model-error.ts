@@ -1,0 +1,44 @@
+import type { Operation } from "@gossip-glomers/history";
+
+/** The part of a specification that made a mistake. */
+export type SpecificationPart =
+  "initial" | "step" | "key" | "isReadOnly" | "fingerprint" | "describeState" | "parse" | "invariant";
+
+/**
+ * A model or an invariant is at fault, so the history has no verdict. If the user's code threw, `cause` is what
+ * it threw, with the original stack. Changing a frozen state throws too.
+ */
+export class ModelError extends Error {
+  override readonly name: string = "ModelError";
+  readonly part: SpecificationPart;
+  /** The invocation of the operation that was being handled, if any. */
+  readonly operation: Operation | null;
+
+  /** @param problem completes a sentence whose subject is the part */
+  constructor(part: SpecificationPart, problem: string, operation: Operation | null, options?: ErrorOptions) {
+    const subject = part === "invariant" ? "the invariant" : `the model's \`${part}\``;
+    const context = operation === null ? "" : `, at operation ${operation.index} (${operation.f})`;
+    super(`${subject} ${problem}${context}`, options);
+    this.part = part;
+    this.operation = operation;
+  }
+}
+
+/** Wraps what the user's code threw. */
+export function thrownBy(part: SpecificationPart, cause: unknown, operation: Operation | null): ModelError {
+  const text = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+  return new ModelError(part, `threw ${text}`, operation, { cause });
+}
+
+/** Calls the user's code. */
+export function guard<Result>(
+  part: SpecificationPart,
+  operation: Operation | null,
+  call: () => Result,
+): Result {
+  try {
+    return call();
+  } catch (error) {
+    throw thrownBy(part, error, operation);
+  }
+}

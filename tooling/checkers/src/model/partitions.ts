@@ -1,0 +1,75 @@
+/**
+ * Splits a history into the operations on each of a model's keys.
+ *
+ * Linearizability is local (Herlihy and Wing 1990), so keys can be checked separately (Horn and Kroening,
+ * "Faster linearizability checking via P-compositionality", 2015).
+ */
+import { getOrAdd } from "../get-or-add.ts";
+import { MalformedOperationError } from "../run/malformed-operation.ts";
+import type { AnyOperation, Model } from "./model.ts";
+import { guard } from "./model-error.ts";
+import type { RecordedCall } from "./recorded-operations.ts";
+import { freezeDeeply, printCanonically } from "./values.ts";
+
+/** A model of any state and operations. Only `parse` creates operations, and only `step` creates states. */
+export type AnyModel = Model<unknown, AnyOperation>;
+
+/** An operation that observed or may have changed the object. */
+export interface ModelEntry {
+  readonly call: RecordedCall;
+  /** The argument of `step`. */
+  readonly op: AnyOperation;
+  readonly invokedAt: number;
+  /** Infinity if the operation is indeterminate. */
+  readonly completedAt: number;
+  /** The error, if the operation failed. */
+  readonly error: string | undefined;
+  readonly isReadOnly: boolean;
+  /** The operation may also be left out. Only the search for a witness sets this. */
+  readonly isOptional: boolean;
+}
+
+export interface Partition {
+  /** The printed key, or null if the model has no keys. */
+  readonly key: string | null;
+  /** In the order of their invocations. */
+  readonly entries: readonly ModelEntry[];
+}
+
+/**
+ * Returns the partitions in the order of their first operations.
+ *
+ * @throws {MalformedOperationError} if the model's `parse` rejects an operation
+ */
+export function partitionCalls(calls: readonly RecordedCall[], model: AnyModel): readonly Partition[] {
+  const partitions = new Map<string | null, ModelEntry[]>();
+  for (const call of calls) {
+    const { type, error, invokedAt, completedAt } = call.recorded;
+    const op = parseCall(call, model);
+    const hasFailed = type === "fail";
+    if (hasFailed && (error === undefined || !model.errors?.includes(error))) continue;
+    const isReadOnly =
+      hasFailed || guard("isReadOnly", call.invocation, () => model.isReadOnly?.(op) === true);
+    if (type === "info" && isReadOnly) continue;
+    const key = model.key ? guard("key", call.invocation, () => printCanonically(model.key?.(op))) : null;
+    getOrAdd(partitions, key, () => []).push({
+      call,
+      op,
+      invokedAt,
+      completedAt,
+      error: hasFailed ? error : undefined,
+      isReadOnly,
+      isOptional: false,
+    });
+  }
+  return [...partitions].map(([key, entries]) => ({ key, entries }));
+}
+
+/** @throws {MalformedOperationError} */
+export function parseCall({ invocation, completion, recorded }: RecordedCall, model: AnyModel): AnyOperation {
+  // The process is withheld, so that the search may treat equal operations as interchangeable.
+  const op = Object.freeze({ f: recorded.f, input: recorded.input, output: recorded.output });
+  const parsed = guard("parse", invocation, () => model.parse?.(op) ?? op);
+  if ("f" in parsed) return freezeDeeply(parsed);
+  throw new MalformedOperationError(completion?.type === "ok" ? completion : invocation, parsed.expected);
+}

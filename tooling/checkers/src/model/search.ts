@@ -1,0 +1,299 @@
+/**
+ * Searches for a linearization of one object under any model.
+ *
+ * The search extends an order one operation at a time and backtracks, as in Wing and Gong, "Testing and
+ * verifying concurrent objects" (1993). It caches the configurations that it has visited, and tries the
+ * operation that completes next first, as in Lowe, "Testing for linearizability" (2017). Three reductions hold
+ * for every model:
+ *
+ * 1. A read-only operation is linearized as soon as it is legal. It can be moved to the front of any order.
+ * 2. Equal indeterminate operations are used in the order of their invocations. They can swap.
+ * 3. A configuration is skipped if a visited one differs only in having more indeterminate operations left.
+ *
+ * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
+ */
+import { getOrAdd, groupBy } from "../get-or-add.ts";
+import type { ResumableSearch, SearchStatus } from "../linearizability/search-runner.ts";
+import { type Usage, UsageCounts } from "../linearizability/usage-counts.ts";
+import { guard } from "./model-error.ts";
+import type { ModelEntry } from "./partitions.ts";
+import type { InternedState, StateMachine } from "./state-machine.ts";
+import { printCanonically } from "./values.ts";
+
+/**
+ * An indeterminate operation can take effect almost anywhere, so trying them depth-first would try all their
+ * permutations before it corrects one early mistake. Each one therefore lowers a path's priority by as much as
+ * this many completed operations raise it. Without indeterminate operations, the search is depth-first.
+ */
+const INDETERMINATE_PENALTY = 16;
+
+/** A lookup in the cache costs one step for this many comparisons, so that steps remain a measure of time. */
+const COMPARISONS_PER_STEP = 16;
+
+/** A configuration costs one more step for this many pending operations, so that steps also bound memory. */
+const OPS_PER_STEP = 8;
+
+/** The search keeps this many of the furthest configurations, each with a different state. */
+const MAX_FURTHEST_STATES = 100;
+
+/** A sequence of linearized operations, newest first. Paths with a common prefix share a tail. */
+export interface Path {
+  readonly entry: ModelEntry;
+  /** The state after the operation. */
+  readonly state: InternedState;
+  readonly previous: Path | null;
+}
+
+/**
+ * The object's state and the set of linearized operations, which is stored as its complement.
+ *
+ * Invariants: `invoked` counts the completed operations that were invoked before `pending[0]` completed, and no
+ * pending operation is both read-only and legal.
+ */
+export interface Configuration {
+  readonly state: InternedState;
+  readonly invoked: number;
+  /** The invoked operations that must still be linearized, in the order of their completions. */
+  readonly pending: readonly ModelEntry[];
+  /** The indeterminate operations that are linearized. */
+  readonly usage: Usage | null;
+  readonly path: Path | null;
+  /** The next visited configuration with the same hash. */
+  nextInCache: Configuration | undefined;
+}
+
+/** The moves from a configuration that have not been tried yet. */
+interface Branch {
+  readonly from: Configuration;
+  /** Whether the moves are the groups of indeterminate operations, or else the pending operations. */
+  readonly isIndeterminate: boolean;
+  nextMove: number;
+}
+
+export class ModelSearch implements ResumableSearch {
+  /** For each state, the longest configuration among those with the latest deadline so far. */
+  readonly furthest: Map<InternedState, Configuration> = new Map();
+  /** Whether there were more such states than `furthest` holds. */
+  hasMoreStates = false;
+  #furthestDeadline = Number.NEGATIVE_INFINITY;
+  #ownSteps = 0;
+
+  readonly #machine: StateMachine;
+  readonly #goal: number;
+  readonly #completed: readonly ModelEntry[];
+  /** The indeterminate operations, grouped by content. Groups and members are in the order of invocation. */
+  readonly #groups: readonly (readonly ModelEntry[])[];
+  readonly #usageCounts: UsageCounts;
+  readonly #cache = new Map<number, Configuration>();
+  /** A priority queue: a stack of branches for each priority. */
+  readonly #branches = new Map<number, Branch[]>();
+  #topPriority = 0;
+  #branchCount = 0;
+
+  /**
+   * @param entries in the order of their invocations
+   * @param goal the search succeeds when it has linearized all operations that completed before this position
+   */
+  constructor(
+    machine: StateMachine,
+    entries: readonly ModelEntry[],
+    goal: number = Number.POSITIVE_INFINITY,
+  ) {
+    this.#machine = machine;
+    this.#goal = goal;
+    this.#completed = entries.filter(({ completedAt }) => Number.isFinite(completedAt));
+    const indeterminate = entries.filter(({ completedAt }) => !Number.isFinite(completedAt));
+    const byContent = groupBy(indeterminate, ({ op, call }) =>
+      guard("parse", call.invocation, () => printCanonically(op)),
+    );
+    this.#groups = [...byContent.values()];
+    this.#usageCounts = new UsageCounts(this.#groups.length);
+    this.#visit(machine.initial, 0, [], null, null);
+  }
+
+  get steps(): number {
+    return this.#ownSteps + this.#machine.steps;
+  }
+
+  /** The operation that the search has not been able to linearize in time. */
+  get blocked(): ModelEntry | null {
+    const [configuration] = this.furthest.values();
+    return configuration?.pending[0] ?? null;
+  }
+
+  run(maxSteps: number): SearchStatus {
+    while (this.#furthestDeadline < this.#goal) {
+      if (this.#branchCount === 0) return "exhausted";
+      if (this.steps >= maxSteps) return "paused";
+      this.#tryNextMove();
+    }
+    return "reached-goal";
+  }
+
+  #tryNextMove(): void {
+    let stack = this.#branches.get(this.#topPriority);
+    let branch = stack?.at(-1);
+    while (stack === undefined || branch === undefined) {
+      stack = this.#branches.get(--this.#topPriority);
+      branch = stack?.at(-1);
+    }
+    const { from, isIndeterminate } = branch;
+    const move = branch.nextMove++;
+    const isLastMove = isIndeterminate
+      ? !isInvokedBefore(this.#groups[move + 1]?.[0], deadline(from))
+      : move + 1 === from.pending.length;
+    if (isLastMove) {
+      stack.pop();
+      this.#branchCount--;
+    }
+    if (isIndeterminate) this.#linearizeIndeterminate(from, move);
+    else this.#linearizePending(from, move);
+  }
+
+  #linearizePending(from: Configuration, position: number): void {
+    const entry = from.pending[position];
+    if (entry === undefined || entry.isReadOnly) return;
+    this.#ownSteps++;
+    if (entry.isOptional && position === 0) {
+      this.#visit(from.state, from.invoked, from.pending.slice(1), from.usage, from.path);
+    }
+    for (const state of this.#machine.successors(from.state, entry)) {
+      const path = { entry, state, previous: from.path };
+      this.#visit(state, from.invoked, from.pending.toSpliced(position, 1), from.usage, path);
+    }
+  }
+
+  #linearizeIndeterminate(from: Configuration, group: number): void {
+    this.#ownSteps++;
+    this.#usageCounts.select(from.usage);
+    const entry = this.#groups[group]?.[this.#usageCounts.countOf(group)];
+    if (entry === undefined || !isInvokedBefore(entry, deadline(from))) return;
+    const usage = this.#usageCounts.plusOne(group);
+    for (const state of this.#machine.successors(from.state, entry)) {
+      if (state === from.state) continue;
+      this.#visit(state, from.invoked, from.pending.slice(), usage, { entry, state, previous: from.path });
+    }
+  }
+
+  /** Restores the invariants of a configuration, which modifies `pending`, and queues its moves if it is new. */
+  #visit(
+    state: InternedState,
+    invokedBefore: number,
+    pending: ModelEntry[],
+    usage: Usage | null,
+    pathBefore: Path | null,
+  ): void {
+    let path = pathBefore;
+    let kept = 0;
+    for (const entry of pending) {
+      if (this.#isLegalRead(state, entry)) path = { entry, state, previous: path };
+      else pending[kept++] = entry;
+    }
+    if (kept < pending.length) pending.length = kept;
+
+    let invoked = invokedBefore;
+    for (let entry = this.#completed[invoked]; entry !== undefined; entry = this.#completed[++invoked]) {
+      if (entry.invokedAt > (pending[0]?.completedAt ?? Number.POSITIVE_INFINITY)) break;
+      if (this.#isLegalRead(state, entry)) path = { entry, state, previous: path };
+      else insertByCompletion(pending, entry);
+    }
+    this.#ownSteps += Math.floor((pending.length + invoked - invokedBefore) / OPS_PER_STEP);
+
+    const configuration = { state, invoked, pending, usage, path, nextInCache: undefined };
+    if (!this.#addToCache(configuration)) return;
+    this.#recordProgress(configuration);
+    if (pending.length === 0) return;
+    const priority = countLinearized(configuration) - INDETERMINATE_PENALTY * (usage?.length ?? 0);
+    if (isInvokedBefore(this.#groups[0]?.[0], deadline(configuration))) {
+      this.#push(priority - INDETERMINATE_PENALTY, {
+        from: configuration,
+        isIndeterminate: true,
+        nextMove: 0,
+      });
+    }
+    this.#push(priority, { from: configuration, isIndeterminate: false, nextMove: 0 });
+  }
+
+  #isLegalRead(state: InternedState, entry: ModelEntry): boolean {
+    return entry.isReadOnly && this.#machine.successors(state, entry).length > 0;
+  }
+
+  #push(priority: number, branch: Branch): void {
+    getOrAdd(this.#branches, priority, (): Branch[] => []).push(branch);
+    this.#branchCount++;
+    if (priority > this.#topPriority) this.#topPriority = priority;
+  }
+
+  #recordProgress(configuration: Configuration): void {
+    const until = deadline(configuration);
+    if (until < this.#furthestDeadline) return;
+    if (until > this.#furthestDeadline) {
+      this.#furthestDeadline = until;
+      this.furthest.clear();
+      this.hasMoreStates = false;
+    }
+    const known = this.furthest.get(configuration.state);
+    if (known === undefined && this.furthest.size >= MAX_FURTHEST_STATES) {
+      this.hasMoreStates = true;
+    } else if (known === undefined || countLinearized(configuration) > countLinearized(known)) {
+      this.furthest.set(configuration.state, configuration);
+    }
+  }
+
+  /** Returns false, and adds nothing, if a cached configuration dominates this one. */
+  #addToCache(configuration: Configuration): boolean {
+    this.#usageCounts.select(configuration.usage);
+    const key = hash(configuration);
+    const first = this.#cache.get(key);
+    let comparisons = 0;
+    for (let visited = first; visited !== undefined; visited = visited.nextInCache) {
+      if (++comparisons % COMPARISONS_PER_STEP === 0) this.#ownSteps++;
+      if (this.#usageCounts.includes(visited.usage) && isSameExceptUsage(visited, configuration))
+        return false;
+    }
+    configuration.nextInCache = first;
+    this.#cache.set(key, configuration);
+    return true;
+  }
+}
+
+/** The number of completed operations that are linearized. */
+export function countLinearized({ invoked, pending }: Configuration): number {
+  return invoked - pending.length;
+}
+
+/** The next completion. No operation that is invoked after it can be linearized yet. */
+function deadline({ pending }: Configuration): number {
+  return pending[0]?.completedAt ?? Number.POSITIVE_INFINITY;
+}
+
+function isInvokedBefore(entry: ModelEntry | undefined, position: number): boolean {
+  return entry !== undefined && entry.invokedAt < position;
+}
+
+function insertByCompletion(pending: ModelEntry[], entry: ModelEntry): void {
+  let position = pending.length;
+  for (; position > 0; position--) {
+    const previous = pending[position - 1];
+    if (previous === undefined || previous.completedAt < entry.completedAt) break;
+    pending[position] = previous;
+  }
+  pending[position] = entry;
+}
+
+function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
+  return (
+    a.state === b.state &&
+    a.invoked === b.invoked &&
+    a.pending.length === b.pending.length &&
+    a.pending.every((entry, position) => entry === b.pending[position])
+  );
+}
+
+/** FNV-1a over the fields that must be equal for dominance, cut to 30 bits so that V8 does not box it. */
+function hash({ state, invoked, pending }: Configuration): number {
+  const prime = 0x01000193;
+  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ state.id, prime);
+  for (const { invokedAt } of pending) result = Math.imul(result ^ invokedAt, prime);
+  return result & 0x3fffffff;
+}

@@ -1,0 +1,168 @@
+/**
+ * Runs a user's model for the search. It interns states, so that the search compares them by reference, and
+ * turns each mistake of the model into a `ModelError`, so that none is taken for an anomaly.
+ */
+import type { Operation } from "@gossip-glomers/history";
+import type { Transition } from "./model.ts";
+import { guard, ModelError, thrownBy } from "./model-error.ts";
+import type { AnyModel, ModelEntry } from "./partitions.ts";
+import { freezeDeeply, isPlainObject, OpaqueValueError, printCanonically } from "./values.ts";
+
+export interface InternedState {
+  readonly id: number;
+  readonly value: unknown;
+}
+
+type AnyTransition = Transition<unknown, unknown>;
+
+/** A state costs one step for this many characters of its fingerprint, so that steps bound time and memory. */
+const CHARS_PER_STEP = 128;
+
+const NO_STATES: readonly InternedState[] = [];
+
+export class StateMachine {
+  /** The work done so far, in the search's steps. */
+  steps = 0;
+  readonly initial: InternedState;
+  readonly #model: AnyModel;
+  /** Primitive states are their own fingerprints. They are kept apart, since "[]" is not []. */
+  readonly #primitiveStates = new Map<unknown, InternedState>();
+  readonly #fingerprintedStates = new Map<unknown, InternedState>();
+  #stateCount = 0;
+
+  constructor(model: AnyModel) {
+    this.#model = model;
+    this.initial = this.#intern(model.initial, null);
+  }
+
+  /** Returns the states after the transitions that agree with the operation's recorded outcome. */
+  successors(state: InternedState, entry: ModelEntry): readonly InternedState[] {
+    const returned = this.#step(state, entry);
+    if (!Array.isArray(returned)) {
+      const next = this.#follow(state, entry, returned);
+      return next === null ? NO_STATES : [next];
+    }
+    const states: InternedState[] = [];
+    for (const transition of returned) {
+      const next = this.#follow(state, entry, transition);
+      if (next !== null && !states.includes(next)) states.push(next);
+    }
+    return states;
+  }
+
+  /** Returns all that the model allows, whatever the operation's outcome was. */
+  transitions(state: InternedState, entry: ModelEntry): readonly AnyTransition[] {
+    const returned = this.#step(state, entry);
+    const transitions: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
+    return transitions.map((transition) => this.#validate(transition, entry));
+  }
+
+  describe({ value }: InternedState): string {
+    const model = this.#model;
+    if (model.describeState) return guard("describeState", null, () => String(model.describeState?.(value)));
+    try {
+      return printCanonically(value);
+    } catch {
+      // A state that has no visible content has a fingerprint.
+      return String(this.#fingerprint(value, null));
+    }
+  }
+
+  #step(state: InternedState, entry: ModelEntry): unknown {
+    try {
+      return this.#model.step(state.value, entry.op);
+    } catch (error) {
+      throw thrownBy("step", error, entry.call.invocation);
+    }
+  }
+
+  /** Returns the state after a transition, or null if the transition contradicts the recorded outcome. */
+  #follow(state: InternedState, entry: ModelEntry, returned: unknown): InternedState | null {
+    const transition = this.#validate(returned, entry);
+    if (transition.error !== entry.error) return null;
+    const { output } = entry.op;
+    if (output !== undefined && "output" in transition && !isSameOutput(transition.output, entry))
+      return null;
+    if (!("state" in transition) || transition.state === state.value) return state;
+    const { invocation } = entry.call;
+    const next = this.#intern(transition.state, invocation);
+    if (entry.isReadOnly && next !== state) {
+      throw new ModelError("step", "changed the state, although `isReadOnly` is true", invocation);
+    }
+    return next;
+  }
+
+  #validate(returned: unknown, { call }: ModelEntry): AnyTransition {
+    if (!isTransition(returned)) {
+      const problem = `returned ${describeValue(returned)} instead of { state, output }, { error } or a list of those`;
+      throw new ModelError("step", problem, call.invocation);
+    }
+    if (returned.error !== undefined && !this.#model.errors?.includes(returned.error)) {
+      const problem = `returned the error ${JSON.stringify(returned.error)}, which \`errors\` does not list`;
+      throw new ModelError("step", problem, call.invocation);
+    }
+    return returned;
+  }
+
+  #intern(value: unknown, invocation: Operation | null): InternedState {
+    const isPrimitive = typeof value !== "object" && typeof value !== "function" && !this.#model.fingerprint;
+    const states = isPrimitive ? this.#primitiveStates : this.#fingerprintedStates;
+    const fingerprint = isPrimitive ? value : this.#fingerprint(value, invocation);
+    if (typeof fingerprint === "string") this.steps += Math.floor(fingerprint.length / CHARS_PER_STEP);
+    let state = states.get(fingerprint);
+    if (state === undefined) {
+      state = { id: this.#stateCount++, value: freezeDeeply(value) };
+      states.set(fingerprint, state);
+    }
+    return state;
+  }
+
+  #fingerprint(value: unknown, invocation: Operation | null): string | number {
+    const model = this.#model;
+    if (model.fingerprint) {
+      const fingerprint = guard("fingerprint", invocation, () => model.fingerprint?.(value));
+      if (typeof fingerprint === "string" || typeof fingerprint === "number") return fingerprint;
+      const problem = `returned ${describeValue(fingerprint)} instead of a string or a number`;
+      throw new ModelError("fingerprint", problem, invocation);
+    }
+    try {
+      return printCanonically(value);
+    } catch (error) {
+      // The only other way to fail is a stack overflow.
+      const content = error instanceof OpaqueValueError ? error.message : "a cycle";
+      const problem = `gave a state with ${content}, which cannot be compared without a \`fingerprint\``;
+      throw new ModelError(invocation === null ? "initial" : "step", problem, invocation);
+    }
+  }
+}
+
+function isTransition(value: unknown): value is AnyTransition {
+  if (!isPlainObject(value)) return false;
+  const isError = typeof value.error === "string";
+  for (const name in value) {
+    const isAllowed = isError ? name === "error" : name === "state" || name === "output";
+    if (!isAllowed) return false;
+  }
+  return true;
+}
+
+/** An undefined result, such as the head of an empty list, counts as null. It must not allow every output. */
+function isSameOutput(allowed: unknown, { op, call }: ModelEntry): boolean {
+  if (typeof allowed !== "object" || allowed === null) return (allowed ?? null) === op.output;
+  try {
+    return printCanonically(allowed) === printCanonically(op.output);
+  } catch {
+    throw new ModelError("step", "returned an output that is not JSON", call.invocation);
+  }
+}
+
+const MAX_DESCRIPTION_CHARS = 80;
+
+export function describeValue(value: unknown): string {
+  try {
+    const text = printCanonically(value);
+    return text.length <= MAX_DESCRIPTION_CHARS ? text : `${text.slice(0, MAX_DESCRIPTION_CHARS)}…`;
+  } catch (error) {
+    return error instanceof OpaqueValueError ? error.message : "a cyclic value";
+  }
+}

@@ -1,0 +1,78 @@
+/** Converts, compares, prints and freezes the plain values that models work with. */
+import { type Datum, type ExactJson, Float, isExactList, setOwn, wireJson } from "@gossip-glomers/history";
+import type { Json } from "./model.ts";
+
+/** Returns a datum as frozen JSON. */
+export function toJson(datum: Datum): Json {
+  return freezeDeeply(toPlainJson(wireJson(datum)));
+}
+
+function toPlainJson(json: ExactJson): Json {
+  // Rounding would make different ids equal.
+  if (typeof json === "bigint") return String(json);
+  if (json === null || typeof json !== "object") return json;
+  if (json instanceof Float) return json.value;
+  if (isExactList(json)) return json.map(toPlainJson);
+  const record: { [name: string]: Json } = {};
+  for (const [name, value] of Object.entries(json)) setOwn(record, name, toPlainJson(value ?? null));
+  return record;
+}
+
+export function isPlainObject(value: unknown): value is { readonly [name: string]: unknown } {
+  if (typeof value !== "object" || value === null) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || prototype === Object.prototype;
+}
+
+/** The value is or contains something whose content cannot be seen, such as a function or an instance. */
+export class OpaqueValueError extends Error {}
+
+/**
+ * Prints a value so that two values have the same text exactly if they have the same content. The order of
+ * fields and of the entries of maps and sets does not matter, and an undefined field counts as absent.
+ *
+ * @throws {OpaqueValueError}
+ */
+export function printCanonically(value: unknown): string {
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value === "function" || typeof value === "symbol")
+    throw new OpaqueValueError(`a ${typeof value}`);
+  if (typeof value !== "object" || value === null) return String(value);
+  if (Array.isArray(value)) return `[${value.map(printCanonically).join(", ")}]`;
+  if (value instanceof Set) return `Set {${[...value].map(printCanonically).sort().join(", ")}}`;
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, item]) => `${printCanonically(key)}: ${printCanonically(item)}`);
+    return `Map {${entries.sort().join(", ")}}`;
+  }
+  if (!isPlainObject(value)) throw new OpaqueValueError(`an instance of ${value.constructor?.name}`);
+  const fields: string[] = [];
+  for (const name of Object.keys(value).sort()) {
+    if (value[name] === undefined) continue;
+    fields.push(`${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${printCanonically(value[name])}`);
+  }
+  return `{${fields.join(", ")}}`;
+}
+
+const COLLECTION_MUTATORS = ["set", "add", "delete", "clear"];
+
+/** Freezes a value and all that it contains, so that a mutation throws at the line that attempts it. */
+export function freezeDeeply<Value>(value: Value): Value {
+  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
+  // A typed array cannot be frozen.
+  if (ArrayBuffer.isView(value)) return value;
+  const isCollection = value instanceof Map || value instanceof Set;
+  if (isCollection) {
+    // `Object.freeze` does not protect the entries of a collection.
+    for (const name of COLLECTION_MUTATORS) {
+      if (name in value) Object.defineProperty(value, name, { value: rejectMutation });
+    }
+  }
+  Object.freeze(value);
+  for (const item of isCollection ? value.values() : Object.values(value)) freezeDeeply(item);
+  return value;
+}
+
+function rejectMutation(): never {
+  throw new TypeError("Cannot change a frozen Map or Set");
+}
