@@ -2,7 +2,9 @@
 import {
   type Nanoseconds,
   type NodeFault,
+  nodeFolderName,
   printExactJson,
+  type SavedFile,
   type SourceLocation,
 } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../../clock/clock.ts";
@@ -16,6 +18,12 @@ import { classifyOverlongLine, quoteLine, sendOutputLine } from "../node-output.
 import { drawStartWallTime } from "../start-time.ts";
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
 import { GuestOutput, MAX_LINE_LENGTH } from "./guest-output.ts";
+import { MemoryDisk } from "./memory-disk.ts";
+import { ProcessFiles } from "./process-files.ts";
+
+/** Limits on the output of all nodes together, because the whole trace is kept in memory. */
+const MAX_LINES_PER_RUN = 2_000_000;
+const MAX_MEGABYTES_PER_RUN = 256;
 
 /** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
 const CLOCK_READING_NS = 41;
@@ -28,6 +36,8 @@ export interface GuestHostOptions {
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
   readonly createGuest: CreateGuest;
+  /** Called before each step, in which a node runs until it waits. A watchdog can tell from it who is stuck. */
+  readonly onStep?: (node: string) => void;
 }
 
 /** The state that all nodes of a run share. */
@@ -36,17 +46,28 @@ interface Machine {
   readonly startWallTimeMs: number;
   /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
   lastReading: Nanoseconds;
+  linesWritten: number;
+  charactersWritten: number;
+  readonly onStep: (node: string) => void;
 }
 
 export class GuestHost implements Host {
   readonly #options: GuestHostOptions;
   readonly #machine: Machine;
   readonly #startCounts = new Map<string, number>();
+  readonly #disks = new Map<string, MemoryDisk>();
 
   constructor(options: GuestHostOptions) {
-    const { clock, random } = options;
+    const { clock, random, onStep = () => {} } = options;
     this.#options = options;
-    this.#machine = { clock, startWallTimeMs: drawStartWallTime(random), lastReading: 0 };
+    this.#machine = {
+      clock,
+      startWallTimeMs: drawStartWallTime(random),
+      lastReading: 0,
+      linesWritten: 0,
+      charactersWritten: 0,
+      onStep,
+    };
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
@@ -60,11 +81,26 @@ export class GuestHost implements Host {
       events,
       // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
       random: random.split(name).split(`start ${startCount}`),
+      files: new ProcessFiles(this.#getDisk(name)),
       faults: new FaultReporter(name, events, muteOnFault),
     };
     const node = new GuestNode(context, createGuest);
     network.attach(name, (message) => node.deliver(message));
     return node;
+  }
+
+  /** Copies the nodes' data directories. Each path begins with the folder of its node. */
+  listDataFiles(): SavedFile[] {
+    return [...this.#disks].flatMap(([node, disk]) =>
+      disk.listDataFiles().map(({ path, content }) => ({ path: `${nodeFolderName(node)}/${path}`, content })),
+    );
+  }
+
+  #getDisk(node: string): MemoryDisk {
+    const { clock, startWallTimeMs } = this.#machine;
+    const disk = this.#disks.get(node) ?? new MemoryDisk(() => startWallTimeMs + clock.now() / 1e6);
+    this.#disks.set(node, disk);
+    return disk;
   }
 }
 
@@ -74,6 +110,7 @@ interface NodeContext {
   readonly network: SimulatedNetwork;
   readonly events: HostEvents;
   readonly random: Random;
+  readonly files: ProcessFiles;
   readonly faults: FaultReporter;
 }
 
@@ -83,6 +120,7 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly node: string;
   readonly random: Random;
   readonly startWallTimeMs: number;
+  readonly files: ProcessFiles;
   readonly #context: NodeContext;
   /** Holds back input and timers during a pause. */
   readonly #gate: PauseGate;
@@ -102,6 +140,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.node = name;
     this.random = context.random;
     this.startWallTimeMs = machine.startWallTimeMs;
+    this.files = context.files;
     this.#context = context;
     this.#gate = new PauseGate(machine.clock);
     this.#stdout = new GuestOutput(
@@ -139,6 +178,7 @@ class GuestNode implements HostedNode, GuestSystem {
   inspect(): void {
     if (this.#state !== "running") return;
     this.#state = "inspected";
+    this.#context.machine.onStep(this.name);
     this.#guest?.inspect?.();
   }
 
@@ -150,6 +190,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.#context.network.detach(this.name);
     this.#context.faults.finish();
     guest.dispose?.();
+    this.files.closeAll();
   }
 
   now(): Nanoseconds {
@@ -219,10 +260,13 @@ class GuestNode implements HostedNode, GuestSystem {
 
   /** A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends. */
   #write(output: GuestOutput, stream: "stdout" | "stderr", text: string): void {
-    output.write(text, this.now());
-    if (output.flood === null) return;
+    const { machine } = this.#context;
+    machine.linesWritten += output.write(text, this.now());
+    machine.charactersWritten += text.length;
+    const flood = output.flood === null ? describeExcessOutput(machine) : `${output.flood} of virtual time`;
+    if (flood === null) return;
     const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, 200));
-    this.abortRun(`flooded ${stream} with ${output.flood} of virtual time. The last line: ${lastLine}`);
+    this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
   }
 
   #sendLine(line: string): void {
@@ -234,7 +278,17 @@ class GuestNode implements HostedNode, GuestSystem {
   /** Runs `task` after any pause, unless the process has ended by then. */
   #dispatch(task: () => void): void {
     this.#gate.runWhenOpen(() => {
-      if (this.#state === "running") task();
+      if (this.#state !== "running") return;
+      this.#context.machine.onStep(this.name);
+      task();
     });
   }
+}
+
+function describeExcessOutput({ linesWritten, charactersWritten }: Machine): string | null {
+  const scope = "in one run, counting all nodes";
+  if (linesWritten > MAX_LINES_PER_RUN) return `more than ${MAX_LINES_PER_RUN} lines ${scope}`;
+  if (charactersWritten > MAX_MEGABYTES_PER_RUN * 2 ** 20)
+    return `more than ${MAX_MEGABYTES_PER_RUN} MB ${scope}`;
+  return null;
 }

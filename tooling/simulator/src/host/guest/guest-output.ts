@@ -41,10 +41,12 @@ export class GuestOutput {
     return this.#limiter.violation;
   }
 
-  write(text: string, now: Nanoseconds): void {
+  /** Returns the number of lines that `text` completes. */
+  write(text: string, now: Nanoseconds): number {
     this.#linesInWrite = 0;
     this.#splitter.push(text);
     this.#limiter.record(this.#linesInWrite, text.length, now);
+    return this.#linesInWrite;
   }
 
   /** Emits a last line that has no line ending. */

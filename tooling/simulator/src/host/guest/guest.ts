@@ -7,6 +7,7 @@
 import type { Nanoseconds, NodeFault, SourceLocation } from "@gossip-glomers/history";
 import type { Scheduled } from "../../clock/clock.ts";
 import type { Random } from "../../random/random.ts";
+import type { ProcessFiles } from "./process-files.ts";
 
 /** The simulator's stand-in for the operating system. Each start of a node gets its own. */
 export interface GuestSystem {
@@ -16,6 +17,8 @@ export interface GuestSystem {
   readonly random: Random;
   /** The Unix time at which the run began, in whole milliseconds. All nodes share it. */
   readonly startWallTimeMs: number;
+  /** The node's disk, which is empty at the start of a run and survives a restart. */
+  readonly files: ProcessFiles;
 
   /** The virtual time since the run began. Unlike `readClock`, this has no effect on the run. */
   now(): Nanoseconds;
