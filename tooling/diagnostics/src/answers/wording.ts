@@ -1,6 +1,5 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { Of } from "../causes/say.ts";
 import type { BodyValue } from "../wording/ids.ts";
 
 export const ANSWER_WORDING = {
@@ -12,10 +11,10 @@ export const ANSWER_WORDING = {
     "A node's name is the node_id of init. Replies to its messages will go to the wrong node.",
   "advice-swap-src-and-dest": "The src of an answer is the dest of its request, and the other way round.",
   "advice-msg-id-overwritten": "Does it set msg_id before it copies the request's msg_id to in_reply_to?",
-  "detail-message": "message {number}: {text}",
+  "detail-message": (p: { number: number; text: string }): string => `message ${p.number}: ${p.text}`,
   /** `to` is null if the answer went to the client that had asked. */
   "step-unheard-answer": (
-    p: Of<"node"> & { readonly to: string | null; readonly inReplyTo: BodyValue | null },
+    p: { node: string; to: string | null; inReplyTo: BodyValue | null },
   ): string => {
     const number = p.inReplyTo === null ? "without in_reply_to" : `in_reply_to ${p.inReplyTo.json}`;
     return `${p.node} answers${p.to === null ? "" : ` ${p.to}`}, ${number}`;

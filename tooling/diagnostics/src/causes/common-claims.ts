@@ -4,12 +4,16 @@ import { HINDRANCES } from "../finding/losses.ts";
 import { listed, often } from "../finding/phrase.ts";
 import type { Terms } from "./rule.ts";
 import { RULES, type RuleName } from "./rules.ts";
-import { type Gift, named, type Of } from "./say.ts";
+import { type Gift, named } from "./say.ts";
+import { seconds } from "../finding/phrase.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
+import { duration } from "../finding/words.ts";
 
 /** What became of a value at the nodes that lack it in the end. */
 export type Fate = "never heard of" | "never showed" | "forgot" | "do not show";
 
-interface Missing extends Of<"nodes"> {
+interface Missing  {
+readonly nodes: readonly string[];
   readonly of: number;
   readonly value: string;
   readonly fate: Fate;
@@ -17,18 +21,23 @@ interface Missing extends Of<"nodes"> {
 }
 
 /** What a node shows its clients; or, if `to` is not null, tells another node. */
-interface Kept extends Of<"node"> {
+interface Kept  {
+readonly node: string;
   readonly to: string | null;
   readonly rule: RuleName;
   readonly terms: Terms;
 }
 
 /** Who told a node of a value; null if a client gave it. */
-interface Given extends Gift, Of<"node"> {
+interface Given extends Gift {
+readonly node: string;
   readonly from: string | null;
 }
 
-interface Vain extends Gift, Of<"from" | "to" | "times"> {
+interface Vain extends Gift {
+readonly from: string;
+readonly to: string;
+readonly times: number;
   /** Where nobody knows which places of messages have values, it is only certain that a message has the number in it. */
   readonly isSure: boolean;
   /** How all of the messages were lost; null if in several ways. */
@@ -50,12 +59,12 @@ export const COMMON_CLAIMS = {
 
   dropped: (c: Given & Kept): string => `${giftOf(c)}, but ${c.from === null ? "it" : c.node} ${deedOf(c)}.`,
   /** @param c `isRead` tells whether the node showed it to a client first, and not to another node */
-  replaced: (c: Given & Of<"by"> & Record<"hasMore" | "isRead", boolean>): string => {
+  replaced: (c: Given & Record<"hasMore" | "isRead", boolean> & { by: string }): string => {
     const word = c.isRead ? `${c.node}'s next read has just that list` : `${c.node} then sent just that list`;
     return `${giftOf(c)}. Then ${c.by}'s list came without it, and ${word}${c.hasMore ? ", plus newer values from clients" : ""}.`;
   },
   "not-shown": (c: Given): string => `${giftOf(c)}, but even ${c.node}'s next read lacks it.`,
-  "shown-before": "{node} still showed {value} at {at}, and its next read lacks it.",
+  "shown-before": (p: { node: string; value: number; key?: string; at: Nanoseconds }): string => `${p.node} still showed ${named(p)} at ${seconds(p.at)}, and its next read lacks it.`,
 
   "told-in-vain": (c: Vain): string => {
     // The same number may stand in other messages, and mean something else there.
@@ -70,27 +79,27 @@ export const COMMON_CLAIMS = {
       c.reason === null || c.reason === "loss" ? ", but no such message arrived" : HINDRANCES[c.reason];
     return `${c.from} tried ${often(c.times)} to tell ${c.to} of ${named(c)}${how}.${c.isOver ? " Then it stopped." : ""}`;
   },
-  "then-answered": (c: Gift & Of<"from" | "to" | "by" | "text">): string =>
+  "then-answered": (c: Gift & { from: string; to: string; by: string; text: string }): string =>
     `After ${c.by}'s "${c.text}" for it, ${c.from} never told ${c.to} of ${named(c)} again.`,
-  "then-silent": "After that, {from} sent messages to other nodes but none to {to}.",
+  "then-silent": (p: { from: string; to: string }): string => `After that, ${p.from} sent messages to other nodes but none to ${p.to}.`,
 
   "never-talk":
-    "These nodes never send each other anything, so {node} knows only what its own clients gave it.",
-  "empty-field": (c: Of<"type" | "name" | "text" | "count">): string =>
+    (p: { node: string }): string => `These nodes never send each other anything, so ${p.node} knows only what its own clients gave it.`,
+  "empty-field": (c: { type: string; name: string; text: string; count: number }): string =>
     `All ${c.count} "${c.type}" messages between nodes have "${c.name}": ${c.text}.`,
-  "told-nobody": "{node} had {value}, but told no other node.",
-  logged: "{node} logged: {text}.",
-  "only-its-own": "{node}'s last read contains only values from its own clients.",
-  "lacks-a-range": ({ node, earlier, number }: Of<"node" | "earlier" | "number">): string =>
+  "told-nobody": (p: { node: string; value: number; key?: string }): string => `${p.node} had ${named(p)}, but told no other node.`,
+  logged: (p: { node: string; text: string }): string => `${p.node} logged: ${p.text}.`,
+  "only-its-own": (p: { node: string }): string => `${p.node}'s last read contains only values from its own clients.`,
+  "lacks-a-range": ({ node, earlier, number }: { node: string; earlier: number; number: number }): string =>
     `${node}'s last read lacks ${earlier === number ? `only ${number}` : `values only between ${earlier} and ${number}`}.`,
-  "all-fell-silent": "No node sent another node anything after {at}.",
-  "silent-without-input": "{node} had the value, but sent nothing during {time} without input.",
-  "sends-only-on-input": "{node} only ever sends right after it receives a message.",
-  "overtaken-on-its-way": "A later message from {from} had overtaken it.",
-  "never-told": "{from} knew of {value} and told {to} of other values, but never of this one.",
-  "not-in-the-answer": ({ from, to, text, ...gift }: Gift & Of<"from" | "to" | "text">): string =>
+  "all-fell-silent": (p: { at: Nanoseconds }): string => `No node sent another node anything after ${seconds(p.at)}.`,
+  "silent-without-input": (p: { node: string; time: Nanoseconds }): string => `${p.node} had the value, but sent nothing during ${duration(p.time)} without input.`,
+  "sends-only-on-input": (p: { node: string }): string => `${p.node} only ever sends right after it receives a message.`,
+  "overtaken-on-its-way": (p: { from: string }): string => `A later message from ${p.from} had overtaken it.`,
+  "never-told": (p: { from: string; value: number; key?: string; to: string }): string => `${p.from} knew of ${named(p)} and told ${p.to} of other values, but never of this one.`,
+  "not-in-the-answer": ({ from, to, text, ...gift }: Gift & { from: string; to: string; text: string }): string =>
     `${from} asked ${to} with ${text}, and the answer lacks ${named(gift)}, though ${to} knew of it.`,
-  "none-told": "{value} reached {holders}, but none of them told {lacking}.",
+  "none-told": (p: { value: number; key?: string; holders: readonly string[]; lacking: readonly string[] }): string => `${named(p)} reached ${listed(p.holders)}, but none of them told ${listed(p.lacking)}.`,
 } as const;
 
 const giftOf = (c: Given): string =>

@@ -1,17 +1,22 @@
 /** What is claimed of registers, and the words for it. See claims.ts. Values are texts, as a sentence has them. */
 
 import type { Renderer } from "../wording/ids.ts";
-import type { Of } from "./say.ts";
+import { nameOrIt } from "../finding/phrase.ts";
+import { listed } from "../finding/phrase.ts";
+import { type Phrase } from "../wording/ids.ts";
 
 /** What a node did for a client. */
-export interface Done extends Of<"node" | "f"> {
+export interface Done  {
+readonly node: string;
+readonly f: string;
   /** What a read answered or a cas changed; null for a write. */
   readonly found: string | null;
   /** What a write or a cas put there; null for a read. */
   readonly made: string | null;
 }
 
-interface WrongAnswer extends Of<"key"> {
+interface WrongAnswer  {
+readonly key: string;
   readonly wrong: Done;
 }
 
@@ -23,6 +28,12 @@ const CAS_SCOPES: { readonly [scope in CasScope]: string } = {
   all: "from any value",
 };
 
+interface RefusedYetDoneParams {
+readonly node: string;
+readonly wish: Phrase;
+readonly isSeen: boolean;
+}
+
 export const REGISTER_CLAIMS = {
   "no-order": ({ wrong, other, key }: WrongAnswer & { readonly other: Done }): string =>
     wrong.f === "cas" && other.f === "cas" && other.found === wrong.found
@@ -32,32 +43,32 @@ export const REGISTER_CLAIMS = {
     `${did(wrong, key)}, ${isRefused ? `though each earlier ${wrong.found} was refused` : `but nobody had written ${wrong.found} there`}.`,
   "no-order-at-all": ({ wrong, key }: WrongAnswer): string =>
     `${did(wrong, key)}, which contradicts other answers about it.`,
-  "no-order-of-several": "These {count} answers about key {key} cannot all be right.",
+  "no-order-of-several": (p: { count: number; key: string }): string => `These ${p.count} answers about key ${p.key} cannot all be right.`,
   "did-in-turn": ({ deeds }: { readonly deeds: readonly Done[] }): string =>
     `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}, but no order fits both their results and their times.`,
-  "nobody-wrote-it-again": "No change to {content} was confirmed in between.",
-  "asked-before": "{node} got {content} from {service}, but had asked for it before this read arrived.",
+  "nobody-wrote-it-again": (p: { content: string }): string => `No change to ${p.content} was confirmed in between.`,
+  "asked-before": (p: { node: string; content: string; service: string }): string => `${p.node} got ${p.content} from ${p.service}, but had asked for it before this read arrived.`,
 
-  "never-refused": (c: Of<"count"> & { readonly scope: CasScope }): string =>
+  "never-refused": (c: { count: number; scope: CasScope }): string =>
     `${c.count} changes ${CAS_SCOPES[c.scope]} were confirmed, and not one got error 22.`,
   "confirmed-meanwhile":
-    "While a cas from {before} was pending at {node}, {other} confirmed a change to {content}. Then {node} confirmed the cas, too.",
+    (p: { before: string; node: string; other: string; content: string }): string => `While a cas from ${p.before} was pending at ${p.node}, ${nameOrIt(p.other, p.node)} confirmed a change to ${p.content}. Then ${p.node} confirmed the cas, too.`,
 
-  "answered-alone": "While it handled the {text}, {node} made no round trip to another node.",
-  "sent-nothing-since": "{from} had not told {to} that key {key} was now {content}.",
-  "told-too-late-for-it": `{from}'s "{name}" reached {to} only after the client's request.`,
-  "lost-on-its-way-to-it": `{from}'s "{name}" to {to} was lost.`,
+  "answered-alone": (p: { text: string; node: string }): string => `While it handled the ${p.text}, ${p.node} made no round trip to another node.`,
+  "sent-nothing-since": (p: { from: string; to: string; key: string; content: string }): string => `${p.from} had not told ${p.to} that key ${p.key} was now ${p.content}.`,
+  "told-too-late-for-it": (p: { from: string; name: string; to: string }): string => `${p.from}'s "${p.name}" reached ${p.to} only after the client's request.`,
+  "lost-on-its-way-to-it": (p: { from: string; name: string; to: string }): string => `${p.from}'s "${p.name}" to ${p.to} was lost.`,
   "two-owners":
-    "Nodes pass requests on to each other, but {nodes} each confirmed a change of key {key} alone.",
+    (p: { nodes: readonly string[]; key: string }): string => `Nodes pass requests on to each other, but ${listed(p.nodes)} each confirmed a change of key ${p.key} alone.`,
 
-  "sent-it-again": "{node} sent {client}'s change to {content} to {other} more than once.",
+  "sent-it-again": (p: { node: string; client: string; content: string; other: string }): string => `${p.node} sent ${p.client}'s change to ${p.content} to ${nameOrIt(p.other, p.node)} more than once.`,
 
-  "read-back": "Before it answered, {node} changed {name} and read it back, but {by} had changed it again.",
-  "refused-yet-done": (c: Of<"node" | "wish"> & { readonly isSeen: boolean }, renderer: Renderer): string =>
+  "read-back": (p: { node: string; name: string; by: string }): string => `Before it answered, ${p.node} changed ${p.name} and read it back, but ${nameOrIt(p.by, p.node)} had changed it again.`,
+  "refused-yet-done": (c: RefusedYetDoneParams, renderer: Renderer): string =>
     `${c.node} refused to ${renderer.phrase(c.wish)}, but ${c.isSeen ? "that value appeared" : "the change was accepted"}.`,
   "another-did-it":
-    "Its error {number} promises that nothing changed, but {node} had already sent the change to {other}.",
-  "did-it-once": "{node} asked {other} more than once, and {other} replied both with and without an error.",
+    (p: { number: number; node: string; other: string }): string => `Its error ${p.number} promises that nothing changed, but ${p.node} had already sent the change to ${nameOrIt(p.other, p.node)}.`,
+  "did-it-once": (p: { node: string; other: string }): string => `${p.node} asked ${nameOrIt(p.other, p.node)} more than once, and ${nameOrIt(p.other, p.node)} replied both with and without an error.`,
 } as const;
 
 /** Who confirms a change need not have made it. */

@@ -4,16 +4,19 @@ import { seconds } from "../finding/phrase.ts";
 import { before } from "../finding/words.ts";
 import type { BodyValue } from "../wording/ids.ts";
 import { printBodyValue } from "../wording/values.ts";
-import type { Of } from "./say.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
 /** A node that changed what a service has. */
-interface Change extends Of<"node" | "service"> {
+interface Change  {
+readonly node: string;
+readonly service: string;
   /** What it stored. */
   readonly value: BodyValue;
 }
 
 /** The same, over what somebody had put there. */
-interface Overwriting extends Change, Of<"by"> {
+interface Overwriting extends Change {
+readonly by: string;
   readonly lost: BodyValue;
 }
 
@@ -35,19 +38,19 @@ export const SERVICE_CLAIMS = {
   overtaken: (c: Overwriting): string =>
     `${c.node} asked ${c.service} to store ${printBodyValue(c.value)}, and then ${c.by === c.node ? "" : `${c.by} asked for `}${printBodyValue(c.lost)}. The older request was carried out last.`,
 
-  "wrote-after-a-restart": (c: Overwriting & Of<"at">): string =>
+  "wrote-after-a-restart": (c: Overwriting & { at: Nanoseconds }): string =>
     `${c.node} was killed at ${seconds(c.at)}. After its restart it wrote ${overText(c)} at ${c.service}.`,
   /** @param c `value` is what the service answered, and `lost` what it had been given last */
-  "old-answer": (c: Overwriting & Of<"time"> & { readonly key?: string }): string =>
+  "old-answer": (c: Overwriting & { time: Nanoseconds; key?: string }): string =>
     `${c.service} answered ${c.node}'s read with ${printBodyValue(c.value, c.lost, c.key)}, although ${c.by} had stored ${printBodyValue(c.lost, c.value, c.key)} there ${before(c.time)}.`,
 
   "no-op-cas-succeeded": (c: Change): string =>
     `${c.node}'s cas from ${printBodyValue(c.value)} to ${printBodyValue(c.value)} still succeeded.`,
 
   "never-retried":
-    "Nodes confirmed {number} updates, but {service} refused {count} of their {size} cas requests.",
+    (p: { number: number; service: string; count: number; size: number }): string => `Nodes confirmed ${p.number} updates, but ${p.service} refused ${p.count} of their ${p.size} cas requests.`,
   "did-not-ask":
-    "{node} sent {service} no request while it handled this read. It had last heard from {service} at {at}.",
+    (p: { node: string; service: string; at: Nanoseconds }): string => `${p.node} sent ${p.service} no request while it handled this read. It had last heard from ${p.service} at ${seconds(p.at)}.`,
 
   /** @param c `from` is what a cas expected, `found` what was there, and `gift` what a client had given */
   "ignored-a-refusal": (

@@ -4,7 +4,6 @@
  */
 import { printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { type Cause, cause } from "../causes/cause.ts";
-import type { Of } from "../causes/say.ts";
 import type { Moment } from "../evidence/journal.ts";
 import { type Phrase, phrase } from "../wording/ids.ts";
 import { marksAt } from "./counting.ts";
@@ -42,7 +41,7 @@ export function keptAnother(sums: Sums, to: string): Cause | undefined {
   return undefined;
 }
 
-function adviceForMarks({ name, before, text }: Of<"name" | "before" | "text">): Phrase | undefined {
+function adviceForMarks({ name, before, text }: { name: string; before: string; text: string }): Phrase | undefined {
   if (name === "") return undefined;
   if (text === before) return phrase("advice-raise-version");
   if (Number(text) < Number(before)) return phrase("advice-version-can-fall");

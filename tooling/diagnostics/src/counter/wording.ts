@@ -1,6 +1,5 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { Of } from "../causes/say.ts";
 import { count } from "../finding/phrase.ts";
 
 interface ReadTotal {
@@ -33,14 +32,14 @@ export const COUNTER_WORDING = {
   "maelstrom-accepts-both-totals":
     "Maelstrom accepts both, since some adds got no answer and may count or not.",
   "advice-maelstrom-judges-last-reads": "Maelstrom judges only the last reads.",
-  "too-many-indeterminate-adds": (p: Of<"count">): string =>
+  "too-many-indeterminate-adds": (p: { count: number }): string =>
     `${count(p.count, "add")} got no answer, and may count or not: too many sums are right.`,
-  "label-total": ({ nodes, reads, total }: Of<"nodes" | "total"> & { readonly reads: number }): string =>
+  "label-total": ({ nodes, reads, total }: { nodes: readonly string[]; total: string; reads: number }): string =>
     `${nodes.length === 0 ? count(reads, "last read") : nodes.join(", ")} answered ${total}`,
   "detail-acknowledged-adds": ({
     sums,
   }: {
-    readonly sums: readonly Of<"node" | "count" | "sum">[];
+    readonly sums: readonly { node: string; count: number; sum: number }[];
   }): string =>
     `acknowledged: ${sums.map((own) => `${count(own.count, "add")} by ${own.node}, ${own.sum} in total`).join("; ")}`,
   "totals-differ": ({ answers }: { readonly answers: readonly ReadTotal[] }): string =>

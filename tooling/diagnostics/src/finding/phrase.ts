@@ -101,3 +101,13 @@ export function messagesOf(run: Run, index: number): readonly number[] {
   const { request, reply } = run.operationEvents.get(index) ?? {};
   return [request, reply].filter((id) => id !== undefined);
 }
+
+/** Avoids "n1 asked n1": a node that is already the subject of the sentence becomes "it". */
+export function nameOrIt(node: string, subject: string): string {
+  return node === subject ? "it" : node;
+}
+
+/** `n2's`, or `its` if the node is already the subject of the sentence. */
+export function possessiveOrIts(node: string, subject: string): string {
+  return node === subject ? "its" : `${node}'s`;
+}

@@ -1,14 +1,18 @@
 /** Wording that all workloads share: steps, requests and replies. */
 import { type DropReason, readExactJson } from "@gossip-glomers/history";
-import type { Of } from "../causes/say.ts";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
 import type { BodyValue, HistoryValue, Operand, Renderer } from "../wording/ids.ts";
 import { printBodyValue, printOperand } from "../wording/values.ts";
 import { beginning } from "./phrase.ts";
 import { LONGEST_VALUE, type WishedStep } from "./wishes.ts";
+import { type Phrase } from "../wording/ids.ts";
+import { seconds } from "./phrase.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
 /** A request to a key-value service. `name` is the service's key, and `key` the clients' key, if there is one. */
-interface ServiceAccess extends Of<"node" | "service"> {
+interface ServiceAccess  {
+readonly node: string;
+readonly service: string;
   readonly name: BodyValue;
   readonly key: string | null;
 }
@@ -58,18 +62,66 @@ function printValue(value: Operand, renderer: Renderer): string {
   return printOperand(value, renderer, LONGEST_VALUE);
 }
 
+interface StepButLostParams {
+readonly step: Phrase;
+}
+
+interface StepButLateParams {
+readonly step: Phrase;
+}
+
+interface StepArrivingAtParams {
+readonly step: Phrase;
+readonly at: Nanoseconds;
+}
+
+interface StepOvertakenParams {
+readonly step: Phrase;
+}
+
+interface StepInvokesParams {
+readonly client: string;
+readonly wish: Phrase;
+}
+
+interface StepAsksParams {
+readonly client: string;
+readonly node: string;
+readonly wish: Phrase;
+}
+
+interface StepAnswersErrorParams {
+readonly node: string;
+readonly reply: Phrase;
+}
+
+interface StepAnswersParams {
+readonly node: string;
+readonly reply: Phrase;
+}
+
+interface StepUndeliveredParams {
+readonly step: Phrase;
+readonly to: string;
+readonly reason: DropReason | null;
+}
+
+interface RefusalErrorParams {
+readonly reply: Phrase;
+}
+
 export const FINDING_WORDING = {
   "case-unexplained": "This case could not be explained.",
   /** The message of an exception, in glomers or in a client, as it is. */
-  "detail-error-message": "{text}",
-  "more-findings": ({ count }: Of<"count">): string =>
+  "detail-error-message": (p: { text: string }): string => p.text,
+  "more-findings": ({ count }: { count: number }): string =>
     `There ${count === 1 ? "is 1 more finding" : `are ${count} more findings`}.`,
   "advice-maelstrom-does-not-notice": "Maelstrom does not notice.",
   "detail-other-requests":
-    "{node} was also handling other requests, so some of these messages may belong to them.",
-  "step-sends-content": "{from} sends {to} {text}",
-  "step-but-lost": "{step}, but the message is lost",
-  "step-but-late": "{step}, but the message is late",
+    (p: { node: string }): string => `${p.node} was also handling other requests, so some of these messages may belong to them.`,
+  "step-sends-content": (p: { from: string; to: string; text: string }): string => `${p.from} sends ${p.to} ${p.text}`,
+  "step-but-lost": (p: StepButLostParams, renderer: Renderer): string => `${renderer.phrase(p.step)}, but the message is lost`,
+  "step-but-late": (p: StepButLateParams, renderer: Renderer): string => `${renderer.phrase(p.step)}, but the message is late`,
   "step-service-read": (p: ServiceAccess): string => `${p.node} asks ${p.service} for ${printKey(p)}`,
   "step-service-write": (p: ServiceValue): string =>
     `${p.node} writes ${printBodyValue(p.value, undefined, p.key)} to ${printKey(p)}`,
@@ -81,11 +133,11 @@ export const FINDING_WORDING = {
   "step-service-sets": (p: ServiceChange): string => `${p.service} sets ${printChange(p)} for ${p.node}`,
   "step-service-returns": (p: ServiceValue): string =>
     `${p.service} tells ${p.node} that ${printKey(p)} is ${printBodyValue(p.value, undefined, p.key)}`,
-  "step-exits": "{node} exits",
-  "step-killed": "{node} is killed",
-  "step-restarted": "{node} starts again with an empty memory",
-  "step-paused": "{node} is paused",
-  "step-resumed": "{node} runs again",
+  "step-exits": (p: { node: string }): string => `${p.node} exits`,
+  "step-killed": (p: { node: string }): string => `${p.node} is killed`,
+  "step-restarted": (p: { node: string }): string => `${p.node} starts again with an empty memory`,
+  "step-paused": (p: { node: string }): string => `${p.node} is paused`,
+  "step-resumed": (p: { node: string }): string => `${p.node} runs again`,
   "step-healed": "the network is whole again",
   "step-partition": ({ sides }: { readonly sides: readonly (readonly string[])[] }): string =>
     `the network is cut: ${sides.map((side) => side.join(" ")).join(" | ")}`,
@@ -93,29 +145,29 @@ export const FINDING_WORDING = {
     links.length > MAX_NAMED_LINKS
       ? "some links of the network are cut"
       : links.map(({ receiver, senders }) => `${receiver} no longer hears ${senders.join(" ")}`).join(", "),
-  "detail-stderr": "stderr of {node} at {at}: {line}",
-  "step-arriving-at": "{step}, arriving at {at}",
-  "step-overtaken": "{step}, but it is overtaken",
-  "step-invokes": "{client} {wish}",
-  "step-asks": "{client} asks {node} to {wish}",
-  "step-no-answer": "{node} gives no answer",
-  "step-malformed-answer": "{node} gives a malformed answer",
-  "step-unusable-answer": "{node} gives no answer that the client can use",
-  "step-answers-error": "{node} answers with {reply}",
-  "step-refuses": (p: Of<"node"> & { readonly reason: Operand | null }, renderer: Renderer): string =>
+  "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string => `stderr of ${p.node} at ${seconds(p.at)}: ${p.line}`,
+  "step-arriving-at": (p: StepArrivingAtParams, renderer: Renderer): string => `${renderer.phrase(p.step)}, arriving at ${seconds(p.at)}`,
+  "step-overtaken": (p: StepOvertakenParams, renderer: Renderer): string => `${renderer.phrase(p.step)}, but it is overtaken`,
+  "step-invokes": (p: StepInvokesParams, renderer: Renderer): string => `${p.client} ${renderer.phrase(p.wish)}`,
+  "step-asks": (p: StepAsksParams, renderer: Renderer): string => `${p.client} asks ${p.node} to ${renderer.phrase(p.wish)}`,
+  "step-no-answer": (p: { node: string }): string => `${p.node} gives no answer`,
+  "step-malformed-answer": (p: { node: string }): string => `${p.node} gives a malformed answer`,
+  "step-unusable-answer": (p: { node: string }): string => `${p.node} gives no answer that the client can use`,
+  "step-answers-error": (p: StepAnswersErrorParams, renderer: Renderer): string => `${p.node} answers with ${renderer.phrase(p.reply)}`,
+  "step-refuses": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
     p.reason === null ? `${p.node} refuses` : `${p.node} refuses: ${printValue(p.reason, renderer)}`,
-  "step-confirms": "{node} confirms it",
-  "step-answers": "{node} answers {reply}",
-  "step-sends": (p: Of<"from" | "to"> & { readonly type: string | null }): string =>
+  "step-confirms": (p: { node: string }): string => `${p.node} confirms it`,
+  "step-answers": (p: StepAnswersParams, renderer: Renderer): string => `${p.node} answers ${renderer.phrase(p.reply)}`,
+  "step-sends": (p: { from: string; to: string; type: string | null }): string =>
     `${p.from} sends ${p.to} ${p.type === null ? "a message" : `"${p.type}"`}`,
   "step-undelivered": (
-    p: Of<"step" | "to"> & { readonly reason: DropReason | null },
+    p: StepUndeliveredParams,
     renderer: Renderer,
   ): string =>
     `${renderer.phrase(p.step)}, ${p.reason === null ? "but the run ends before it arrives" : FATES[p.reason](p.to)}`,
-  "step-client-message": "{from} sends {to} {text}",
-  "step-message-to-client": "{from} answers {to} {text}",
-  "step-passes-on": "{from} passes it on to {to}",
+  "step-client-message": (p: { from: string; to: string; text: string }): string => `${p.from} sends ${p.to} ${p.text}`,
+  "step-message-to-client": (p: { from: string; to: string; text: string }): string => `${p.from} answers ${p.to} ${p.text}`,
+  "step-passes-on": (p: { from: string; to: string }): string => `${p.from} passes it on to ${p.to}`,
 
   "wish-read": (p: Wish<"key">, renderer: Renderer): string =>
     `${verb("read", p)} key ${printValue(p.key, renderer)}`,
@@ -150,8 +202,8 @@ export const FINDING_WORDING = {
     `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${text}`}`,
   "refusal-malformed": "gave a malformed answer",
   "refusal-unusable": "gave no answer that the client could use",
-  "refusal-error": "answered with {reply}",
-  "refusal-text": "answered {text}",
+  "refusal-error": (p: RefusalErrorParams, renderer: Renderer): string => `answered with ${renderer.phrase(p.reply)}`,
+  "refusal-text": (p: { text: string }): string => `answered ${p.text}`,
   "refusal-name": (p: { readonly error: Operand }, renderer: Renderer): string =>
     `answered with the error ${beginning(printValue(p.error, renderer), 1)}`,
   "advice-lww-kv-never-creates": "lww-kv ignores create_if_not_exists: write the key first, or use lin-kv.",
@@ -159,5 +211,5 @@ export const FINDING_WORDING = {
     "Write the key first: lww-kv ignores create_if_not_exists, and the others need it.",
   "advice-read-before-each-try": "Read the value again before each try.",
   "advice-cas-needs-newest-value":
-    "A cas needs the newest value, and {service} may answer reads with an old one. lin-kv never does.",
+    (p: { service: string }): string => `A cas needs the newest value, and ${p.service} may answer reads with an old one. lin-kv never does.`,
 } as const;

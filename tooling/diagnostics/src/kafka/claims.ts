@@ -2,8 +2,14 @@
  * What is claimed of logs, and the words for it. See ../causes/claims.ts. Of two offsets, `than` is the other one. A reason says "it" for the
  * message that its headline names.
  */
-import type { Of } from "../causes/say.ts";
 import { listed } from "../finding/phrase.ts";
+import { printOperand } from "../wording/values.ts";
+import { type Operand } from "../wording/ids.ts";
+import { type Renderer } from "../wording/ids.ts";
+import { often } from "../finding/phrase.ts";
+import { nameOrIt } from "../finding/phrase.ts";
+import { duration } from "../finding/words.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
 const ODDITIES = {
   "nonmonotonic-send": "Of two messages of one client the later got the lower offset.",
@@ -16,34 +22,34 @@ export const isOddity = (name: string): name is Oddity => name in ODDITIES;
 
 export const KAFKA_CLAIMS = {
   odd: ({ oddity }: { readonly oddity: Oddity }): string => ODDITIES[oddity],
-  "poll-skipped": "A poll by {client} skipped value {value} of key {key}.",
-  "never-polled": "No poll ever showed value {value} of key {key}, although it was acknowledged.",
-  "given-to-several": ({ nodes, offset, key, count }: Of<"nodes" | "offset" | "key" | "count">): string => {
+  "poll-skipped": (p: { client: string; value: number | Operand; key: string }, renderer: Renderer): string => `A poll by ${p.client} skipped value ${printOperand(p.value, renderer)} of key ${p.key}.`,
+  "never-polled": (p: { value: number | Operand; key: string }, renderer: Renderer): string => `No poll ever showed value ${printOperand(p.value, renderer)} of key ${p.key}, although it was acknowledged.`,
+  "given-to-several": ({ nodes, offset, key, count }: { nodes: readonly string[]; offset: number; key: string; count: number }): string => {
     const messages = `${count === 2 ? "two" : count} messages`;
     return nodes.length === 0 || nodes.length > 2
       ? `Offset ${offset} of key ${key} went to ${messages}.`
       : `${listed(nodes)} gave offset ${offset} of key ${key} to ${messages}.`;
   },
-  "in-the-log-again": "Value {value} of key {key} appears {times}, at different offsets.",
-  "shown-elsewhere": "Value {value} of key {key} got offset {than}, but {other} shows it at offset {offset}.",
-  "got-after": "{client} got value {value} of key {key} after the later value {other}.",
-  "got-twice": "{client} got value {value} of key {key} more than once in a row.",
-  "sent-by-nobody": "{node} showed value {value} of key {key}, which nobody sent.",
-  "shows-refused-send": "{node} showed value {value} of key {key}, though its send had been refused.",
-  "has-offset": "Value {value} of key {key} has offset {offset}.",
-  "always-empty": "Polls always got an empty list for key {key}.",
+  "in-the-log-again": (p: { value: number | Operand; key: string; times: number }, renderer: Renderer): string => `Value ${printOperand(p.value, renderer)} of key ${p.key} appears ${often(p.times)}, at different offsets.`,
+  "shown-elsewhere": (p: { value: number | Operand; key: string; than: number; other: string; offset: number }, renderer: Renderer): string => `Value ${printOperand(p.value, renderer)} of key ${p.key} got offset ${p.than}, but ${p.other} shows it at offset ${p.offset}.`,
+  "got-after": (p: { client: string; value: number | Operand; key: string; other: string }, renderer: Renderer): string => `${p.client} got value ${printOperand(p.value, renderer)} of key ${p.key} after the later value ${p.other}.`,
+  "got-twice": (p: { client: string; value: number | Operand; key: string }, renderer: Renderer): string => `${p.client} got value ${printOperand(p.value, renderer)} of key ${p.key} more than once in a row.`,
+  "sent-by-nobody": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string => `${p.node} showed value ${printOperand(p.value, renderer)} of key ${p.key}, which nobody sent.`,
+  "shows-refused-send": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string => `${p.node} showed value ${printOperand(p.value, renderer)} of key ${p.key}, though its send had been refused.`,
+  "has-offset": (p: { value: number | Operand; key: string; offset: number }, renderer: Renderer): string => `Value ${printOperand(p.value, renderer)} of key ${p.key} has offset ${p.offset}.`,
+  "always-empty": (p: { key: string }): string => `Polls always got an empty list for key ${p.key}.`,
 
   "answered-before":
-    "When {node} was polled, {other} had not yet {text} the message at offset {offset}, but {node} showed offset {than}.",
-  "left-out": "{node} had received it {time} before being polled, but left it out.",
-  "begins-late": "All {count} non-empty lists in polls begin after the offset that was asked for.",
+    (p: { node: string; other: string; text: string; offset: number; than: number }): string => `When ${p.node} was polled, ${nameOrIt(p.other, p.node)} had not yet ${p.text} the message at offset ${p.offset}, but ${p.node} showed offset ${p.than}.`,
+  "left-out": (p: { node: string; time: Nanoseconds }): string => `${p.node} had received it ${duration(p.time)} before being polled, but left it out.`,
+  "begins-late": (p: { count: number }): string => `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
   "begins-elsewhere":
-    "The client had asked for key {key} from offset {than} on, but the answer begins at {offset}.",
-  "was-at-work": "{node} was still handling value {value} when {other} came.",
-  "offset-refused": "Meanwhile {service} refused {node}'s cas from {before} to {text}.",
-  "stored-later": "{node} answered before it sent {service} the request that stored {value}.",
-  "each-count": "{nodes} each number the messages of key {key} for themselves.",
-  "both-own": "Nodes pass messages on to the owner of their key, but {nodes} each act as owner of key {key}.",
-  "in-the-wrong-order": "{node} put offset {offset} before {than} in one answer.",
-  "sorted-as-text": '{node} put offset {offset} before {than}: sorted as strings, "{offset}" comes first.',
+    (p: { key: string; than: number; offset: number }): string => `The client had asked for key ${p.key} from offset ${p.than} on, but the answer begins at ${p.offset}.`,
+  "was-at-work": (p: { node: string; value: number | Operand; other: string }, renderer: Renderer): string => `${p.node} was still handling value ${printOperand(p.value, renderer)} when ${nameOrIt(p.other, p.node)} came.`,
+  "offset-refused": (p: { service: string; node: string; before: string; text: string }): string => `Meanwhile ${p.service} refused ${p.node}'s cas from ${p.before} to ${p.text}.`,
+  "stored-later": (p: { node: string; service: string; value: number | Operand }, renderer: Renderer): string => `${p.node} answered before it sent ${p.service} the request that stored ${printOperand(p.value, renderer)}.`,
+  "each-count": (p: { nodes: readonly string[]; key: string }): string => `${listed(p.nodes)} each number the messages of key ${p.key} for themselves.`,
+  "both-own": (p: { nodes: readonly string[]; key: string }): string => `Nodes pass messages on to the owner of their key, but ${listed(p.nodes)} each act as owner of key ${p.key}.`,
+  "in-the-wrong-order": (p: { node: string; offset: number; than: number }): string => `${p.node} put offset ${p.offset} before ${p.than} in one answer.`,
+  "sorted-as-text": (p: { node: string; offset: number; than: number }): string => `${p.node} put offset ${p.offset} before ${p.than}: sorted as strings, "${p.offset}" comes first.`,
 } as const;

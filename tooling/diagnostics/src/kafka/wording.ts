@@ -1,8 +1,15 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { Of } from "../causes/say.ts";
 import type { Operand, Renderer } from "../wording/ids.ts";
 import { printOperand } from "../wording/values.ts";
+import { type Phrase } from "../wording/ids.ts";
+
+interface StepAnswersPollParams {
+readonly client: string;
+readonly reply: Phrase;
+readonly node: string | null;
+readonly offset: number | null;
+}
 
 export const KAFKA_WORDING = {
   "advice-hold-back-later-messages":
@@ -19,15 +26,15 @@ export const KAFKA_WORDING = {
   "advice-same-owner-everywhere": "All must find the same owner; a hash may differ from process to process.",
   "advice-offset-from-successful-cas":
     "Does it still use that offset? Take the offset only from a cas that succeeded.",
-  "label-offset": "offset {offset} of key {key}",
-  "label-message-at-offset": "value {datum} of key {key} at offset {offset}",
-  "label-message": "value {datum} of key {key}",
+  "label-offset": (p: { offset: number; key: string }): string => `offset ${p.offset} of key ${p.key}`,
+  "label-message-at-offset": (p: { datum: Operand; key: string; offset: number }, renderer: Renderer): string => `value ${printOperand(p.datum, renderer)} of key ${p.key} at offset ${p.offset}`,
+  "label-message": (p: { datum: Operand; key: string }, renderer: Renderer): string => `value ${printOperand(p.datum, renderer)} of key ${p.key}`,
   "advice-resent-and-appended-again": "Was it resent, and appended again? A repeat must have no effect.",
   "advice-show-own-offset": "Show each message with its own offset.",
   "advice-store-at-returned-offset":
-    "Does {node} store each message at the offset that it returns, and look it up there?",
+    (p: { node: string }): string => `Does ${p.node} store each message at the offset that it returns, and look it up there?`,
   "advice-store-copies-at-own-offset":
-    "Does {node} append copies as they arrive? Store each at its own offset.",
+    (p: { node: string }): string => `Does ${p.node} append copies as they arrive? Store each at its own offset.`,
   "advice-sort-offsets-as-numbers": "Sort offsets as numbers.",
   "advice-show-in-offset-order":
     "Show messages in the order of their offsets. Are segments sorted as strings, or copies kept as they arrive?",
@@ -40,9 +47,9 @@ export const KAFKA_WORDING = {
   "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
   "advice-avoid-huge-offsets":
     "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
-  "label-key": "key {key}",
+  "label-key": (p: { key: string }): string => `key ${p.key}`,
   "step-answers-poll": (
-    p: Of<"client" | "reply"> & { readonly node: string | null; readonly offset: number | null },
+    p: StepAnswersPollParams,
     renderer: Renderer,
   ): string => {
     const poll = p.offset === null ? p.client : `${p.client}'s poll from offset ${p.offset}`;
@@ -54,11 +61,11 @@ export const KAFKA_WORDING = {
   ): string => `${printOperand(p.value, renderer, 20)} at offset ${p.offsets.join(" and ")}`,
   "polled-out-of-order": ({ offsets }: { readonly offsets: readonly number[] }): string =>
     `offset ${offsets.join(" before ")}`,
-  "polled-nothing": "nothing of key {key}",
-  "polled-ranges": (p: Of<"count"> & { readonly ranges: readonly (readonly [number, number])[] }): string => {
+  "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,
+  "polled-ranges": (p: { count: number; ranges: readonly (readonly [number, number])[] }): string => {
     const ranges = p.ranges.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
     return `offset${p.count === 1 ? "" : "s"} ${ranges.join(" and ")}`;
   },
-  "polled-many": (p: Of<"count"> & { readonly lacking: number | null }): string =>
+  "polled-many": (p: { count: number; lacking: number | null }): string =>
     `${p.count} offsets${p.lacking === null ? "" : `, but not ${p.lacking}`}`,
 } as const;

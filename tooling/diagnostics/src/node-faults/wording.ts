@@ -1,24 +1,26 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { Of } from "../causes/say.ts";
 import { quoted, seconds } from "../finding/phrase.ts";
 import type { Phrase, Renderer } from "../wording/ids.ts";
+import { duration } from "../finding/words.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
-interface FaultLabel extends Of<"at"> {
+interface FaultLabel  {
+readonly at: Nanoseconds;
   readonly detail: Phrase | null;
 }
 
 export const FAULT_WORDING = {
-  "detail-output": "{stream}: {line}",
+  "detail-output": (p: { stream: string; line: string }): string => `${p.stream}: ${p.line}`,
   "label-fault": (p: FaultLabel, renderer: Renderer): string =>
     `at ${seconds(p.at)}, ${p.detail === null ? "" : quoted(renderer.phrase(p.detail))}`,
   "advice-answer-src-of-each-request":
     "Answer the src of each request. Maelstrom now ignores this node's output.",
   "advice-answer-in-time":
     "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.",
-  "step-answers-client": "{node} answers {client}",
-  "step-answers-departed-client": "{node} answers {client}, which has left",
-  "step-answers-late": "{node} answers, {time} later",
+  "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,
+  "step-answers-departed-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}, which has left`,
+  "step-answers-late": (p: { node: string; time: Nanoseconds }): string => `${p.node} answers, ${duration(p.time)} later`,
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
@@ -30,6 +32,6 @@ export const FAULT_WORDING = {
   "advice-maelstrom-reads-all-output": "Maelstrom would read it all and slow down with it.",
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",
-  "detail-lost-text": "lost: {text}",
-  "step-prints": "{node} prints {text}",
+  "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
+  "step-prints": (p: { node: string; text: string }): string => `${p.node} prints ${p.text}`,
 } as const;

@@ -13,7 +13,7 @@ function maelstromVerb(valid: Validity): string {
 
 export const RESULT_WORDING = {
   "findings-unexplained": "The findings could not be explained.",
-  "malformed-operation": "{text}.",
+  "malformed-operation": (p: { text: string }): string => `${p.text}.`,
   "verdict-by-definition-differs": ({ valid }: { readonly valid: Validity }): string =>
     `By the definition, this history is ${validityWord(valid)}; omit --maelstrom-compat to see why.`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>

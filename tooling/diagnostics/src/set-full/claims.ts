@@ -1,11 +1,11 @@
 /** What is claimed of sets, and the words for it. See ../causes/claims.ts. */
 
 import { isVector, readEdn } from "@gossip-glomers/history";
-import type { Of } from "../causes/say.ts";
 import { count, seconds } from "../finding/phrase.ts";
 import { type HistoryValue, historyValue, type Renderer } from "../wording/ids.ts";
 import { printOperand } from "../wording/values.ts";
 import { MEANINGS, type Position } from "./meanings.ts";
+import { named } from "../causes/say.ts";
 
 /** Why a value should not be in a read. */
 const ODDITIES = {
@@ -17,13 +17,13 @@ const ODDITIES = {
 export type Oddity = keyof typeof ODDITIES;
 
 export const SET_CLAIMS = {
-  "shows-a-text": `{node} answers the string "{value}" where a client gave the number {value}.`,
-  "shows-as-one": (c: Of<"node"> & { readonly value: HistoryValue }, renderer: Renderer): string =>
+  "shows-a-text": (p: { node: string; value: number; key?: string }): string => `${p.node} answers the string "${named(p)}" where a client gave the number ${named(p)}.`,
+  "shows-as-one": (c: { node: string; value: HistoryValue }, renderer: Renderer): string =>
     `${c.node} shows ${printCollection(c.value, renderer)} as if it were one value.`,
-  "asked-by-number": (c: Position & Of<"from" | "to" | "number" | "value">): string =>
+  "asked-by-number": (c: Position & { from: string; to: string; number: number; value: number }): string =>
     `${c.from} sent ${c.to} "${c.type}" with "${c.field}" ${c.number}, ${MEANINGS[c.meaning].says}. It lacked ${c.value}, which ${c.to} knew of when that arrived.`,
 
-  "more-are-missing": ({ others }: Of<"others">): string =>
+  "more-are-missing": ({ others }: { others: number }): string =>
     `${count(others, "more value")} ${others === 1 ? "is" : "are"} missing on some nodes.`,
   "missing-in-a-history": (c: { readonly value: string; readonly isAcknowledged: boolean }): string =>
     `Some last reads lack ${c.value}, although it ${c.isAcknowledged ? "was acknowledged" : "had been read"}.`,
@@ -31,7 +31,7 @@ export const SET_CLAIMS = {
     `${c.value} was given at ${seconds(c.given)}, and the read that ended at ${seconds(c.until)} is without it.`,
 
   "shown-wrongly": (
-    c: Of<"node"> & { readonly value: HistoryValue; readonly oddity: Oddity },
+    c: { node: string; value: HistoryValue; oddity: Oddity },
     renderer: Renderer,
   ): string =>
     `${c.node}'s answer to a read has ${printOperand(c.value, renderer, 20)}${ODDITIES[c.oddity]}.`,

@@ -2,6 +2,9 @@
 
 import type { HistoryValue, Renderer } from "../wording/ids.ts";
 import { printOperand } from "../wording/values.ts";
+import { seconds } from "../finding/phrase.ts";
+import { type Operand } from "../wording/ids.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
 interface ValueStep {
   readonly client: string;
@@ -11,7 +14,7 @@ interface ValueStep {
 }
 
 export const SET_WORDING = {
-  "step-read-with-string": '{node} answers a read with "{value}", a string',
+  "step-read-with-string": (p: { node: string; value: number }): string => `${p.node} answers a read with "${p.value}", a string`,
   "advice-object-keys-are-strings":
     "The keys of a JSON object are always strings: convert them back to numbers.",
   "advice-add-each-value": "Add each value in it.",
@@ -22,8 +25,8 @@ export const SET_WORDING = {
     "Values come in any order, so the greatest does not say which ones are missing below it.",
   "advice-count-hides-gaps":
     "Each node gets values in its own order, so a count does not say which ones it has.",
-  "label-given-to": "{datum}, given to {node} at {at}",
-  "label-given": "{datum}, given at {at}",
+  "label-given-to": (p: { datum: Operand; node: string; at: Nanoseconds }, renderer: Renderer): string => `${printOperand(p.datum, renderer)}, given to ${p.node} at ${seconds(p.at)}`,
+  "label-given": (p: { datum: Operand; at: Nanoseconds }, renderer: Renderer): string => `${printOperand(p.datum, renderer)}, given at ${seconds(p.at)}`,
   "step-gives-value": (p: ValueStep, renderer: Renderer): string =>
     `${p.client} gives ${printOperand(p.value, renderer, 20)}${p.node === null ? "" : ` to ${p.node}`}`,
   "step-acknowledges": ({ node }: { readonly node: string | null }): string =>

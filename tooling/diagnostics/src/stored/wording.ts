@@ -1,7 +1,6 @@
 /** Wording of what the engine finds when it reads a stored run: how it ended, and what had to be assumed. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { Of } from "../causes/say.ts";
 import { count, seconds } from "../finding/phrase.ts";
 import type { HistoryValue, Renderer } from "../wording/ids.ts";
 
@@ -13,27 +12,27 @@ export const STORED_RUN_WORDING = {
   "run-incomplete": "The run is incomplete.",
   "no-results-file": "There is no results.edn, so it was killed or is still in progress.",
   /** `text` is the `:interrupted` field of results.edn. */
-  "run-interrupted": "The run was {text}, so there is no verdict.",
+  "run-interrupted": (p: { text: string }): string => `The run was ${p.text}, so there is no verdict.`,
   "report-covers-part": "This report covers what happened until then.",
   "test-crashed": "The test crashed, so there is no verdict.",
-  "test-crash-reason": "{text}.",
+  "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
 
   "maelstrom-crashed": "Maelstrom crashed before it reached a verdict.",
-  "advice-see-jepsen-log": "{text}; for details, see the end of jepsen.log.",
+  "advice-see-jepsen-log": (p: { text: string }): string => `${p.text}; for details, see the end of jepsen.log.`,
   "maelstrom-crashed-on-exit":
-    "Maelstrom crashed before it reached a verdict, because {node} exited with status {status}.",
+    (p: { node: string; status: string }): string => `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
   "advice-run-until-killed":
     "Maelstrom only notices this at the end of the run. A node must run until it is killed.",
   "maelstrom-crashed-on-init":
-    "Maelstrom crashed before it reached a verdict, because {node} did not reply to init within 10 s.",
+    (p: { node: string }): string => `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
   "advice-reply-to-init": "Reply with init_ok immediately, before anything else.",
   "maelstrom-could-not-start":
-    "Maelstrom crashed before it reached a verdict, because it could not start {program}.",
-  "advice-run-doctor": "{text}; see `glomers maelstrom doctor --bin FILE`.",
+    (p: { program: string }): string => `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
+  "advice-run-doctor": (p: { text: string }): string => `${p.text}; see \`glomers maelstrom doctor --bin FILE\`.`,
 
-  "fell-silent": ({ node, since }: Of<"node"> & { readonly since: Nanoseconds | null }): string =>
+  "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
     `${node} sent ${since === null ? "nothing at all" : `nothing more after ${seconds(since)}`}.`,
-  "requests-after-silence": (p: Of<"count">): string =>
+  "requests-after-silence": (p: { count: number }): string =>
     `${count(p.count, "request")} from clients reached it after that.`,
   "advice-see-maelstrom-logs":
     "Either the node exited or hung, or Maelstrom stopped reading it, for example after an invalid line on stdout. See node-logs and jepsen.log.",
@@ -68,7 +67,7 @@ export const STORED_RUN_WORDING = {
     `The check ignored ${fields.length === 1 ? "the field" : "the fields"} ${fields.map((name) => `:${name}`).join(", ")}.`,
   "advice-use-value-field": "Arguments and results belong in :value, and a register's name in :key.",
 
-  "difference-excused": "{field} differs from the stored value for a known reason.",
+  "difference-excused": (p: { field: string }): string => `${p.field} differs from the stored value for a known reason.`,
   "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
     `ours ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
   "excuse-no-graphs":

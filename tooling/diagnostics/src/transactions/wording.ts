@@ -1,6 +1,5 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 import { formatValue } from "@gossip-glomers/checkers";
-import type { Of } from "../causes/say.ts";
 
 interface Models {
   readonly models: readonly string[];
@@ -9,14 +8,16 @@ interface Models {
 /** The models that the challenges and most databases speak of. */
 const WELL_KNOWN = "read-uncommitted, read-committed, snapshot-isolation, serializable, strict-serializable";
 
-interface RequestedStep extends Of<"key"> {
+interface RequestedStep  {
+readonly key: string;
   readonly f: "read" | "write" | "append";
   readonly value: string;
   /** Whether the step before it has the same key. */
   readonly isSameKey: boolean;
 }
 
-interface ReadResult extends Of<"key"> {
+interface ReadResult  {
+readonly key: string;
   /** Null if the key was empty. */
   readonly value: string | null;
 }
@@ -27,7 +28,7 @@ function printStep({ f, key, value, isSameKey }: RequestedStep): string {
 }
 
 export const TRANSACTION_WORDING = {
-  "advice-key-is-string-in-json": 'JSON object keys are strings. Do you look for {key}, or for "{key}"?',
+  "advice-key-is-string-in-json": (p: { key: string }): string => `JSON object keys are strings. Do you look for ${p.key}, or for "${p.key}"?`,
   "advice-read-own-writes":
     "A read must see what its own transaction wrote before it, even if that is not committed yet.",
   "advice-answer-with-copy": ({ mayWriteFirst }: { readonly mayWriteFirst: boolean }): string =>
@@ -37,21 +38,21 @@ export const TRANSACTION_WORDING = {
   "detail-elle-names": ({ names }: { readonly names: readonly string[] }): string =>
     `Elle's names: ${names.join(", ")}`,
   "step-sends-key": (
-    p: Of<"from" | "to" | "key"> & { readonly values: readonly number[]; readonly isList: boolean },
+    p: { from: string; to: string; key: string; values: readonly number[]; isList: boolean },
   ): string =>
     `${p.from} sends ${p.to} key ${p.key} with ${p.isList ? formatValue(p.values) : p.values.join(" and ")}`,
   "step-transaction": ({
     client,
     steps,
-  }: Of<"client"> & { readonly steps: readonly RequestedStep[] }): string =>
+  }: { client: string; steps: readonly RequestedStep[] }): string =>
     `${client} ${steps.map(printStep).join(", ")}`,
   // A history without a trace names no nodes, so there the node is the client's process itself.
-  "step-refuses-transaction": ({ node, client }: Of<"node" | "client">): string =>
+  "step-refuses-transaction": ({ node, client }: { node: string; client: string }): string =>
     node === client ? `${client}'s transaction aborts` : `${node} refuses ${client}`,
-  "step-confirms-transaction": ({ node, client }: Of<"node" | "client">): string =>
+  "step-confirms-transaction": ({ node, client }: { node: string; client: string }): string =>
     node === client ? `${client}'s transaction commits` : `${node} confirms ${client}'s transaction`,
   "step-answers-transaction": (
-    p: Of<"node" | "client"> & { readonly hasWrites: boolean; readonly reads: readonly ReadResult[] },
+    p: { node: string; client: string; hasWrites: boolean; reads: readonly ReadResult[] },
   ): string => {
     const reads = p.reads.map(({ key, value }) => `key ${key} is ${value ?? "empty"}`);
     const lead = p.node === p.client ? `${p.client} gets` : `${p.node} answers ${p.client}`;
@@ -100,7 +101,7 @@ export const TRANSACTION_WORDING = {
   "advice-lock-for-every-transaction":
     "Does every transaction, even one that only reads, hold the lock from start to end?",
   "advice-key-lookup-or-earlier-try":
-    'Does it look for {key} instead of "{key}", or keep something from an earlier try?',
+    (p: { key: string }): string => `Does it look for ${p.key} instead of "${p.key}", or keep something from an earlier try?`,
   "advice-unique-list-names": "Give each list a unique name.",
   "advice-both-in-one-message": "Send both in one message.",
   "advice-keep-newest-value": "Keep the newest value, not what comes last: give each a number.",
@@ -147,17 +148,17 @@ export const TRANSACTION_WORDING = {
   "advice-repeat-every-step":
     "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
   "advice-tell-all-or-ask": "Tell all nodes, or ask the one that has it.",
-  "phantom-element": "{node} showed {got} in key {key}, which nobody had appended there.",
-  "duplicate-append": "Clients appended {content} to key {key} twice.",
+  "phantom-element": (p: { node: string; got: string; key: string }): string => `${p.node} showed ${p.got} in key ${p.key}, which nobody had appended there.`,
+  "duplicate-append": (p: { content: string; key: string }): string => `Clients appended ${p.content} to key ${p.key} twice.`,
   "duplicate-append-stops-check":
     "Who appended what can be told only if each value is appended once, so nothing was checked.",
-  "duplicate-write": "Clients wrote {content} to key {key} twice.",
+  "duplicate-write": (p: { content: string; key: string }): string => `Clients wrote ${p.content} to key ${p.key} twice.`,
   "duplicate-write-stops-check":
     "Who wrote what can be told only if each value is written once, so nothing was checked.",
-  "read-is-no-list": "{node} answered a read of key {key} with {got}, which is no list.",
+  "read-is-no-list": (p: { node: string; key: string; got: string }): string => `${p.node} answered a read of key ${p.key} with ${p.got}, which is no list.`,
   "advice-read-returns-list":
     "Answer with the list of all that was appended to the key, or with null if nothing was.",
-  "mixed-keys": "{node} answers with keys of another type than the request had.",
+  "mixed-keys": (p: { node: string }): string => `${p.node} answers with keys of another type than the request had.`,
   "advice-keep-key-types":
-    "Some keys are {keyType}s, as {key}, and others {otherKeyType}s, as {otherKey}. Answer with the keys of the request.",
+    (p: { keyType: string; key: string; otherKeyType: string; otherKey: string }): string => `Some keys are ${p.keyType}s, as ${p.key}, and others ${p.otherKeyType}s, as ${p.otherKey}. Answer with the keys of the request.`,
 } as const;

@@ -1,15 +1,16 @@
 /** What is claimed of ids, and the words for it. See ../causes/claims.ts. */
-import type { Of } from "../causes/say.ts";
 import { beginning, count, listed, often } from "../finding/phrase.ts";
 import { duration } from "../finding/words.ts";
 import type { HistoryValue, Operand, Renderer } from "../wording/ids.ts";
+import { seconds } from "../finding/phrase.ts";
+import { type Nanoseconds } from "@gossip-glomers/history";
 
 /** The time does not stand still between an answer and its entry in the trace. */
 const EXACT = 1.6e9;
 
 export const ID_CLAIMS = {
   "given-out-again": (
-    id: Of<"nodes" | "count"> & { readonly value: HistoryValue },
+    id: { nodes: readonly string[]; count: number; value: HistoryValue },
     renderer: Renderer,
   ): string => {
     const { nodes } = id;
@@ -19,24 +20,24 @@ export const ID_CLAIMS = {
     return `${nodes[0] ?? "Somebody"} gave out the id ${text} ${often(id.count)}.`;
   },
 
-  "all-are-one": "All {count} ids of this run are the same.",
-  "are-floats": "Every id fits a 64-bit float. Near this one, such floats lie {number} apart.",
+  "all-are-one": (p: { count: number }): string => `All ${p.count} ids of this run are the same.`,
+  "are-floats": (p: { number: number }): string => `Every id fits a 64-bit float. Near this one, such floats lie ${p.number} apart.`,
   // Seconds may have been multiplied, so a finer unit is named only if the ids are that exact.
   "hold-the-time": ({
     count,
     text,
     time,
-  }: Of<"count" | "text" | "time"> & { readonly unit: number }): string =>
+  }: { count: number; text: string; time: Nanoseconds; unit: number }): string =>
     `All ${count} ids contain the time${text === "seconds" || time < 5e8 ? ` in ${text}` : ""}${time > EXACT ? `, give or take ${duration(time)}` : ""}.`,
-  "are-drawn": "The numbers in all {count} ids lie between {earlier} and {number}, in no order.",
+  "are-drawn": (p: { count: number; earlier: number; number: number }): string => `The numbers in all ${p.count} ids lie between ${p.earlier} and ${p.number}, in no order.`,
 
-  "killed-between": "{node} was killed at {at}, and lost what was in its memory.",
+  "killed-between": (p: { node: string; at: Nanoseconds }): string => `${p.node} was killed at ${seconds(p.at)}, and lost what was in its memory.`,
   "refused-and-used":
-    "{service} refused {node}'s cas from {before} to {text}. {node} gave out the id anyway.",
+    (p: { service: string; node: string; before: string; text: string }): string => `${p.service} refused ${p.node}'s cas from ${p.before} to ${p.text}. ${p.node} gave out the id anyway.`,
 
   /** What two nodes gave out, one id after the other, where the same came. */
   "gave-around": (
-    ids: Of<"from" | "to"> & Record<"fromIds" | "toIds", readonly Operand[]>,
+    ids: Record<"fromIds" | "toIds", readonly Operand[]> & { from: string; to: string },
     renderer: Renderer,
   ): string => {
     const first = printIds(ids.fromIds, renderer);
@@ -45,11 +46,11 @@ export const ID_CLAIMS = {
       ? `Around that id, ${ids.from} and ${ids.to} both gave out ${second}.`
       : `Around that id, ${ids.from} gave out ${first}, and ${ids.to} gave out ${second}.`;
   },
-  "share-ids": (ids: Of<"nodes" | "count">): string => {
+  "share-ids": (ids: { nodes: readonly string[]; count: number }): string => {
     const givers = ids.nodes.length === 2 ? `both ${listed(ids.nodes)}` : "several nodes";
     return `${count(ids.count, "id")} came from ${givers}, and none twice from one node.`;
   },
-  "gave-before": (c: Of<"node"> & { readonly ids: readonly Operand[] }, renderer: Renderer): string =>
+  "gave-before": (c: { node: string; ids: readonly Operand[] }, renderer: Renderer): string =>
     `Around then, ${c.node} gave out ${printIds(c.ids, renderer)}.`,
 } as const;
 

@@ -21,7 +21,7 @@ export const ID_WORDING = {
   "advice-same-ids-reserved": "Did both reserve the same ids?",
   "advice-id-not-set": "Was it not set yet?",
   "advice-read-and-try-again": "After a refusal, read and try again.",
-  "advice-placeholder-for-name": 'Is "{text}" meant to be the node\'s name?',
+  "advice-placeholder-for-name": (p: { text: string }): string => `Is "${p.text}" meant to be the node's name?`,
   "advice-name-is-empty": "Is the node's name empty?",
   "advice-add-incarnation-to-id": "Add something to the id that differs after each restart.",
   "advice-id-changes-once-a-second": "Does it change only once a second? Add a counter to the time.",

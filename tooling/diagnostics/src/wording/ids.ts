@@ -5,25 +5,15 @@
  * This file imports only types from the table, so any file may import it without a cycle.
  */
 import { type Datum, type ExactJson, printEdn, printExactJson } from "@gossip-glomers/history";
-import type { TermsIn } from "../causes/say.ts";
-import type { KAFKA_CLAIMS } from "../kafka/claims.ts";
-import type { TRANSACTION_CLAIMS } from "../transactions/claims.ts";
 import type { Wording } from "./table.ts";
 
 export type PhraseId = keyof Wording;
 
-/** In logs and transactions, a `{value}` need not be a number. */
-type ValueTerm<Id> = Id extends keyof typeof KAFKA_CLAIMS | keyof typeof TRANSACTION_CLAIMS
-  ? number | Operand
-  : number;
-
-/** The params of each id: those that its template names, or the first argument of its function. */
+/** The params of each id: the first argument of its wording function. A fixed text has none. */
 export type Params = {
-  readonly [Id in PhraseId]: Wording[Id] extends string
-    ? TermsIn<Wording[Id], ValueTerm<Id>>
-    : Wording[Id] extends (params: infer Given, renderer: never) => string
-      ? Given
-      : never;
+  readonly [Id in PhraseId]: Wording[Id] extends (params: infer Declared, renderer: never) => string
+    ? Declared
+    : unknown;
 };
 
 export type PhraseOf<Ids extends PhraseId> = {

@@ -43,7 +43,7 @@ test("an unknown id or wrong params do not compile", () => {
 test("an override is a template or a function, and also applies to nested phrases", () => {
   const lost = phrase("step-but-lost", { step: phrase("step-tells", { from: "n0", to: "n1" }) });
   expect(render(lost)).toBe("n0 tells n1, but the message is lost");
-  expect(render(lost, { overrides: { "step-tells": "{from} → {to}" } })).toBe(
+  expect(render(lost, { overrides: { "step-tells": ({ from, to }) => `${from} → ${to}` } })).toBe(
     "n0 → n1, but the message is lost",
   );
   expect(

@@ -1,13 +1,12 @@
 /** Turns phrases into text. No other file reads the wording table. */
 import { type Datum, readEdn } from "@gossip-glomers/history";
 import { CLAIM_WORDING } from "../causes/claims.ts";
-import { say } from "../causes/say.ts";
 import type { Finding } from "../finding.ts";
 import type { Story, StoryCase, StoryStep } from "../story.ts";
 import { listPhrases, type Params, type Phrase, type PhraseId, type PhraseOf, type Renderer } from "./ids.ts";
 import { WORDING } from "./table.ts";
 
-/** A template such as `"{node} was down."`, or a function of the params. */
+/** A fixed text, or a function of the params. */
 type Entry<Id extends PhraseId> = string | ((params: Params[Id], renderer: Renderer) => string);
 
 /** Other wording for some ids. An empty string leaves the phrase out. */
@@ -42,7 +41,7 @@ function renderPhrase<Id extends PhraseId>(
 ): string {
   const table: { readonly [Each in PhraseId]: Entry<Each> } = WORDING;
   const entry: Entry<Id> = overrides[id] ?? table[id];
-  const text = typeof entry === "string" ? say(entry, params, renderer) : entry(params, renderer);
+  const text = typeof entry === "string" ? entry : entry(params, renderer);
   return id in CLAIM_WORDING ? text.replace(REDUNDANT_FULL_STOP, "$1") : text;
 }
 

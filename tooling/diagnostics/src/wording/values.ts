@@ -3,8 +3,8 @@ import { readExactJson } from "@gossip-glomers/history";
 import { said } from "../finding/words.ts";
 import type { BodyValue, Operand, Renderer } from "./ids.ts";
 
-export function printOperand(value: Operand, renderer: Renderer, maxLength: number): string {
-  if (typeof value === "string") return value;
+export function printOperand(value: Operand | number, renderer: Renderer, maxLength = 20): string {
+  if (typeof value !== "object") return String(value);
   const text = renderer.value(value);
   return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }

@@ -10,7 +10,7 @@ const PUT_NODE_ID = "Put node.id into the id.";
 const USE_UPDATE = "Use store.update: it starts over if another node has written.";
 
 const JAVASCRIPT_WORDING: Overrides = {
-  "advice-outcome-unknown": "The client cannot tell whether the {f} happened.",
+  "advice-outcome-unknown": ({ f }) => `The client cannot tell whether the ${f} happened.`,
   "advice-known-addresses": "Nodes are called n0, n1 and so on. Does a loop use for…in instead of for…of?",
   "advice-maelstrom-mutes-node": "",
 
@@ -21,7 +21,7 @@ const JAVASCRIPT_WORDING: Overrides = {
   },
   "advice-larger-random-range":
     "Random numbers from a small range soon repeat. Use a far larger range, or a counter with node.id.",
-  "advice-placeholder-for-name": 'Is "{text}" meant to be node.id?',
+  "advice-placeholder-for-name": ({ text }) => `Is "${text}" meant to be node.id?`,
   "advice-name-is-empty": "Is node.id empty?",
   "advice-id-not-set": "NaN arrives as null, too.",
   "advice-counter-stands-still": "Is the count part of the id?",
@@ -64,7 +64,7 @@ const SLIPS: readonly Slip[] = [
     overrides: {
       "advice-resend": RETRY_SENDS_EMPTIED_LIST,
       "advice-retry-for-each-node": RETRY_SENDS_EMPTIED_LIST,
-      "advice-gives-up-retrying": `Does it give up after {count} tries? ${RETRY_SENDS_EMPTIED_LIST}`,
+      "advice-gives-up-retrying": ({ count }) => `Does it give up after ${count} tries? ${RETRY_SENDS_EMPTIED_LIST}`,
     },
   },
   {
