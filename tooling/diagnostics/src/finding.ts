@@ -1,8 +1,8 @@
 /** What diagnostics make of an anomaly. */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { Claim } from "./causes/claims.ts";
 import { plainStory, type Story } from "./story.ts";
-import type { Phrase } from "./wording/ids.ts";
+import type { Claim } from "./wording/claim.ts";
+import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
 /** One anomaly or oddity, told so that a person finds the message that broke the promise. */

@@ -1,7 +1,5 @@
 export { tellUnheard } from "./answers/unheard-answers.ts";
-export { type Arrival, lastReads, type Ways, waysOf } from "./evidence/ways.ts";
-export { formatDuration } from "./finding/duration.ts";
-export { byName, seconds } from "./finding/phrase.ts";
+export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { explainMessageCost, isEmptyRequest } from "./performance/message-cost.ts";
 export {
@@ -15,7 +13,7 @@ export { renderPropagation } from "./performance/render-propagation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export {
-  countsItsCases,
+  headlineIncludesCount,
   plainStory,
   type StepRole,
   type Story,
@@ -23,6 +21,7 @@ export {
   type StoryStep,
 } from "./story.ts";
 export { triage } from "./triage/triage.ts";
+export { compareNodeNames } from "./wording/english.ts";
 export {
   type HistoryValue,
   historyValue,
@@ -32,5 +31,6 @@ export {
   type PhraseOf,
   phrase,
   type Renderer,
-} from "./wording/ids.ts";
+} from "./wording/phrase.ts";
 export { type Overrides, type RenderOptions, render, renderFinding, renderStory } from "./wording/render.ts";
+export { formatDuration, formatTime } from "./wording/time.ts";

@@ -6,7 +6,7 @@
  * Declare these types with `type`: a story is printed as JSON, and TypeScript rejects an `interface` there.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { Phrase } from "./wording/ids.ts";
+import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
 export type Story = {
@@ -95,7 +95,7 @@ export type StoryStep = {
 };
 
 /** A step while its explanation is being built. `condense` renders it as a `StoryStep`. */
-export type Step = Omit<StoryStep, "sentence" | "phrase"> & { readonly sentence: Phrase };
+export type Step = Omit<StoryStep, "sentence" | "phrase"> & { readonly phrase: Phrase };
 
 /** A story without steps: what there is to say of a fault that one sentence or two tell whole. */
 export function plainStory(headline: Phrase, because: readonly Phrase[] = []): Story {
@@ -104,6 +104,6 @@ export function plainStory(headline: Phrase, because: readonly Phrase[] = []): S
 }
 
 /** Whether the headline already says how many cases there are: "15 more values are missing". */
-export function countsItsCases(headline: Phrase): boolean {
-  return headline.id === "more-are-missing";
+export function headlineIncludesCount(headline: Phrase): boolean {
+  return headline.id === "more-values-missing";
 }

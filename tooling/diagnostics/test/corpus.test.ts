@@ -5,9 +5,9 @@ import { itemsOf, Keyword } from "@gossip-glomers/history";
 import { readHistory } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../src/results/diagnose.ts";
-import { tooLong } from "./brevity.ts";
-import { checkListAppend, checkRwRegister } from "./explained.ts";
-import { checkerOf } from "./recorded.ts";
+import { checkListAppend, checkRwRegister } from "./checkers-with-findings.ts";
+import { chooseChecker } from "./choose-checker.ts";
+import { findOverlongStories } from "./story-limits.ts";
 
 describe.each(["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka"])(
   "%s",
@@ -17,12 +17,12 @@ describe.each(["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-coun
       ({ directory, availability }) => {
         const run = runOfHistory(readHistory(directory));
         const options = { maelstromCompat: true, availability };
-        const verdict = judge(run, checkerOf({ workload, options: {} }), options);
+        const verdict = judge(run, chooseChecker({ workload, options: {} }), options);
         const { findings } = diagnose(run, verdict, options);
         const isInvalid = ["workload", "stats"].some((name) => verdict.parts.get(name)?.valid === false);
         if (isInvalid) expect(findings.some(({ severity }) => severity === "error")).toBe(true);
         for (const { summary } of findings) expect(summary).not.toMatch(/undefined|\[object|NaN/);
-        expect(tooLong(findings)).toEqual([]);
+        expect(findOverlongStories(findings)).toEqual([]);
       },
     );
   },
@@ -40,7 +40,7 @@ describe.each([
       for (const kind of itemsOf(result["anomaly-types"] ?? null) ?? [])
         expect(names).toContain(kind instanceof Keyword ? kind.name : "?");
       for (const { summary } of findings) expect(summary).not.toMatch(/undefined|\[object/);
-      expect(tooLong(findings)).toEqual([]);
+      expect(findOverlongStories(findings)).toEqual([]);
     },
   );
 });

@@ -1,11 +1,11 @@
 /** Miniatures of mistakes that were once explained wrongly. */
 import { checkCounter, checkLinearizableByKey, checkSetFull } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
-import { Miniature } from "./miniature.ts";
+import { RunBuilder } from "./run-builder.ts";
 
 /** n0 gets a value every 200 ms, and sends all it has to n1 after every second one. The last is left over. */
-function gossipInBatches(delayMs: number): Miniature {
-  const run = new Miniature();
+function gossipInBatches(delayMs: number): RunBuilder {
+  const run = new RunBuilder();
   const values: number[] = [];
   for (let message = 101; message <= 113; message++) {
     run.reply(run.wait(200).call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
@@ -35,7 +35,7 @@ test("a node that also sends without input is not told to use a real timer", () 
 });
 
 test("a stale read that a cas of the same value confirmed shows that cas", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   let msgId = 0;
   const askStore = (node: string, request: { readonly type: string }, fields = {}) => {
     run.wait(1).send(node, "seq-kv", { ...request, key: "sum", msg_id: ++msgId });
@@ -60,7 +60,7 @@ test("a stale read that a cas of the same value confirmed shows that cas", () =>
 });
 
 test("an acknowledgement with the same numbers is not taken for the forwarded request", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   const write = (value: number) => {
     const call = run.call("n2", { type: "write", key: 0, value }, [0, value]);
     run.send("n2", "n0", { type: "ack", keys: [0], terms: [value] });
@@ -77,5 +77,5 @@ test("an acknowledgement with the same numbers is not taken for the forwarded re
   );
 
   const steps = run.diagnose((history) => checkLinearizableByKey(history))[0]?.story.steps ?? [];
-  expect(steps.findLast(({ phrase }) => phrase.id === "step-passes-on")?.message).toBe(forward);
+  expect(steps.findLast(({ phrase }) => phrase.id === "step-forwards")?.message).toBe(forward);
 });

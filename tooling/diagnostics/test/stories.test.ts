@@ -14,12 +14,12 @@ import { describe, expect, test } from "vitest";
 import type { Finding } from "../src/finding.ts";
 import type { Story } from "../src/story.ts";
 import { renderFinding } from "../src/wording/render.ts";
-import { tooLong } from "./brevity.ts";
-import { judgeRun } from "./explained.ts";
-import { heldFindings } from "./proofs/held.ts";
-import { languageOf } from "./proofs/languages.ts";
-import { checkerOf } from "./recorded.ts";
-import { tell } from "./tell.ts";
+import { judgeAndDiagnose } from "./checkers-with-findings.ts";
+import { chooseChecker } from "./choose-checker.ts";
+import { formatStory } from "./format-story.ts";
+import { chooseDecoder } from "./proofs/value-decoders.ts";
+import { verifyFindings } from "./proofs/verify-findings.ts";
+import { findOverlongStories } from "./story-limits.ts";
 
 const STORIES = join(import.meta.dirname, "stories");
 const stories: Story[] = [];
@@ -27,14 +27,14 @@ const stories: Story[] = [];
 describe.each(readdirSync(STORIES))("%s", (name) => {
   const directory = join(STORIES, name);
   const { header, events } = readTrace(directory);
-  const { findings } = judgeRun(runOfEvents(events), checkerOf(header), {
+  const { findings } = judgeAndDiagnose(runOfEvents(events), chooseChecker(header), {
     availability: null,
     maelstromCompat: false,
   });
   stories.push(...findings.map(({ story }) => story));
 
   test("is told as before", async () => {
-    const told = findings.length === 0 ? "Nothing was found." : findings.map(tell).join("\n\n");
+    const told = findings.length === 0 ? "Nothing was found." : findings.map(formatStory).join("\n\n");
     await expect(`${told}\n`).toMatchFileSnapshot(join(directory, "story.txt"));
   });
 
@@ -47,7 +47,7 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 
   test("claims nothing false", () => {
-    const { problems } = heldFindings(findings, events, languageOf(header.workload, events));
+    const { problems } = verifyFindings(findings, events, chooseDecoder(header.workload, events));
     expect(problems).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 
   test("is told briefly, with one step to look at", () => {
-    expect(tooLong(findings)).toEqual([]);
+    expect(findOverlongStories(findings)).toEqual([]);
     for (const { story } of findings)
       expect(story.steps.filter(({ isGuilty }) => isGuilty).length).toBeLessThanOrEqual(1);
   });

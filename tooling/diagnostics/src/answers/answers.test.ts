@@ -1,18 +1,18 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { keyword, type Operation, type TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { echo, echoOk, runOfTalk, type Said } from "../../test/talk.ts";
+import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
 import { explainAnswers } from "./answers.ts";
 
 describe("beside what histories tell", () => {
-  const unheard: Said = ["n0", "c1", echoOk("1")];
+  const unheard: ScriptedMessage = ["n0", "c1", echoOk("1")];
 
   function kindsOf(
     type: Operation["type"],
     error?: Operation["error"],
-    answer: Said = unheard,
+    answer: ScriptedMessage = unheard,
   ): readonly string[] {
-    const { events } = runOfTalk(["c1", "n0", echo(1)], answer);
+    const { events } = runFromMessages(["c1", "n0", echo(1)], answer);
     const op = { index: 1, time: 5e9, process: 0, f: "echo", value: null, type };
     const ended: TraceEvent = {
       kind: "op",
@@ -31,7 +31,7 @@ describe("beside what histories tell", () => {
   });
 
   test("so does an error that nobody can read", () => {
-    const refusal: Said = ["n0", "c1", { type: "error", in_reply_to: 1, code: "11" }];
+    const refusal: ScriptedMessage = ["n0", "c1", { type: "error", in_reply_to: 1, code: "11" }];
     expect(kindsOf("info", keyword("unknown"), refusal)).toEqual(["unreadable-error "]);
   });
 

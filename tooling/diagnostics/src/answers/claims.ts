@@ -1,49 +1,52 @@
 /** What is claimed of how nodes answer their clients, in any workload, and the words for it. See ../causes/claims.ts. */
-import type { DropReason } from "@gossip-glomers/history";
+import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
-import { HINDRANCES } from "../finding/losses.ts";
-import { a, count, sentence } from "../finding/phrase.ts";
-import { duration } from "../finding/words.ts";
-import type { Renderer } from "../wording/ids.ts";
-import { type Nanoseconds } from "@gossip-glomers/history";
-import { seconds } from "../finding/phrase.ts";
-import { type Phrase } from "../wording/ids.ts";
+import { DROP_CLAUSES } from "../wording/drops.ts";
+import { capitalize, pluralize, withArticle } from "../wording/english.ts";
+import type { Phrase, Renderer } from "../wording/phrase.ts";
+import { formatRoughDuration, formatTime } from "../wording/time.ts";
 
 /** What became of a question: its answer never came, or one of the two was lost. */
 export type Fate = "had no answer" | "was lost" | "was answered in vain";
 
 interface AnsweredSoParams {
-readonly node: string;
-readonly refusal: Phrase;
+  readonly node: string;
+  readonly refusal: Phrase;
 }
 
 export const ANSWER_CLAIMS = {
   // Requests without an answer
-  "left-one-out": (p: { node: string; type: string; client: string }): string => `${p.node} never answered ${a(p.type)} request by ${p.client}, though it answered others.`,
+  "left-one-out": (p: { node: string; type: string; client: string }): string =>
+    `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it answered others.`,
   "never-answered": (p: { node: string }): string => `${p.node} never answered a client.`,
   "answered-init-alone": ({ node, type }: { node: string; type: string }): string =>
     `${node} answered init, but not ${type}.`,
   "stopped-answering": ({ node, times }: { node: string; times: number }): string =>
-    `${node} stopped answering: ${count(times, "request")} had no answer.`,
-  "first-without-an-answer": (p: { type: string; client: string; time: Nanoseconds }): string => `It left ${a(p.type)} by ${p.client} unanswered for ${duration(p.time)}.`,
+    `${node} stopped answering: ${pluralize(times, "request")} had no answer.`,
+  "first-without-an-answer": (p: { type: string; client: string; time: Nanoseconds }): string =>
+    `It left ${withArticle(p.type)} by ${p.client} unanswered for ${formatRoughDuration(p.time)}.`,
   "sent-nothing-after": (p: { node: string }): string => `${p.node} sent nothing at all after that.`,
   "still-told-others": ({ node, times }: { node: string; times: number }): string =>
-    `${node} still sent ${count(times, "message")} to other nodes.`,
+    `${node} still sent ${pluralize(times, "message")} to other nodes.`,
   "wrote-nothing-then": (p: { node: string }): string => `${p.node} wrote nothing to stderr then.`,
 
   // Operations that failed
   "never-succeeded": ({ name, times }: { name: string; times: number }): string =>
-    `No ${name} ever succeeded, of ${count(times, "attempt")}.`,
+    `No ${name} ever succeeded, of ${pluralize(times, "attempt")}.`,
   "too-few-succeeded": ({ times, of, share }: { times: number; of: number; share: number }): string =>
-    `${count(times, "operation")} of ${of} failed, though ${share === 1 ? "every one" : `a share of ${share}`} must succeed.`,
+    `${pluralize(times, "operation")} of ${of} failed, though ${share === 1 ? "every one" : `a share of ${share}`} must succeed.`,
   "first-to-fail": ({ type, node }: { type: string; node?: string }): string =>
-    `The first to fail is ${a(type)}${node === undefined ? "" : ` at ${node}`}.`,
+    `The first to fail is ${withArticle(type)}${node === undefined ? "" : ` at ${node}`}.`,
   /** @param claim.reason how it was lost; null if it was not */
-  "asked-in-vain": (
-    claim: { node: string; other: string; text: string; fate: Fate; reason: DropReason | null },
-  ): string => {
+  "call-unanswered": (claim: {
+    node: string;
+    other: string;
+    text: string;
+    fate: Fate;
+    reason: DropReason | null;
+  }): string => {
     const { node, other, text, fate, reason } = claim;
-    const why = reason === null || reason === "loss" ? "" : HINDRANCES[reason];
+    const why = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
     const end = {
       "had no answer": ", which did not answer in time",
       "was lost": `, but the question was lost${why}`,
@@ -52,41 +55,57 @@ export const ANSWER_CLAIMS = {
     return `${node} had first sent ${text} to ${other}${end}.`;
   },
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
-  "was-paused": (p: { node: string; at: Nanoseconds }): string => `The test had paused ${p.node} at ${seconds(p.at)}.`,
-  "answered-so": (p: AnsweredSoParams, renderer: Renderer): string => `${p.node} ${renderer.phrase(p.refusal)}.`,
+  "was-paused": (p: { node: string; at: Nanoseconds }): string =>
+    `The test had paused ${p.node} at ${formatTime(p.at)}.`,
+  "replied-with-failure": (p: AnsweredSoParams, renderer: Renderer): string =>
+    `${p.node} ${renderer.phrase(p.refusal)}.`,
   "gave-no-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
   "gave-no-answer": (p: { node: string }): string => `${p.node} gave no answer.`,
 
   // Answers that no client took for one
-  "has-another-name": (p: { node: string; text: string }): string => `${p.node} answered init under the name ${p.text}.`,
-  "did-not-swap": (p: { node: string; type: string }): string => `${p.node} answered ${a(p.type)} request without swapping src and dest.`,
-  "sent-it-to-another": (p: { node: string; client: string; to: string }): string => `${p.node} sent ${p.client}'s answer to ${p.to}.`,
-  "answered-nothing": (p: { node: string; type: string }): string => `${p.node} answered ${a(p.type)} request without in_reply_to.`,
-  "answered-a-text": (p: { node: string; type: string; text: string }): string => `${p.node} answered ${a(p.type)} request with in_reply_to as a string, ${p.text}.`,
-  "answered-another": (p: { node: string; type: string; text: string }): string => `${p.node} answered ${a(p.type)} request with the wrong in_reply_to, ${p.text}.`,
+  "has-another-name": (p: { node: string; text: string }): string =>
+    `${p.node} answered init under the name ${p.text}.`,
+  "did-not-swap": (p: { node: string; type: string }): string =>
+    `${p.node} answered ${withArticle(p.type)} request without swapping src and dest.`,
+  "sent-it-to-another": (p: { node: string; client: string; to: string }): string =>
+    `${p.node} sent ${p.client}'s answer to ${p.to}.`,
+  "answered-nothing": (p: { node: string; type: string }): string =>
+    `${p.node} answered ${withArticle(p.type)} request without in_reply_to.`,
+  "answered-a-text": (p: { node: string; type: string; text: string }): string =>
+    `${p.node} answered ${withArticle(p.type)} request with in_reply_to as a string, ${p.text}.`,
+  "answered-another": (p: { node: string; type: string; text: string }): string =>
+    `${p.node} answered ${withArticle(p.type)} request with the wrong in_reply_to, ${p.text}.`,
   "has-msg-id": (p: { number: number }): string => `It must be ${p.number}, the msg_id of the request.`,
   "has-it-itself": (p: { number: number }): string => `${p.number} is the msg_id of the answer itself.`,
 
   // Exceptions and errors
   "client-reported": ({ text }: { node: string; text: string }): string => `${text}.`,
-  "answered-too-late": (p: { node: string; type: string; time: Nanoseconds }): string => `${p.node} did not answer ${a(p.type)} within ${duration(p.time)}.`,
+  "answered-too-late": (p: { node: string; type: string; time: Nanoseconds }): string =>
+    `${p.node} did not answer ${withArticle(p.type)} within ${formatRoughDuration(p.time)}.`,
   "answered-with-an-error": (
     c: { node: string; type: string; error: ErrorReply },
     renderer: Renderer,
   ): string =>
-    `${c.node} answered ${a(c.type)} with ${renderer.phrase({ id: "error-reply", params: c.error })}.`,
+    `${c.node} answered ${withArticle(c.type)} with ${renderer.phrase({ id: "error-reply", params: c.error })}.`,
   "met-an-error": ({ node, type }: { node: string; type: string }): string =>
-    `${sentence(a(type))} at ${node} met an error that this workload does not expect.`,
+    `${capitalize(withArticle(type))} at ${node} met an error that this workload does not expect.`,
   "refused-many-cas": (c: { service: string; node: string; count: number; isMissing: boolean }): string =>
     `Meanwhile ${c.service} refused ${c.count} cas of ${c.node}, as ${c.isMissing ? "there was no such key" : "it did not have what they expected"}.`,
-  "error-without-a-code": (p: { node: string }): string => `${p.node} answered with an error that has no code.`,
-  "code-is-unknown": (p: { node: string; text: string }): string => `${p.node} answered with the error code ${p.text}, which Maelstrom does not know.`,
+  "error-without-a-code": (p: { node: string }): string =>
+    `${p.node} answered with an error that has no code.`,
+  "code-is-unknown": (p: { node: string; text: string }): string =>
+    `${p.node} answered with the error code ${p.text}, which Maelstrom does not know.`,
 
   // Offsets that consumers had committed
-  "listed-stale-commit": (
-    claim: { node: string; key: string; number: number; time: Nanoseconds; listed: number | null },
-  ): string =>
-    `${claim.node} listed ${claim.listed === null ? "no offset" : `offset ${claim.listed}`} for key ${claim.key}, though ${claim.number} was committed ${duration(claim.time)} before.`,
+  "listed-stale-commit": (claim: {
+    node: string;
+    key: string;
+    number: number;
+    time: Nanoseconds;
+    listed: number | null;
+  }): string =>
+    `${claim.node} listed ${claim.listed === null ? "no offset" : `offset ${claim.listed}`} for key ${claim.key}, though ${claim.number} was committed ${formatRoughDuration(claim.time)} before.`,
   "acknowledged-commit": (p: { node: string }): string => `${p.node} had acknowledged that commit.`,
-  "forgot-a-commit": (p: { node: string; number: number; key: string }): string => `${p.node} forgot that offset ${p.number} of key ${p.key} was committed.`,
+  "forgot-a-commit": (p: { node: string; number: number; key: string }): string =>
+    `${p.node} forgot that offset ${p.number} of key ${p.key} was committed.`,
 } as const;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { falseAmongAll } from "../../test/proofs/held.ts";
-import { runOfTalk, type Said } from "../../test/talk.ts";
+import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { tellLostCommits } from "./lost-commits.ts";
 
 type Offsets = { readonly [key: string]: number };
 
 /** A client commits at a node, which acknowledges it. */
-function commits(client: string, node: string, offsets: Offsets): readonly Said[] {
+function commits(client: string, node: string, offsets: Offsets): readonly ScriptedMessage[] {
   return [
     [client, node, { type: "commit_offsets", msg_id: 1, offsets }],
     [node, client, { type: "commit_offsets_ok", in_reply_to: 1 }],
@@ -14,24 +14,24 @@ function commits(client: string, node: string, offsets: Offsets): readonly Said[
 }
 
 /** A client asks for the offsets of key "k", and is told these. */
-function lists(client: string, node: string, offsets: Offsets): readonly Said[] {
+function lists(client: string, node: string, offsets: Offsets): readonly ScriptedMessage[] {
   return [
     [client, node, { type: "list_committed_offsets", msg_id: 2, keys: ["k"] }],
     [node, client, { type: "list_committed_offsets_ok", in_reply_to: 2, offsets }],
   ];
 }
 
-function kinds(...talk: readonly (readonly Said[])[]): readonly string[] {
-  const run = runOfTalk(...talk.flat());
+function kinds(...talk: readonly (readonly ScriptedMessage[])[]): readonly string[] {
+  const run = runFromMessages(...talk.flat());
   const findings = tellLostCommits(run);
-  expect(falseAmongAll(findings, run.events)).toEqual([]);
+  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
   return findings.map(({ kind, node }) => `${kind} ${node}`);
 }
 
 describe("a commit is forgotten", () => {
   test("by a node that acknowledged it and later names no offset", () => {
     const [finding, ...others] = tellLostCommits(
-      runOfTalk(...commits("c1", "n0", { k: 7, other: 1 }), ...lists("c2", "n0", { other: 1 })),
+      runFromMessages(...commits("c1", "n0", { k: 7, other: 1 }), ...lists("c2", "n0", { other: 1 })),
     );
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
@@ -55,7 +55,9 @@ describe("a commit is forgotten", () => {
       lists("c1", node, {}),
     ]);
     expect(kinds(...talk)).toEqual(["lost-commit n0", "lost-commit n1"]);
-    expect(tellLostCommits(runOfTalk(...talk.flat()))[0]?.summary).toContain("There is 1 more finding.");
+    expect(tellLostCommits(runFromMessages(...talk.flat()))[0]?.summary).toContain(
+      "There is 1 more finding.",
+    );
   });
 });
 

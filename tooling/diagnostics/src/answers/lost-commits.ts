@@ -8,13 +8,13 @@
  */
 
 import type { Run } from "@gossip-glomers/checkers";
-import { tell } from "../causes/tell.ts";
-import { condenseByNode } from "../finding/condense.ts";
-import { excerpt } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { exchangesIn } from "../kafka/exchanges.ts";
-import { phrase } from "../wording/ids.ts";
+import { messageStep } from "../steps/steps.ts";
+import { quoteExcerpt } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A warning for each node that forgot commits. */
 export function tellLostCommits(run: Run): readonly Finding[] {
@@ -33,11 +33,11 @@ export function tellLostCommits(run: Run): readonly Finding[] {
   );
   losses.sort((one, other) => one.answer.id - other.answer.id);
   const nodeOf = ({ node }: { readonly node: string }) => node;
-  return condenseByNode(run, "lost-commit", "warning", losses, nodeOf, (loss) => {
+  return buildFindingsByNode(run, "lost-commit", "warning", losses, nodeOf, (loss) => {
     const { key, offset, all, node, answer } = loss;
     const messages = all.map(({ id }) => id);
-    return tell({
-      headline: { kind: "forgot-a-commit", node, number: offset, key: excerpt(key, 1), messages },
+    return buildCase({
+      headline: { kind: "forgot-a-commit", node, number: offset, key: quoteExcerpt(key, 1), messages },
       advice: phrase("advice-consumer-rereads"),
       steps: all.map((one) => messageStep(run, one, one === answer ? { isWrong: true, isGuilty: true } : {})),
       ...{ at: answer.at, node, operations: [], messages },

@@ -1,7 +1,7 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
-import { Miniature } from "../../test/miniature.ts";
-import { falseAmongAll } from "../../test/proofs/held.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 import { explainStaleCommits } from "./stale-commits.ts";
 
 /** Makes the commits in turn, waits, and lets n0 list an offset. */
@@ -10,7 +10,7 @@ function explain(
   waitMs: number,
   listed?: number,
 ) {
-  const run = new Miniature();
+  const run = new RunBuilder();
   for (const [node, offset] of commits) {
     run.reply(run.call(node, { type: "commit_offsets", offsets: { 7: offset } }), {
       type: "commit_offsets_ok",
@@ -22,7 +22,7 @@ function explain(
     offsets: listed === undefined ? {} : { 7: listed },
   });
   const findings = explainStaleCommits(runOfEvents(run.events));
-  expect(falseAmongAll(findings, run.events)).toEqual([]);
+  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
   return findings[0]?.summary;
 }
 

@@ -8,13 +8,13 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { tell } from "../causes/tell.ts";
-import { type Anomaly, condenseByNode } from "../finding/condense.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
-import { messageStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { type Exchange, exchangesIn } from "../kafka/exchanges.ts";
-import { phrase } from "../wording/ids.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A commit should be known everywhere after a slow gossip round plus this many of the longest network delays. */
 const GOSSIP_ROUND_NS: Nanoseconds = 3e9;
@@ -28,14 +28,16 @@ interface StaleListing {
 }
 
 export function explainStaleCommits(run: Run): readonly Finding[] {
-  if (run.drops.size > 0 || faultsIn(run).length > 0) return [];
+  if (run.drops.size > 0 || allFaultSteps(run).length > 0) return [];
   const settlingTime = GOSSIP_ROUND_NS + MAX_HOPS * findLongestDelay(run);
   const stale = [...exchangesIn(run).values()].flatMap((exchanges) =>
     findStaleListings(exchanges, settlingTime),
   );
   stale.sort((a, b) => a.listing.answer.id - b.listing.answer.id);
   const nodeOf = ({ listing }: StaleListing) => listing.node;
-  return condenseByNode(run, "stale-commit", "warning", stale, nodeOf, (found) => explainListing(run, found));
+  return buildFindingsByNode(run, "stale-commit", "warning", stale, nodeOf, (found) =>
+    explainListing(run, found),
+  );
 }
 
 function findLongestDelay(run: Run): Nanoseconds {
@@ -78,13 +80,13 @@ function isCompleted(exchange: Exchange): exchange is Completed {
   return exchange.answer !== undefined;
 }
 
-function explainListing(run: Run, { listing, commit }: StaleListing): Anomaly {
+function explainListing(run: Run, { listing, commit }: StaleListing): FindingCase {
   const { node, key, answer } = listing;
   const shown = [commit.request, commit.answer, listing.request];
   const messages = [...shown, answer].map(({ id }) => id);
   const time = listing.request.at - commit.answer.at;
   const number = commit.offset ?? 0;
-  return tell({
+  return buildCase({
     headline: { kind: "listed-stale-commit", node, key, listed: listing.offset, number, time, messages },
     claims: [{ kind: "acknowledged-commit", node: commit.node, messages }],
     advice: [

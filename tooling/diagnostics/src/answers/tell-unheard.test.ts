@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { falseAmongAll } from "../../test/proofs/held.ts";
-import { echo, echoOk, runOfTalk, type Said } from "../../test/talk.ts";
-import { tell } from "../../test/tell.ts";
+import { formatStory } from "../../test/format-story.ts";
+import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { tellUnheard } from "./unheard-answers.ts";
 
 /** What is said of one answer to a client's request. */
-function said(...answer: Said): readonly string[] {
-  const run = runOfTalk(["c1", "n0", echo(1)], answer);
+function said(...answer: ScriptedMessage): readonly string[] {
+  const run = runFromMessages(["c1", "n0", echo(1)], answer);
   const findings = tellUnheard(run);
-  expect(falseAmongAll(findings, run.events)).toEqual([]);
-  return findings.map(tell);
+  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
+  return findings.map(formatStory);
 }
 
 test("an answer whose in_reply_to is a string", () => {
@@ -25,7 +25,7 @@ test("an answer that names its own number", () => {
   expect(said("n0", "c1", { ...echoOk(4), msg_id: 4 })[0]).toContain("4 is the msg_id of the answer itself.");
 });
 
-test.each<[what: string, answer: Said, headline: string]>([
+test.each<[what: string, answer: ScriptedMessage, headline: string]>([
   ["another number", ["n0", "c1", echoOk(7)], "n0 answered an echo request with the wrong in_reply_to, 7."],
   ["no number", ["n0", "c1", { type: "echo_ok" }], "n0 answered an echo request without in_reply_to."],
   ["another receiver", ["n0", "n0", echoOk(1)], "n0 sent c1's answer to n0."],
@@ -43,7 +43,7 @@ test("each node is told once, with how often it did so and the messages", () => 
     ["c1", "n0", echo(i + 1)] as const,
     ["n0", "c1", { type: "echo_ok" }] as const,
   ]).flat();
-  const findings = tellUnheard(runOfTalk(...talk, ["c2", "n1", echo(1)], ["n1", "c2", echoOk(null)]));
+  const findings = tellUnheard(runFromMessages(...talk, ["c2", "n1", echo(1)], ["n1", "c2", echoOk(null)]));
   expect(findings).toMatchObject([
     { kind: "unheard-answer", severity: "warning", node: "n0", at: 1_000_000, story: { count: 7 } },
     { node: "n1", messages: [14, 15], story: { count: 1 } },

@@ -1,11 +1,11 @@
 import { readExactJson, type SendEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { echo, echoOk, runOfTalk, type Said } from "../../test/talk.ts";
+import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
 import { unheardAnswers } from "./unheard-answers.ts";
 
 /** Ids of requests and of the answers to them that were not heard. */
-function unheard(...talk: readonly Said[]): readonly (readonly [number, number])[] {
-  return unheardAnswers(runOfTalk(...talk)).map(({ request, answer }) => [request.id, answer.id]);
+function unheard(...talk: readonly ScriptedMessage[]): readonly (readonly [number, number])[] {
+  return unheardAnswers(runFromMessages(...talk)).map(({ request, answer }) => [request.id, answer.id]);
 }
 
 describe("an answer is not heard", () => {
@@ -24,7 +24,7 @@ describe("an answer is not heard", () => {
   });
 
   test("that names a request which has had its answer", () => {
-    const first: Said[] = [
+    const first: ScriptedMessage[] = [
       ["c1", "n0", echo(1)],
       ["n0", "c1", echoOk(1)],
     ];
@@ -42,7 +42,7 @@ describe("an answer is not heard", () => {
 
 describe("nothing is said", () => {
   test("of an answer that comes when its client has left, while another waits with the same number", () => {
-    const late: Said[] = [
+    const late: ScriptedMessage[] = [
       ["c1", "n0", echo(1)],
       ["c1", "n1", echo(2)],
       ["c2", "n0", echo(1)],

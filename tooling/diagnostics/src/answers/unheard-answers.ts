@@ -8,14 +8,14 @@
 
 import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { type ExactJson, isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import { type Told, tell } from "../causes/tell.ts";
 import { Journal } from "../evidence/journal.ts";
-import { condense, condenseByNode } from "../finding/condense.ts";
-import { beginning, quoted } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
+import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildFindings, buildFindingsByNode } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { bodyValue, phrase } from "../wording/ids.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { bodyValue, phrase } from "../wording/phrase.ts";
 
 const DROPPED = phrase("advice-client-drops-reply");
 const OWN_NAME = phrase("advice-name-is-node-id");
@@ -24,7 +24,7 @@ const SWAP = phrase("advice-swap-src-and-dest");
 /** A warning for each node that answered past its clients: Maelstrom does not mind, and waits until the time is up. */
 export function tellUnheard(run: Run): readonly Finding[] {
   const nodeOf = ({ request }: Unheard) => request.dest;
-  return condenseByNode(run, "unheard-answer", "warning", unheardAnswers(run), nodeOf, (unheard) => {
+  return buildFindingsByNode(run, "unheard-answer", "warning", unheardAnswers(run), nodeOf, (unheard) => {
     const { request, answer } = unheard;
     const { src: client, dest: node } = request;
     const { body, src, dest } = answer;
@@ -38,17 +38,20 @@ export function tellUnheard(run: Run): readonly Finding[] {
       inReplyTo: given === undefined ? null : bodyValue(given),
     });
     const { headline, ...why } = whatIsWrong(unheard, given);
-    return tell({
+    return buildCase({
       ...why,
       headline: { ...headline, messages: [request.id, answer.id] },
       steps: [
         messageStep(run, request),
-        { ...messageStep(run, answer), sentence, isWrong: true, isGuilty: true },
+        { ...messageStep(run, answer), phrase: sentence, isWrong: true, isGuilty: true },
       ],
       ...{ at: answer.at, node, messages: [request.id, answer.id] },
       operations: operation === undefined ? [] : [operation.op.index],
       details: [
-        phrase("detail-message", { number: answer.id, text: quoted(printExactJson({ src, dest, body })) }),
+        phrase("detail-message", {
+          number: answer.id,
+          text: truncateLine(printExactJson({ src, dest, body })),
+        }),
       ],
     });
   });
@@ -69,19 +72,19 @@ export function tellWrongNames(run: Run): readonly Finding[] {
     if (answer === undefined || answer.src === init.dest) return [];
     const [node, messages] = [init.dest, [init.id, answer.id]];
     const headline = { kind: "has-another-name", node, text: answer.src, messages } as const;
-    return tell({ headline, advice: OWN_NAME, steps: [], at: answer.at, node, messages });
+    return buildCase({ headline, advice: OWN_NAME, steps: [], at: answer.at, node, messages });
   });
-  return condense(run, "wrong-name", "warning", anomalies);
+  return buildFindings(run, "wrong-name", "warning", anomalies);
 }
 
-function whatIsWrong({ request, msgId, answer }: Unheard, given: unknown): Omit<Told, "steps"> {
+function whatIsWrong({ request, msgId, answer }: Unheard, given: unknown): Omit<ClaimedCase, "steps"> {
   const { src: client, dest: node } = request;
   const named = { node, type: typeOf(request) };
   const wrongWay = (headline: Claim) => ({ headline, advice: [SWAP, DROPPED] });
   if (answer.src !== node) return wrongWay({ kind: "did-not-swap", ...named });
   if (answer.dest !== client) return wrongWay({ kind: "sent-it-to-another", node, client, to: answer.dest });
   const isText = typeof given === "string" && Number(given) === msgId;
-  const text = beginning(JSON.stringify(given) ?? "", 3);
+  const text = firstWords(JSON.stringify(given) ?? "", 3);
   const headline: Claim =
     given === undefined
       ? { kind: "answered-nothing", ...named }
@@ -162,7 +165,7 @@ function isMeantFor(
   const hasEcho = received === null || printExactJson(received) === printExactJson(sent);
   // A reply to a client that had asked is where it belongs, even if it is late or another node was asked.
   const asked = Journal.of(run)
-    .from(dest)
+    .sentBy(dest)
     .findLast((earlier) => earlier.id < message.id && bodyField(earlier, "msg_id") === answered);
   const hadAsked = asked !== undefined && typeOf(asked) !== typeOf(message) && !isRepeated;
   return answered === msgId && isOfType && hasEcho && !hadAsked;

@@ -1,10 +1,10 @@
 import { readExactJson, type SendEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { falseAmongAll } from "../../test/proofs/held.ts";
-import { runOfTalk, type Said } from "../../test/talk.ts";
+import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { tellUnreadableErrors } from "./unreadable-errors.ts";
 
-function answering(body: SendEvent["body"]): Said {
+function answering(body: SendEvent["body"]): ScriptedMessage {
   return ["n0", "c1", body];
 }
 
@@ -15,9 +15,9 @@ function refusal(code: string): SendEvent["body"] {
 
 describe("an error", () => {
   test.each(['"22"', "22.0", "null", '"precondition-failed"'])("with the code %s cannot be read", (code) => {
-    const run = runOfTalk(answering(refusal(code)));
+    const run = runFromMessages(answering(refusal(code)));
     const [finding, ...others] = tellUnreadableErrors(run);
-    expect(falseAmongAll([finding ?? []].flat(), run.events)).toEqual([]);
+    expect(verifyClaimsOf([finding ?? []].flat(), run.events)).toEqual([]);
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
       kind: "unreadable-error",
@@ -31,7 +31,7 @@ describe("an error", () => {
   });
 
   test("with a code that Maelstrom does not know makes the check weaker", () => {
-    const [finding] = tellUnreadableErrors(runOfTalk(answering(refusal("40"))));
+    const [finding] = tellUnreadableErrors(runFromMessages(answering(refusal("40"))));
     expect(finding?.story.headline).toBe(
       "n0 answered with the error code 40, which Maelstrom does not know.",
     );
@@ -40,7 +40,7 @@ describe("an error", () => {
 
   test("without a code cannot either; each node is told once", () => {
     const none = answering({ type: "error", in_reply_to: 1, text: "no" });
-    const [finding, ...others] = tellUnreadableErrors(runOfTalk(none, none, none));
+    const [finding, ...others] = tellUnreadableErrors(runFromMessages(none, none, none));
     expect(others).toEqual([]);
     expect(finding?.story).toMatchObject({
       headline: "n0 answered with an error that has no code.",
@@ -50,14 +50,14 @@ describe("an error", () => {
   });
 
   test.each(["22", "1000", "-1", "100000000000000000000"])("with the code %s can", (code) => {
-    expect(tellUnreadableErrors(runOfTalk(answering(refusal(code))))).toEqual([]);
+    expect(tellUnreadableErrors(runFromMessages(answering(refusal(code))))).toEqual([]);
   });
 
   test("between nodes is their own affair, and so is a field of another answer", () => {
-    const talk: Said[] = [
+    const talk: ScriptedMessage[] = [
       ["n0", "n1", refusal('"22"')],
       ["n0", "c1", { type: "read_ok", code: "22" }],
     ];
-    expect(tellUnreadableErrors(runOfTalk(...talk))).toEqual([]);
+    expect(tellUnreadableErrors(runFromMessages(...talk))).toEqual([]);
   });
 });

@@ -6,13 +6,13 @@
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import { tell } from "../causes/tell.ts";
-import { condenseByNode } from "../finding/condense.ts";
-import { beginning, quoted } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** Maelstrom's codes; those from 1000 on are for everybody's own use. */
 const KNOWN: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
@@ -26,13 +26,15 @@ export function tellUnreadableErrors(run: Run): readonly Finding[] {
     return headline === null ? [] : [{ error, headline }];
   });
   const nodeOf = ({ error }: { readonly error: SendEvent }) => error.src;
-  return condenseByNode(run, "unreadable-error", "warning", unreadable, nodeOf, ({ error, headline }) =>
-    tell({
+  return buildFindingsByNode(run, "unreadable-error", "warning", unreadable, nodeOf, ({ error, headline }) =>
+    buildCase({
       headline: { ...headline, messages: [error.id] },
       advice: phrase("advice-use-known-error-code"),
       steps: [messageStep(run, error, { isWrong: true, isGuilty: true })],
       ...{ at: error.at, node: error.src, operations: [], messages: [error.id] },
-      details: [phrase("detail-message", { number: error.id, text: quoted(printExactJson(error.body)) })],
+      details: [
+        phrase("detail-message", { number: error.id, text: truncateLine(printExactJson(error.body)) }),
+      ],
     }),
   );
 }
@@ -43,5 +45,5 @@ function whatIsWrong(error: SendEvent): Claim | null {
   // Codes are whole numbers, and 11.0 is none.
   const isNumber = typeof code === "number" || typeof code === "bigint";
   if (isNumber && (KNOWN.has(Number(code)) || code < 0 || code >= FIRST_OWN)) return null;
-  return { kind: "code-is-unknown", node, text: beginning(printExactJson(code), 3) };
+  return { kind: "code-is-unknown", node, text: firstWords(printExactJson(code), 3) };
 }

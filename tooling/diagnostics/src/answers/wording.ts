@@ -1,6 +1,6 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { BodyValue } from "../wording/ids.ts";
+import type { BodyValue } from "../wording/phrase.ts";
 
 export const ANSWER_WORDING = {
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
@@ -13,9 +13,7 @@ export const ANSWER_WORDING = {
   "advice-msg-id-overwritten": "Does it set msg_id before it copies the request's msg_id to in_reply_to?",
   "detail-message": (p: { number: number; text: string }): string => `message ${p.number}: ${p.text}`,
   /** `to` is null if the answer went to the client that had asked. */
-  "step-unheard-answer": (
-    p: { node: string; to: string | null; inReplyTo: BodyValue | null },
-  ): string => {
+  "step-unheard-answer": (p: { node: string; to: string | null; inReplyTo: BodyValue | null }): string => {
     const number = p.inReplyTo === null ? "without in_reply_to" : `in_reply_to ${p.inReplyTo.json}`;
     return `${p.node} answers${p.to === null ? "" : ` ${p.to}`}, ${number}`;
   },

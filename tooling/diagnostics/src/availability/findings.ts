@@ -1,9 +1,9 @@
 /** Explains a run in which fewer operations succeeded than `--availability` requires. */
 
 import type { AvailabilityAnalysis, Run } from "@gossip-glomers/checkers";
-import { tell } from "../causes/tell.ts";
-import { condense } from "../finding/condense.ts";
-import { firstFailure } from "../finding/why-failed.ts";
+import { explainFirstFailure } from "../answers/failed-operation.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 
 export function explainAvailability(
@@ -19,7 +19,7 @@ export function explainAvailability(
     of: invoked,
     share: requiredFraction,
   } as const;
-  return condense(run, "unavailable", "error", [
-    tell({ headline, ...(first === undefined ? { steps: [] } : firstFailure(run, first)) }),
+  return buildFindings(run, "unavailable", "error", [
+    buildCase({ headline, ...(first === undefined ? { steps: [] } : explainFirstFailure(run, first)) }),
   ]);
 }

@@ -1,8 +1,8 @@
 import { getOrAdd, type Run } from "@gossip-glomers/checkers";
 import { isClient } from "@gossip-glomers/history";
-import type { Fact } from "../evidence/facts.ts";
 import { Journal } from "../evidence/journal.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
 import { type Box, lossOf } from "./box.ts";
 import { type Explanation, namesOf } from "./missing.ts";
 import type { Terms } from "./rule.ts";
@@ -21,7 +21,7 @@ const ENOUGH = 2;
 const known = new WeakMap<Box, Fit | null>();
 
 /** Undefined if no rule explains which facts came out of the box. */
-export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "link"> | undefined {
+export function whyDropped(run: Run, box: Box, fact: WrittenValue): Omit<Explanation, "link"> | undefined {
   const fit = getOrAdd(known, box, () => fitOf(box));
   const entered = box.entered.get(fact)?.message;
   if (!fit || entered === undefined || box.out.has(fact)) return undefined;
@@ -33,16 +33,16 @@ export function whyDropped(run: Run, box: Box, fact: Fact): Omit<Explanation, "l
   const from = isClient(entered.src) ? null : entered.src;
   const messages = [entered, loss?.message].flatMap((message) => message?.id ?? []);
   const journal = Journal.of(run);
-  const death = loss?.kind === "killed" ? journal.timeOf(loss.at) : undefined;
+  const death = loss?.kind === "killed" ? journal.timeAt(loss.at) : undefined;
   const { advice, what, deed } = RULES[rule];
   if ((what ?? deed) === undefined && to !== null)
-    return { claims: [{ kind: "never-told", from: node, to, ...namesOf(fact) }], advice };
+    return { claims: [{ kind: "value-not-sent-to-peer", from: node, to, ...namesOf(fact) }], advice };
   return {
-    claims: [{ kind: "dropped", node, to, rule, terms, from, ...namesOf(fact), messages }],
+    claims: [{ kind: "value-dropped-by-rule", node, to, rule, terms, from, ...namesOf(fact), messages }],
     advice,
     // What was not kept at all went wrong inside, where nobody sees it.
     ...(loss?.message === undefined || loss.message === entered ? {} : { guilty: loss.message.id }),
-    steps: faultsIn(run)
+    steps: allFaultSteps(run)
       .filter((step) => step.node === node && step.at === death)
       .map((step) => ({ ...step, isGuilty: true })),
   };

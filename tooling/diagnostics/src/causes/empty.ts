@@ -3,8 +3,8 @@
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isBetweenNodes, Journal } from "../evidence/journal.ts";
-import { phrase } from "../wording/ids.ts";
-import { type Cause, cause } from "./cause.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** Fewer messages may be empty because there was nothing to tell. */
 const ENOUGH = 3;
@@ -12,8 +12,8 @@ const ENOUGH = 3;
 /** @param after the message after which the node surely had something to tell */
 export function alwaysEmpty(run: Run, node: string, after: SendEvent | undefined): Cause | undefined {
   const journal = Journal.of(run);
-  const since = after === undefined ? Number.POSITIVE_INFINITY : journal.arrived(after);
-  const told = journal.sentBy(node, since, Number.POSITIVE_INFINITY).filter(isBetweenNodes);
+  const since = after === undefined ? Number.POSITIVE_INFINITY : journal.arrivalPosition(after);
+  const told = journal.sentBetween(node, since, Number.POSITIVE_INFINITY).filter(isBetweenNodes);
   for (const first of new Map(told.toReversed().map((one) => [typeOf(one), one])).values()) {
     const type = typeOf(first);
     const alike = [...run.messages.values()].filter((one) => isBetweenNodes(one) && typeOf(one) === type);
@@ -25,7 +25,7 @@ export function alwaysEmpty(run: Run, node: string, after: SendEvent | undefined
     if (name === undefined || alike.length < ENOUGH) continue;
     const text = textIn(first, name);
     return cause(
-      { kind: "empty-field", type, name, text, count: alike.length, messages: [first.id] },
+      { kind: "field-always-empty", type, name, text, count: alike.length, messages: [first.id] },
       text === "{}" ? phrase("advice-send-set-as-list") : undefined,
     );
   }

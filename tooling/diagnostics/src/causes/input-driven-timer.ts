@@ -5,9 +5,9 @@
  */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { isBetweenNodes, type Journal, type Moment } from "../evidence/journal.ts";
-import type { Knowledge } from "../evidence/knowledge.ts";
-import { phrase } from "../wording/ids.ts";
+import { isBetweenNodes, type Journal, type TracePosition } from "../evidence/journal.ts";
+import type { ValueFlow } from "../evidence/value-flow.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Explanation, holdersOf, type Missing } from "./missing.ts";
 
 /** A message that is sent within this time of an arrival may be a reaction to it. */
@@ -20,16 +20,18 @@ const MIN_IDLE_NS: Nanoseconds = 1e9;
 const MIN_MESSAGES = 5;
 
 export function findInputDrivenTimer(missing: Missing): Explanation | undefined {
-  const { knowledge, fact, lacking } = missing;
+  const { flow: knowledge, fact, lacking } = missing;
   const { journal } = knowledge;
   for (const node of holdersOf(missing)) {
-    const receivedAt = knowledge.firstHeardBy(node).get(fact)?.at;
+    const receivedAt = knowledge.firstReceiptsAt(node).get(fact)?.position;
     const idle = receivedAt === undefined ? null : findIdlePeriod(journal, node, receivedAt);
     if (receivedAt === undefined || idle === null) continue;
-    const toLacking = knowledge.toldBy(node).filter(({ message }) => lacking.includes(message.dest));
+    const toLacking = knowledge
+      .transmissionsFrom(node)
+      .filter(({ message }) => lacking.includes(message.dest));
     const to = toLacking[0]?.message.dest;
     // If it sent them anything while it had the value, then the timer did fire.
-    if (to === undefined || toLacking.some(({ at }) => at > receivedAt && at < idle.end)) continue;
+    if (to === undefined || toLacking.some(({ position: at }) => at > receivedAt && at < idle.end)) continue;
     if (!sendsOnlyOnInput(journal, node) || !holdsValuesBack(knowledge, node)) continue;
     const sentence = phrase("step-idle", { node, time: idle.length });
     return {
@@ -40,7 +42,13 @@ export function findInputDrivenTimer(missing: Missing): Explanation | undefined 
       ],
       advice: phrase("advice-use-real-timer"),
       steps: [
-        { role: "silence", sentence, at: journal.timeOf(idle.end) - idle.length, node, isGuilty: true },
+        {
+          role: "silence",
+          phrase: sentence,
+          at: journal.timeAt(idle.end) - idle.length,
+          node,
+          isGuilty: true,
+        },
       ],
     };
   }
@@ -49,17 +57,17 @@ export function findInputDrivenTimer(missing: Missing): Explanation | undefined 
 
 interface IdlePeriod {
   /** The arrival that ended it. */
-  readonly end: Moment;
+  readonly end: TracePosition;
   readonly length: Nanoseconds;
 }
 
 /** Finds the first long time after `since` in which the node neither received nor sent anything. */
-function findIdlePeriod(journal: Journal, node: string, since: Moment): IdlePeriod | null {
+function findIdlePeriod(journal: Journal, node: string, since: TracePosition): IdlePeriod | null {
   let previous = since;
-  for (const { at } of journal.to(node)) {
+  for (const { position: at } of journal.deliveriesTo(node)) {
     if (at <= since) continue;
-    const lastSentAt = journal.sentBy(node, previous, at).at(-1)?.at ?? 0;
-    const length = journal.timeOf(at) - Math.max(journal.timeOf(previous), lastSentAt);
+    const lastSentAt = journal.sentBetween(node, previous, at).at(-1)?.at ?? 0;
+    const length = journal.timeAt(at) - Math.max(journal.timeAt(previous), lastSentAt);
     if (length >= MIN_IDLE_NS) return { end: at, length };
     previous = at;
   }
@@ -67,24 +75,26 @@ function findIdlePeriod(journal: Journal, node: string, since: Moment): IdlePeri
 }
 
 function sendsOnlyOnInput(journal: Journal, node: string): boolean {
-  const sent = journal.from(node).filter(isBetweenNodes);
-  const arrivals = journal.to(node);
-  const followsArrival = (sentAt: Moment) => {
-    const cause = arrivals.findLast(({ at }) => at < sentAt);
-    return cause !== undefined && journal.timeOf(sentAt) - journal.timeOf(cause.at) <= MAX_REACTION_NS;
+  const sent = journal.sentBy(node).filter(isBetweenNodes);
+  const arrivals = journal.deliveriesTo(node);
+  const followsArrival = (sentAt: TracePosition) => {
+    const cause = arrivals.findLast(({ position: at }) => at < sentAt);
+    return cause !== undefined && journal.timeAt(sentAt) - journal.timeAt(cause.position) <= MAX_REACTION_NS;
   };
-  return sent.length >= MIN_MESSAGES && sent.every((message) => followsArrival(journal.sent(message)));
+  return (
+    sent.length >= MIN_MESSAGES && sent.every((message) => followsArrival(journal.sendPosition(message)))
+  );
 }
 
 /** A node that forwards each value at once also sends only on input, but has no timer to get wrong. */
-function holdsValuesBack(knowledge: Knowledge, node: string): boolean {
+function holdsValuesBack(knowledge: ValueFlow, node: string): boolean {
   const { journal } = knowledge;
-  const firstHeard = knowledge.firstHeardBy(node);
+  const firstHeard = knowledge.firstReceiptsAt(node);
   const forwarded = new Set<unknown>();
-  for (const { message, facts } of knowledge.toldBy(node)) {
+  for (const { message, values: facts } of knowledge.transmissionsFrom(node)) {
     for (const fact of facts) {
-      const receivedAt = forwarded.has(fact) ? undefined : firstHeard.get(fact)?.at;
-      if (receivedAt !== undefined && message.at - journal.timeOf(receivedAt) > MAX_REACTION_NS) return true;
+      const receivedAt = forwarded.has(fact) ? undefined : firstHeard.get(fact)?.position;
+      if (receivedAt !== undefined && message.at - journal.timeAt(receivedAt) > MAX_REACTION_NS) return true;
       forwarded.add(fact);
     }
   }

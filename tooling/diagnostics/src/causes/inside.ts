@@ -2,12 +2,12 @@
 
 import { getOrAdd, perRun } from "@gossip-glomers/checkers";
 import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import type { Fact } from "../evidence/facts.ts";
-import type { Moment } from "../evidence/journal.ts";
-import { phrase } from "../wording/ids.ts";
+import type { TracePosition } from "../evidence/journal.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Box, shownBox } from "./box.ts";
-import { type Cause, cause } from "./cause.ts";
-import type { Claim } from "./claims.ts";
 import { whyDropped } from "./dropped.ts";
 import { triesIn } from "./lost.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
@@ -18,13 +18,13 @@ const boxesOf = perRun((): Map<string, Box> => new Map());
 
 /** Undefined if none of the nodes that lack the fact is known to have had it. */
 export function whyInside(missing: Missing): Explanation | undefined {
-  const { knowledge, fact, origin, request, arrivals, lacking, answers, shownAt, spreadOf } = missing;
+  const { flow: knowledge, fact, origin, request, arrivals, lacking, answers, shownAt, spreadOf } = missing;
   /** When a node came to know it. */
-  const timeAt = (node: string): Moment => {
+  const timeAt = (node: string): TracePosition => {
     const message = node === origin ? request : arrivals.get(node);
-    return message === undefined || (!spreadOf(fact).isSure && node !== origin)
+    return message === undefined || (!spreadOf(fact).isCertain && node !== origin)
       ? Number.POSITIVE_INFINITY
-      : knowledge.journal.arrived(message);
+      : knowledge.journal.arrivalPosition(message);
   };
   const isBefore = (node: string): boolean => {
     const [first, last] = [timeAt(node), answers.get(node)?.at(-1)];
@@ -42,23 +42,25 @@ export function whyInside(missing: Missing): Explanation | undefined {
     shownBox(knowledge, node, answers.get(node) ?? []),
   );
   const dropped = whyDropped(knowledge.run, box, fact) ?? whyReplaced(missing, node);
-  const [first, shown] = [knowledge.firstHeardBy(node).get(fact)?.message, shownAt(node)];
+  const [first, shown] = [knowledge.firstReceiptsAt(node).get(fact)?.message, shownAt(node)];
   // Who shows only what comes back from others had to tell it them, and may have done so in vain.
-  const isPassedOn = dropped?.claims.some(({ kind }) => kind === "replaced") ?? shown === undefined;
+  const isPassedOn =
+    dropped?.claims.some(({ kind }) => kind === "value-replaced-by-list") ?? shown === undefined;
   if (isPassedOn && node === origin && triesIn(missing, fact).length > 0) return undefined;
   if (dropped !== undefined) return { link, ...dropped };
   const messages = first === undefined ? [] : [first.id];
   const from = first === undefined || isClient(first.src) ? null : first.src;
   const claim: Claim =
     shown === undefined
-      ? { kind: "not-shown", node, from, ...namesOf(fact), messages }
-      : { kind: "shown-before", node, ...namesOf(fact), at: shown };
+      ? { kind: "value-not-in-next-read", node, from, ...namesOf(fact), messages }
+      : { kind: "value-read-then-lost", node, ...namesOf(fact), at: shown };
   const { journal } = knowledge;
   const isAhead = (one: SendEvent) =>
-    one.id > (first?.id ?? 0) && journal.arrived(one) < timeAt(node) && knowledge.isTelling(one);
-  const ahead = from === null || shown !== undefined ? undefined : journal.between(from, node).find(isAhead);
+    one.id > (first?.id ?? 0) && journal.arrivalPosition(one) < timeAt(node) && knowledge.hasCarrierType(one);
+  const ahead =
+    from === null || shown !== undefined ? undefined : journal.sentOnLink(from, node).find(isAhead);
   if (from !== null && ahead !== undefined) {
-    const order: Claim = { kind: "overtaken-on-its-way", from, messages: [...messages, ahead.id] };
+    const order: Claim = { kind: "message-overtaken", from, messages: [...messages, ahead.id] };
     return { link, claims: [claim, order], advice: phrase("advice-drops-out-of-order") };
   }
   const pattern = endOfRange(first, fact) ?? patternAt(missing, node);
@@ -66,7 +68,7 @@ export function whyInside(missing: Missing): Explanation | undefined {
 }
 
 /** A value that came as the last of a range: 35 in `[[26,31],[34,35]]`. */
-function endOfRange(message: SendEvent | undefined, { value }: Fact): Cause | undefined {
+function endOfRange(message: SendEvent | undefined, { value }: WrittenValue): Cause | undefined {
   const pairs = printExactJson(message?.body ?? null).match(/\[\d+,\d+\]/g) ?? [];
   const ends = pairs.flatMap((pair) => pair.slice(1, -1).split(",").map(Number));
   const range = pairs.find((pair) => pair.endsWith(`,${value}]`));
@@ -79,25 +81,27 @@ const ENOUGH = 3;
 const SIGN_BIT = phrase("advice-sign-bit");
 
 /** What the values in a node's last read, or those that it lacks, have in common. No message needs to be understood for that. */
-export function patternAt({ knowledge, answers, all }: Missing, node: string): Cause | undefined {
+export function patternAt({ flow: knowledge, answers, all }: Missing, node: string): Cause | undefined {
   const shown = answers.get(node)?.at(-1)?.facts ?? new Set();
   const given = new Set(
-    knowledge.journal.to(node).flatMap(({ message }) => knowledge.facts.inRequest(message.id)),
+    knowledge.journal
+      .deliveriesTo(node)
+      .flatMap(({ message }) => knowledge.writtenValues.inRequest(message.id)),
   );
-  const values = knowledge.facts.all.flatMap((fact) => (shown.has(fact) ? [] : fact.value));
+  const values = knowledge.writtenValues.all.flatMap((fact) => (shown.has(fact) ? [] : fact.value));
   const isEnough = values.length >= ENOUGH && shown.size * values.length >= ENOUGH * ENOUGH;
   if (isEnough && knowledge.nodes.length > 1 && [...shown].every((fact) => given.has(fact)))
-    return cause({ kind: "only-its-own", node }, phrase("advice-keeps-received-values"));
+    return cause({ kind: "reads-only-own-values", node }, phrase("advice-keeps-received-values"));
   if (all.every(({ value }) => value % 32 === 31)) return { claims: [], advice: SIGN_BIT };
   const [earlier, number] = [Math.min(...values), Math.max(...values)];
   // A node may keep what its own clients gave it, and lose only what it hears.
-  const isOutside = (fact: Fact) => given.has(fact) || fact.value < earlier || fact.value > number;
+  const isOutside = (fact: WrittenValue) => given.has(fact) || fact.value < earlier || fact.value > number;
   const isRange = [...shown].every(isOutside) && [...shown].some(({ value }) => value < earlier - ENOUGH);
   const isEnd = [...shown].every((fact) => given.has(fact) || fact.value < earlier);
   if (!isRange || (values.length < ENOUGH && !(isEnd && all.some((fact) => given.has(fact)))))
     return undefined;
   return cause(
-    { kind: "lacks-a-range", node, earlier, number },
+    { kind: "read-lacks-range", node, earlier, number },
     isEnd ? phrase("advice-size-limit") : phrase("advice-index-wraps"),
   );
 }

@@ -5,23 +5,23 @@
 
 import { getOrAdd, groupBy, typeOf } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
-import type { Fact } from "../evidence/facts.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
-import type { Knowledge } from "../evidence/knowledge.ts";
-import { phrase } from "../wording/ids.ts";
-import type { Claim } from "./claims.ts";
+import type { ValueFlow } from "../evidence/value-flow.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
-import { stepFor } from "./story.ts";
+import { carrierStep } from "./missing-value-steps.ts";
 
 /** All messages by which one node told another one of a fact, none of which arrived. */
 interface Tries {
-  readonly fact: Fact;
+  readonly fact: WrittenValue;
   readonly messages: readonly SendEvent[];
   readonly last: SendEvent;
 }
 
 /** Of each two nodes, if nobody brought the fact to the second; the first tries first. */
-export function triesIn({ knowledge: { run }, spreadOf }: Missing, fact: Fact): readonly Tries[] {
+export function triesIn({ flow: { run }, spreadOf }: Missing, fact: WrittenValue): readonly Tries[] {
   const byLink = groupBy(spreadOf(fact).messages, ({ src, dest }) => `${src} ${dest}`);
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
   const reached = new Set([...byLink.values()].flat().flatMap((one) => (isLost(one) ? [] : one.dest)));
@@ -34,8 +34,8 @@ export function triesIn({ knowledge: { run }, spreadOf }: Missing, fact: Fact): 
 const MOST_OTHERS = 3;
 
 export function whyLost(missing: Missing): Explanation | undefined {
-  const { knowledge, fact, lacking, spreadOf } = missing;
-  const { isSure, isAllTold } = spreadOf(fact);
+  const { flow: knowledge, fact, lacking, spreadOf } = missing;
+  const { isCertain: isSure, isCompleteFor: isAllTold } = spreadOf(fact);
   const [tries, ...others] = triesIn(missing, fact).filter(({ last: { dest } }) => lacking.includes(dest));
   if (tries === undefined) return undefined;
   const { messages, last } = tries;
@@ -46,15 +46,16 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const habit = isAll ? getOrAdd(habits, missing.all, () => habitIn(missing)) : null;
   const answer = habit === "stops at any answer" ? answerFromAnother(knowledge, tries) : undefined;
   const told = { from, to, ...namesOf(fact), isSure, times, reason };
-  const later = knowledge.journal.from(from).filter((one) => one.id > last.id && isBetweenNodes(one));
+  const later = knowledge.journal.sentBy(from).filter((one) => one.id > last.id && isBetweenNodes(one));
   const isCutOff = isAll && later.length >= MOST_COMPARED && later.every(({ dest }) => dest !== to);
   const isOver = isAll && answer === undefined && !isCutOff;
   const ends = messages.filter((one) => one === messages[0] || one === last);
-  const vain: Claim = { kind: "told-in-vain", ...told, isOver, messages: ends.map(({ id }) => id) };
+  const vain: Claim = { kind: "value-messages-lost", ...told, isOver, messages: ends.map(({ id }) => id) };
   const after = answer && { by: answer.src, text: typeOf(answer), messages: [answer.id] };
   const claims: Claim[] = [vain];
-  if (after !== undefined) claims.push({ kind: "then-answered", ...after, from, to, ...namesOf(fact) });
-  else if (isCutOff) claims.push({ kind: "then-silent", from, to, messages: [last.id] });
+  if (after !== undefined)
+    claims.push({ kind: "stopped-sending-after-ack", ...after, from, to, ...namesOf(fact) });
+  else if (isCutOff) claims.push({ kind: "stopped-sending-to-peer", from, to, messages: [last.id] });
   const hasSync = later.some((one) => typeOf(one) !== typeOf(last) && !knowledge.journal.requestOf(one));
   const advice =
     answer !== undefined
@@ -72,7 +73,7 @@ export function whyLost(missing: Missing): Explanation | undefined {
     advice,
     guilty: answer?.id ?? last.id,
     // What was lost on the way to other nodes.
-    steps: others.slice(0, MOST_OTHERS).map((one) => stepFor(missing, one.last)),
+    steps: others.slice(0, MOST_OTHERS).map((one) => carrierStep(missing, one.last)),
   };
 }
 
@@ -82,32 +83,34 @@ const ENOUGH = 3;
 
 type Habit = "stops at any answer" | "gives up" | null;
 
-const habits = new WeakMap<readonly Fact[], Habit>();
+const habits = new WeakMap<readonly WrittenValue[], Habit>();
 
 /** What ended the tries, if it was the same for all facts. */
 function habitIn(missing: Missing): Habit {
-  const { knowledge, all } = missing;
+  const { flow: knowledge, all } = missing;
   const vain = all.slice(0, MOST_COMPARED).flatMap((fact) => triesIn(missing, fact));
   const [times = 0, ...others] = vain.map(({ messages }) => messages.length);
   const doesRepeat = knowledge.nodes.some((node) =>
-    knowledge.toldBy(node).some(({ facts, news }) => facts.length > 0 && news.length === 0),
+    knowledge
+      .transmissionsFrom(node)
+      .some(({ values: facts, newValues: news }) => facts.length > 0 && news.length === 0),
   );
   if (doesRepeat && vain.every((one) => answerFromAnother(knowledge, one))) return "stops at any answer";
   return times > 1 && vain.length >= ENOUGH && others.every((other) => other === times) ? "gives up" : null;
 }
 
 /** The first acknowledgement of the fact by another node, if it came after the last try: before that it ended nothing. */
-function answerFromAnother(knowledge: Knowledge, { fact, messages, last }: Tries): SendEvent | undefined {
+function answerFromAnother(knowledge: ValueFlow, { fact, messages, last }: Tries): SendEvent | undefined {
   const { journal } = knowledge;
-  const since = journal.sent(messages[0] ?? last);
+  const since = journal.sendPosition(messages[0] ?? last);
   const first = knowledge
-    .heardBy(last.src)
+    .receiptsAt(last.src)
     .find(
-      ({ message, at }) =>
+      ({ message, position: at }) =>
         at > since &&
         message.src !== last.dest &&
         typeOf(message) !== typeOf(last) &&
-        knowledge.namedIn(journal.requestOf(message) ?? message).includes(fact),
+        knowledge.mentionedIn(journal.requestOf(message) ?? message).includes(fact),
     );
-  return first === undefined || first.at <= journal.sent(last) ? undefined : first.message;
+  return first === undefined || first.position <= journal.sendPosition(last) ? undefined : first.message;
 }

@@ -1,16 +1,16 @@
 /** A fact that clients should have been shown, and what an explanation of that is made of. */
 import type { Nanoseconds, Operation, SendEvent } from "@gossip-glomers/history";
-import type { Fact } from "../evidence/facts.ts";
-import type { Moment } from "../evidence/journal.ts";
-import type { Knowledge, Spread } from "../evidence/knowledge.ts";
+import type { TracePosition } from "../evidence/journal.ts";
+import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Step } from "../story.ts";
 import type { Answer } from "./box.ts";
-import type { Cause } from "./cause.ts";
 
 /** A verdict's checker hands over this contradiction: a fact, and the answers that should have had it. */
 export interface Missing {
-  readonly knowledge: Knowledge;
-  readonly fact: Fact;
+  readonly flow: ValueFlow;
+  readonly fact: WrittenValue;
   /** The node that a client gave it to, and the request. */
   readonly origin: string;
   readonly request: SendEvent | undefined;
@@ -21,10 +21,10 @@ export interface Missing {
   /** When an answer of a node had it last, if one ever had. */
   readonly shownAt: (node: string) => Nanoseconds | undefined;
   /** The first answer of a node that lacks the fact though the node had it at a moment. */
-  readonly answerWithout: (node: string, since: Moment) => Operation | undefined;
+  readonly answerWithout: (node: string, since: TracePosition) => Operation | undefined;
   /** All facts that are missing somewhere, and the messages that told them. */
-  readonly all: readonly Fact[];
-  readonly spreadOf: (fact: Fact) => Spread;
+  readonly all: readonly WrittenValue[];
+  readonly spreadOf: (fact: WrittenValue) => Spread;
   /** The message that first brought the fact to each node that was told in time. */
   readonly arrivals: ReadonlyMap<string, SendEvent>;
 }
@@ -48,6 +48,6 @@ export function holdersOf({ origin, arrivals }: Pick<Missing, "origin" | "arriva
 }
 
 /** A fact as claims name it. */
-export function namesOf({ value, key }: Fact): Pick<Fact, "value" | "key"> {
+export function namesOf({ value, key }: WrittenValue): Pick<WrittenValue, "value" | "key"> {
   return key === undefined ? { value } : { value, key };
 }

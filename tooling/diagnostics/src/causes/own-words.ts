@@ -5,7 +5,7 @@
 
 import { countBefore, getOrAdd, groupBy, perRun, typeOf } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
-import type { Telling } from "../evidence/knowledge.ts";
+import type { Transmission } from "../evidence/value-flow.ts";
 import { type Answer, answerWith } from "./box.ts";
 import type { Missing } from "./missing.ts";
 
@@ -19,12 +19,12 @@ const wordsOf = perRun((): Map<string, readonly Word[]> => new Map());
 
 /** In order. */
 export function ownWords(missing: Missing, node: string): readonly Word[] {
-  const { knowledge, answers } = missing;
+  const { flow: knowledge, answers } = missing;
   return getOrAdd(wordsOf(knowledge.run), node, () => {
-    const byType = groupBy(knowledge.toldBy(node), ({ message }) => typeOf(message));
+    const byType = groupBy(knowledge.transmissionsFrom(node), ({ message }) => typeOf(message));
     const lists = [...byType.values()].filter((messages) => areWhole(missing, node, messages)).flat();
     const told = lists.map(
-      ({ message, at, facts }): Word =>
+      ({ message, position: at, values: facts }): Word =>
         Object.assign(
           answerWith(() => facts, at, at),
           { message },
@@ -42,18 +42,22 @@ const ENOUGH = 3;
 export const AT_ONCE = 2e7;
 
 /** Whether a node sends all that it has in these messages: no answer has more than the last of them, but for what came since. */
-function areWhole({ knowledge, answers }: Missing, node: string, messages: readonly Telling[]): boolean {
+function areWhole(
+  { flow: knowledge, answers }: Missing,
+  node: string,
+  messages: readonly Transmission[],
+): boolean {
   const { journal } = knowledge;
-  const heard = knowledge.heardBy(node);
+  const heard = knowledge.receiptsAt(node);
   const compared = (answers.get(node) ?? []).slice(-MOST_COMPARED).flatMap((answer) => {
-    const last = messages[countBefore(messages, ({ at }) => at, answer.asked) - 1];
+    const last = messages[countBefore(messages, ({ position: at }) => at, answer.asked) - 1];
     if (last === undefined || answer.facts.size === 0) return [];
-    const since = journal.momentAt(journal.timeOf(last.at) - AT_ONCE);
+    const since = journal.positionAt(journal.timeAt(last.position) - AT_ONCE);
     const came = heard.slice(
-      countBefore(heard, ({ at }) => at, since),
-      countBefore(heard, ({ at }) => at, answer.at),
+      countBefore(heard, ({ position: at }) => at, since),
+      countBefore(heard, ({ position: at }) => at, answer.at),
     );
-    const known = new Set([last, ...came].flatMap(({ facts }) => facts));
+    const known = new Set([last, ...came].flatMap(({ values: facts }) => facts));
     return [[...answer.facts].every((fact) => known.has(fact))];
   });
   return compared.length >= ENOUGH && compared.every(Boolean);

@@ -6,34 +6,34 @@
 
 import { getOrAdd } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
-import type { Moment } from "../evidence/journal.ts";
-import type { Knowledge } from "../evidence/knowledge.ts";
-import { phrase } from "../wording/ids.ts";
+import type { TracePosition } from "../evidence/journal.ts";
+import type { ValueFlow } from "../evidence/value-flow.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Answer } from "./box.ts";
 import { type Explanation, type Missing, namesOf } from "./missing.ts";
 import { AT_ONCE, ownWords } from "./own-words.ts";
 
 export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "link"> | undefined {
-  const { knowledge, fact } = missing;
+  const { flow: knowledge, fact } = missing;
   const { journal } = knowledge;
   const all = ownWords(missing, node);
-  const first = knowledge.firstHeardBy(node).get(fact);
+  const first = knowledge.firstReceiptsAt(node).get(fact);
   if (first === undefined) return undefined;
-  const since = all.findLast(({ facts }) => facts.has(fact))?.asked ?? first.at;
+  const since = all.findLast(({ facts }) => facts.has(fact))?.asked ?? first.position;
   const word = all.find(({ facts, asked }) => asked > since && !facts.has(fact));
   if (word === undefined) return undefined;
   // The list may have been waiting when the node last sent its own.
   const read = all.findLast(({ facts, message }) => facts.has(fact) && !message)?.at ?? 0;
-  const early = Math.max(first.at, read, journal.momentAt(journal.timeOf(since) - AT_ONCE));
+  const early = Math.max(first.position, read, journal.positionAt(journal.timeAt(since) - AT_ONCE));
   const list = listBehind(knowledge, node, word, since) ?? listBehind(knowledge, node, word, early);
   if (list === undefined || !getOrAdd(habits, knowledge, () => isHabit(missing))) return undefined;
   const { id, src } = first.message;
   const brought = { from: isClient(src) ? null : src, node, ...namesOf(fact) };
-  const hasMore = word.facts.size > knowledge.toldIn(list).length;
+  const hasMore = word.facts.size > knowledge.carriedBy(list).length;
   const isRead = word.message === undefined;
   const messages = [id, list.id, ...(word.message === undefined ? [] : [word.message.id])];
   return {
-    claims: [{ kind: "replaced", ...brought, by: list.src, hasMore, isRead, messages }],
+    claims: [{ kind: "value-replaced-by-list", ...brought, by: list.src, hasMore, isRead, messages }],
     advice: phrase("advice-merge-lists"),
     guilty: list.id,
   };
@@ -41,17 +41,17 @@ export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "
 
 /** The message of another node that an answer repeats, or a message. */
 function listBehind(
-  knowledge: Knowledge,
+  knowledge: ValueFlow,
   node: string,
   answer: Answer,
-  since: Moment,
+  since: TracePosition,
 ): SendEvent | undefined {
-  const heard = knowledge.heardBy(node).filter(({ at }) => at > since && at < answer.at);
+  const heard = knowledge.receiptsAt(node).filter(({ position: at }) => at > since && at < answer.at);
   // What came after the first one no longer changed anything.
-  return heard.find(({ message, facts }, place) => {
-    if (isClient(message.src) || !knowledge.isTelling(message)) return false;
+  return heard.find(({ message, values: facts }, place) => {
+    if (isClient(message.src) || !knowledge.hasCarrierType(message)) return false;
     if (!facts.every((fact) => answer.facts.has(fact))) return false;
-    const given = heard.slice(place + 1).flatMap((one) => (isClient(one.message.src) ? one.facts : []));
+    const given = heard.slice(place + 1).flatMap((one) => (isClient(one.message.src) ? one.values : []));
     const left = new Set([...facts, ...given]);
     return [...answer.facts].every((fact) => left.has(fact));
   })?.message;
@@ -60,16 +60,18 @@ function listBehind(
 /** A short answer, or a single one, may be the same as a list by chance. */
 const ENOUGH = 3;
 
-const habits = new WeakMap<Knowledge, boolean>();
+const habits = new WeakMap<ValueFlow, boolean>();
 
 /** Whether answers are often the same as a list, though the node had said or knew more. */
-function isHabit({ knowledge, answers }: Missing): boolean {
+function isHabit({ flow: knowledge, answers }: Missing): boolean {
   const alike = [...answers].flatMap(([node, all]) =>
     all.filter((answer, place) => {
       const { facts, asked: since } = all[place - 1] ?? { facts: [], asked: 0 };
-      const told = knowledge.toldBy(node).filter(({ at }) => at > since && at < answer.asked);
-      const said = [...facts, ...told.flatMap((one) => one.facts)];
-      const heard = [...knowledge.firstHeardBy(node)].flatMap(([fact, { at }]) =>
+      const told = knowledge
+        .transmissionsFrom(node)
+        .filter(({ position: at }) => at > since && at < answer.asked);
+      const said = [...facts, ...told.flatMap((one) => one.values)];
+      const heard = [...knowledge.firstReceiptsAt(node)].flatMap(([fact, { position: at }]) =>
         at < answer.asked && answer.facts.size >= ENOUGH ? fact : [],
       );
       const hasLost = [...said, ...heard].some((fact) => !answer.facts.has(fact));

@@ -1,6 +1,6 @@
 /** What a rule is: a mistake as a small model of a faulty node, with its words. The table of them is rules.ts. */
-import type { Fact } from "../evidence/facts.ts";
-import type { Phrase } from "../wording/ids.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import type { Phrase } from "../wording/phrase.ts";
 import type { Box, BoxEvent, Model } from "./box.ts";
 
 /** What a rule may be about: one type of message, or a time. */
@@ -28,4 +28,4 @@ export interface Rule {
 }
 
 /** A model that keeps some of the facts in each message. */
-export const keeping = (keep: (event: BoxEvent) => readonly Fact[]) => (): Model => keep;
+export const keeping = (keep: (event: BoxEvent) => readonly WrittenValue[]) => (): Model => keep;

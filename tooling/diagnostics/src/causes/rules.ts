@@ -4,8 +4,8 @@
  */
 
 import { typeOf } from "@gossip-glomers/checkers";
-import type { Fact } from "../evidence/facts.ts";
-import { phrase } from "../wording/ids.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Box } from "./box.ts";
 import { keeping, type Rule, type Terms } from "./rule.ts";
 
@@ -20,7 +20,7 @@ export type RuleName =
 /** Among those that fit equally well the first is told. */
 export const RULES: { readonly [name in RuleName]: Rule } = {
   "all but 0": {
-    model: keeping(({ facts }) => facts.filter(({ value }) => value !== 0)),
+    model: keeping(({ values: facts }) => facts.filter(({ value }) => value !== 0)),
     what: (_, to) => (to === null ? "every value it got except 0" : "only values other than 0"),
     advice: phrase("advice-zero-is-falsy"),
     isOfValues: true,
@@ -28,7 +28,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
   },
 
   "only from clients": {
-    model: keeping(({ facts, isOwn }) => (isOwn ? facts : [])),
+    model: keeping(({ values: facts, isOwn }) => (isOwn ? facts : [])),
     what: () => "only what its own clients gave it",
     advice: phrase("advice-ignores-values-from-peers"),
     cases: 1,
@@ -38,7 +38,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     terms: ({ to }) => (to === null ? [{}] : []),
     model:
       () =>
-      ({ facts, isOwn }, have) =>
+      ({ values: facts, isOwn }, have) =>
         isOwn || facts.length > have.size ? facts : [],
     what: () => "nothing from a list that is no longer than its own",
     advice: phrase("advice-always-merge"),
@@ -50,9 +50,9 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     terms: (box) =>
       box.to === null ? [] : [{}, ...answersIn(box)].flatMap((one) => [one, { ...one, isGreatest: true }]),
     model: ({ type, isGreatest }, { to }) => {
-      let [all, told]: [readonly Fact[], readonly Fact[]] = [[], []];
+      let [all, told]: [readonly WrittenValue[], readonly WrittenValue[]] = [[], []];
       let [place, greatest] = [0, Number.NEGATIVE_INFINITY];
-      return ({ kind, message, facts }, have) => {
+      return ({ kind, message, values: facts }, have) => {
         if (facts.length > 0) all = [...all, ...facts];
         const isConfirmed = kind === "in" && message?.src === to && typeOf(message) === type;
         if (kind === "told") {
@@ -76,7 +76,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     terms: ({ events }) => events.flatMap(({ kind, at }) => (kind === "killed" ? [{ number: at }] : [])),
     model: () => (event, have) => {
       if (event.kind === "killed") have.clear();
-      return event.facts;
+      return event.values;
     },
     what: (_, to) =>
       `${to ? "nothing that was still unsent when" : "only what reached it after"} it was killed`,
@@ -88,7 +88,7 @@ export const RULES: { readonly [name in RuleName]: Rule } = {
     terms: answersIn,
     model:
       ({ type }, { to }) =>
-      ({ message, kind, facts }, have) => {
+      ({ message, kind, values: facts }, have) => {
         if (kind === "in" && message?.src === to && typeOf(message) === type) have.clear();
         return facts;
       },

@@ -1,11 +1,11 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
 import { type ExactJson, type Operation, printExactJson } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
-import { handlingOf } from "../evidence/handling.ts";
+import { findHandling } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Part } from "./claims.ts";
 import { countingsIn } from "./counting.ts";
 import { type Add, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
@@ -24,7 +24,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
   const ofAll = countingsIn(sums, [...finals.keys()]);
   return (read, node, answer) => {
     // Where a leader counts for all, its mistake is theirs.
-    const counter = handlingOf(sums.run, read)?.node ?? node;
+    const counter = findHandling(sums.run, read)?.node ?? node;
     const alike = [counter, ...nodes.filter((one) => one !== counter && finals.get(one) === answer)];
     const isTooHigh = answer > madeBy(sums.adds) && sums.sent.some(({ number }) => number < 0);
     const guess = new Set(finals.values()).size === 1 && isTooHigh ? MAXIMUM : undefined;
@@ -130,17 +130,17 @@ function listsOtherAdds({ adds, items }: Sums, node: string, sum: number): Cause
 /** An add after which nothing came from its node to this one, directly or by others. */
 function neverReached({ run, journal, adds, items }: Sums, to: string): Cause | undefined {
   const reply = items.get(to)?.findLast(({ kind }) => kind === "answer")?.message;
-  const until = reply === undefined ? 0 : journal.sent(reply);
+  const until = reply === undefined ? 0 : journal.sendPosition(reply);
   const messages = [...run.messages.values()]
-    .filter((message) => isBetweenNodes(message) && journal.arrived(message) < until)
-    .sort((one, other) => journal.arrived(one) - journal.arrived(other));
+    .filter((message) => isBetweenNodes(message) && journal.arrivalPosition(message) < until)
+    .sort((one, other) => journal.arrivalPosition(one) - journal.arrivalPosition(other));
   for (const from of items.keys()) {
     const add = adds.findLast(({ node, delta }) => node === from && delta !== 0);
     if (add === undefined) continue;
     const reached = new Map([[from, add.at]]);
     for (const message of messages)
-      if (journal.sent(message) > (reached.get(message.src) ?? until) && !reached.has(message.dest))
-        reached.set(message.dest, journal.arrived(message));
+      if (journal.sendPosition(message) > (reached.get(message.src) ?? until) && !reached.has(message.dest))
+        reached.set(message.dest, journal.arrivalPosition(message));
     if (!reached.has(to))
       return cause(
         { kind: "nothing-came-since", from, to, number: add.delta, messages: [add.request.id] },
@@ -151,9 +151,9 @@ function neverReached({ run, journal, adds, items }: Sums, to: string): Cause | 
 }
 
 export function whyKilled({ run, journal, adds }: Sums, nodes: readonly string[]): Cause | undefined {
-  for (const { role, node = "", at } of faultsIn(run)) {
+  for (const { role, node = "", at } of allFaultSteps(run)) {
     if (role !== "killed" || !nodes.includes(node)) continue;
-    const until = journal.momentAt(at);
+    const until = journal.positionAt(at);
     const own = adds.filter((add) => add.node === node && add.at < until);
     if (own.some(({ delta }) => delta !== 0))
       return cause({ kind: "killed-with-adds", node, at, sum: madeBy(own) }, phrase("advice-persist-sums"));
@@ -165,7 +165,7 @@ export function whyKilled({ run, journal, adds }: Sums, nodes: readonly string[]
 function beyondAll({ adds, items, journal }: Sums, last: number): Cause | undefined {
   const answers = [...items.values()].flat().filter(({ kind }) => kind === "answer");
   for (const { number, about, message, at: asked } of answers.sort((one, other) => one.at - other.at)) {
-    const until = message === undefined ? 0 : journal.sent(message);
+    const until = message === undefined ? 0 : journal.sendPosition(message);
     const before = adds.filter(({ at }) => at < until).map(({ delta }) => delta);
     const sum = sumOf(before.map((delta) => (number > 0 ? Math.max(delta, 0) : Math.min(delta, 0))));
     if (message === undefined || Math.abs(number) <= Math.abs(sum)) continue;

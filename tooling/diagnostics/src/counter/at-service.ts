@@ -7,7 +7,6 @@
 
 import { exchangeOf, isSameDatum } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
 import {
   afterRestart,
   didNotAsk,
@@ -17,37 +16,38 @@ import {
   writtenOver,
 } from "../causes/service.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
-import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import type { Cause } from "../finding/cause.ts";
 import { sumOfSome, whyKilled } from "./among-nodes.ts";
 import { type Sums, sumOf } from "./heard.ts";
 import { keyOf, numberIn, whyMisstored } from "./misstored.ts";
 
-const isNumber = ({ value }: StoreCall): boolean => Number.isInteger(value);
+const isNumber = ({ value }: ServiceCall): boolean => Number.isInteger(value);
 
 /** Undefined if the nodes keep nothing at a service. */
 export function whyAtService(
   sums: Sums,
   isRight: (total: number) => boolean,
 ): ((read: Operation, node: string, answer: number) => Cause) | undefined {
-  const calls = storeCalls(sums.run).filter((call) => !call.isDone || isNumber(call));
+  const calls = listServiceCalls(sums.run).filter((call) => !call.isOk || isNumber(call));
   // What nobody reads is no part of the sum.
   const known = new Set(calls.flatMap((call) => (call.type === "read" && isNumber(call) ? keyOf(call) : [])));
   const all = calls.filter((call) => known.has(keyOf(call)));
-  const arrivedAt = ({ request }: StoreCall) => sums.journal.arrived(request);
+  const arrivedAt = ({ request }: ServiceCall) => sums.journal.arrivalPosition(request);
   const changes = all
-    .filter(({ type, isDone }) => type !== "read" && isDone)
+    .filter(({ type, isOk: isDone }) => type !== "read" && isDone)
     .toSorted((one, other) => arrivedAt(one) - arrivedAt(other));
   // A cas that changes nothing may have run against an old state, so it says nothing about the newest value.
   const updates = changes.filter(({ type, from, value }) => type !== "cas" || !isSameDatum(from, value));
   const newest = [...new Map(updates.map((call) => [keyOf(call), call])).values()];
-  const restart = storeCalls(sums.run).flatMap((call) => afterRestart(sums.run, call) ?? [])[0];
+  const restart = listServiceCalls(sums.run).flatMap((call) => afterRestart(sums.run, call) ?? [])[0];
   if (changes.length === 0 && all.every(({ type }) => type !== "cas")) {
     // Sums that are stored in objects or lists cannot be added up, but how they were read and written still shows.
-    if (storeCalls(sums.run).length === 0 || [...sums.run.messages.values()].some(isBetweenNodes))
+    if (listServiceCalls(sums.run).length === 0 || [...sums.run.messages.values()].some(isBetweenNodes))
       return undefined;
-    const blind = storeCalls(sums.run).find(
-      ({ type, node, previous, seen }) =>
-        type === "write" && previous && previous.node !== node && seen?.previous !== previous,
+    const blind = listServiceCalls(sums.run).find(
+      ({ type, node, previousUpdate: previous, lastRead: seen }) =>
+        type === "write" && previous && previous.node !== node && seen?.previousUpdate !== previous,
     );
     return (read, node, answer) =>
       restart ??
@@ -67,9 +67,9 @@ export function whyAtService(
 function whyMisread(sums: Sums, read: Operation, node: string): Cause | undefined {
   const { run, journal } = sums;
   const since = exchangeOf(run, read.index).request;
-  const from = since === undefined ? 0 : journal.timeOf(journal.arrived(since));
-  const asked = storeCalls(run).filter(
-    (call) => call.node === node && call.heardAt <= read.time && call.request.at >= from,
+  const from = since === undefined ? 0 : journal.timeAt(journal.arrivalPosition(since));
+  const asked = listServiceCalls(run).filter(
+    (call) => call.node === node && call.receivedAt <= read.time && call.request.at >= from,
   );
   return (
     asked.flatMap((call) => explainNoOpCas(call, asked) ?? oldAnswer(call) ?? [])[0] ?? didNotAsk(run, read)

@@ -7,14 +7,14 @@ import {
   type Run,
   totalOf,
 } from "@gossip-glomers/checkers";
-import type { Claim } from "../causes/claims.ts";
-import { stepsOf } from "../causes/steps.ts";
-import { tell } from "../causes/tell.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
-import { messagesOf } from "../finding/phrase.ts";
-import { answerStep } from "../finding/steps.ts";
+import { operationMessageIds } from "../evidence/operations.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { claimSteps } from "../steps/claim-steps.ts";
+import { replyStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { whyAmongNodes } from "./among-nodes.ts";
 import { whyAtService } from "./at-service.ts";
 import { type Sums, sumOf, sumsOf } from "./heard.ts";
@@ -35,8 +35,8 @@ function undecided(run: Run, { acceptable, indeterminate }: CounterTotals): read
   if (acceptable !== null || first === undefined) return [];
   const because = [phrase("too-many-indeterminate-adds", { count: indeterminate.length })];
   const sentence = phrase("last-reads-undecided");
-  return condense(run, "undecided", "warning", [
-    { sentence, because, at: first.time, operations: [first.index] },
+  return buildFindings(run, "undecided", "warning", [
+    { headline: sentence, because, at: first.time, operations: [first.index] },
   ]);
 }
 
@@ -52,25 +52,25 @@ function wrongTotals(run: Run, { wrong, acceptable, indeterminate }: CounterTota
   const causeOf = sums.adds.length === 0 ? nobody : (whyAtService(sums, isRight) ?? whyAmongNodes(sums));
   const byValue = groupBy(wrong, (read) => `${totalOf(read)}`);
   const [least, most] = [acceptable?.[0]?.lowest ?? 0, acceptable?.at(-1)?.highest ?? 0];
-  const anomalies = [...byValue].flatMap(([total, reads]): readonly Anomaly[] => {
+  const anomalies = [...byValue].flatMap(([total, reads]): readonly FindingCase[] => {
     const [first] = reads;
     if (first === undefined) return [];
     const nodes = reads.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
     const headline: Claim = { kind: "wrong-total", nodes, reads: reads.length, total, least, most };
     const { claims, advice } = causeOf(first, nodes[0] ?? "", Number(total));
     const operations = [...reads, ...indeterminate.slice(0, MOST_INDETERMINATE)].map(({ index }) => index);
-    const story = tell({
+    const story = buildCase({
       headline,
       claims,
       advice,
-      steps: [...stepsOf(run, claims), answerStep(run, first, { isWrong: true })],
-      brief: phrase("label-total", { nodes: [...new Set(nodes)].sort(), reads: reads.length, total }),
+      steps: [...claimSteps(run, claims), replyStep(run, first, { isWrong: true })],
+      label: phrase("label-total", { nodes: [...new Set(nodes)].sort(), reads: reads.length, total }),
       at: first.time,
     });
-    const messages = operations.flatMap((index) => messagesOf(run, index));
+    const messages = operations.flatMap((index) => operationMessageIds(run, index));
     return [{ ...story, operations, messages, details: sumsInWords(sums) }];
   });
-  return condense(run, "wrong-total", "error", anomalies);
+  return buildFindings(run, "wrong-total", "error", anomalies);
 }
 
 /** What each node was given, `acknowledged: 24 adds by n0, 51 in total; …`; nothing without a trace. */
@@ -88,7 +88,7 @@ function noFinalRead(run: Run, { finalReads }: CounterTotals): readonly Finding[
   const advice = hasRead ? phrase("advice-why-last-reads-failed") : phrase("history-has-no-read");
   const sentence = phrase("no-final-read");
   const because = [phrase("maelstrom-calls-valid"), advice];
-  return condense(run, "no-final-read", "warning", [{ sentence, because }]);
+  return buildFindings(run, "no-final-read", "warning", [{ headline: sentence, because }]);
 }
 
 /** Indeterminate adds can make two different totals acceptable, but not on two nodes after all is quiet. */
@@ -100,13 +100,13 @@ function disagreement(run: Run, { finalReads, wrong, acceptable }: CounterTotals
     node: run.operationEvents.get(read.index)?.node ?? null,
     total: String(totalOf(read)),
   }));
-  return condense(run, "disagreement", "warning", [
+  return buildFindings(run, "disagreement", "warning", [
     {
-      sentence: phrase("totals-differ", { answers }),
+      headline: phrase("totals-differ", { answers }),
       because: [phrase("maelstrom-accepts-both-totals")],
       at: first.time,
       operations: [first.index, other.index],
-      steps: [first, other].map((read) => answerStep(run, read, { isWrong: true })),
+      steps: [first, other].map((read) => replyStep(run, read, { isWrong: true })),
     },
   ]);
 }
@@ -119,7 +119,7 @@ function impossibleReads(run: Run): readonly Finding[] {
   const failed = new Set(
     pairCalls(run.history).map(({ invocation, completion }) => completion?.type === "fail" && invocation),
   );
-  const anomalies: Anomaly[] = [];
+  const anomalies: FindingCase[] = [];
   let [lowest, highest] = [0, 0];
   for (const operation of run.history) {
     const { f, type, final, index, time } = operation;
@@ -132,11 +132,17 @@ function impossibleReads(run: Run): readonly Finding[] {
     if (value >= lowest && value <= highest) continue;
     const node = run.operationEvents.get(index)?.node ?? null;
     anomalies.push({
-      sentence: phrase("impossible-total", { node, total: String(value), lowest, highest }),
+      headline: phrase("impossible-total", { node, total: String(value), lowest, highest }),
       at: time,
       operations: [index],
-      steps: [answerStep(run, operation, { isWrong: true })],
+      steps: [replyStep(run, operation, { isWrong: true })],
     });
   }
-  return condense(run, "impossible-read", "warning", anomalies, phrase("advice-maelstrom-judges-last-reads"));
+  return buildFindings(
+    run,
+    "impossible-read",
+    "warning",
+    anomalies,
+    phrase("advice-maelstrom-judges-last-reads"),
+  );
 }

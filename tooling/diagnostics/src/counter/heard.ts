@@ -20,12 +20,12 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { unpacked } from "../evidence/content.ts";
-import { handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes, Journal, type Moment } from "../evidence/journal.ts";
+import { findHandling } from "../evidence/handling.ts";
+import { isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
+import { parsePackedNumbers } from "../evidence/message-body.ts";
 
 export interface Item {
-  readonly at: Moment;
+  readonly at: TracePosition;
   /** `own` came from a client, `told` from a node, `sent` went to one. At an `answer` the node showed its total. */
   readonly kind: "own" | "told" | "sent" | "answer";
   readonly number: number;
@@ -49,9 +49,9 @@ export interface Add {
   readonly node: string;
   readonly delta: number;
   readonly request: SendEvent;
-  readonly at: Moment;
+  readonly at: TracePosition;
   /** When it was acknowledged; infinite if never. */
-  readonly done: Moment;
+  readonly done: TracePosition;
 }
 
 export interface Sums {
@@ -85,7 +85,7 @@ export function sumsOf(run: Run): Sums {
   const byMessage = groupBy(sent, idOf);
   const answers = answersIn(run, journal);
   const itemsAt = (node: string): readonly Item[] => {
-    const came = journal.to(node).flatMap(({ message, at }): readonly Item[] => {
+    const came = journal.deliveriesTo(node).flatMap(({ message, position: at }): readonly Item[] => {
       const [number, told = []] = [deltas.get(message.id), byMessage.get(message.id)];
       return number === undefined
         ? told.map((one) => ({ ...one, kind: "told", at }))
@@ -104,7 +104,7 @@ function sentIn(run: Run, journal: Journal, nodes: readonly string[]): readonly 
   const sent: Item[] = [];
   for (const message of [...run.messages.values()].filter(isBetweenNodes)) {
     for (const one of numbersIn(message, nodes))
-      sent.push({ ...one, kind: "sent", at: journal.sent(message) });
+      sent.push({ ...one, kind: "sent", at: journal.sendPosition(message) });
     if (sent.length > MOST_NUMBERS) return [];
   }
   return sent;
@@ -133,12 +133,12 @@ function addsIn(run: Run, journal: Journal): readonly Add[] {
   const adds = pairCalls(run.history).flatMap(({ invocation, completion }): readonly Add[] => {
     if (invocation.f !== "add" || completion?.type === "fail") return [];
     const { request } = exchangeOf(run, invocation.index);
-    const at = request === undefined ? Number.POSITIVE_INFINITY : journal.arrived(request);
+    const at = request === undefined ? Number.POSITIVE_INFINITY : journal.arrivalPosition(request);
     if (request === undefined || !Number.isFinite(at)) return [];
     const isDone = completion?.type === "ok";
     const answer = isDone ? exchangeOf(run, completion.index).reply : undefined;
-    const ended = isDone ? journal.momentAt(completion.time) : Number.POSITIVE_INFINITY;
-    const done = answer === undefined ? ended : journal.sent(answer);
+    const ended = isDone ? journal.positionAt(completion.time) : Number.POSITIVE_INFINITY;
+    const done = answer === undefined ? ended : journal.sendPosition(answer);
     return [{ node: request.dest, delta: deltaOf(invocation), request, at, done }];
   });
   return adds.sort((one, other) => one.at - other.at);
@@ -148,11 +148,11 @@ function addsIn(run: Run, journal: Journal): readonly Add[] {
 function answersIn(run: Run, journal: Journal): readonly Item[] {
   const reads = run.history.filter(({ f, type }) => f === "read" && type === "ok");
   return reads.flatMap((read): readonly Item[] => {
-    const { node, request } = handlingOf(run, read) ?? {};
+    const { node, request } = findHandling(run, read) ?? {};
     if (node === undefined || request === undefined) return [];
     const message = exchangeOf(run, read.index).reply;
     const shown = { number: Number(read.value), isFinal: read.final === true, message };
-    return [{ ...PLAIN, ...shown, kind: "answer", at: journal.arrived(request), about: node }];
+    return [{ ...PLAIN, ...shown, kind: "answer", at: journal.arrivalPosition(request), about: node }];
   });
 }
 
@@ -173,7 +173,7 @@ function numbersIn(message: SendEvent, nodes: readonly string[]): readonly Found
     within: ExactJson,
     place: string,
   ): void {
-    const part = text && (namedIn(text) ?? unpacked(text));
+    const part = text && (namedIn(text) ?? parsePackedNumbers(text));
     if (Number.isInteger(part) && field !== `${typeOf(message)}.msg_id`)
       found.push({ message, field, number: Number(part), about, marks, part: within, place });
     if (!isExactRecord(part) && !isExactList(part)) return;

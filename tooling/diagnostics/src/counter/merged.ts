@@ -3,8 +3,8 @@
  * did shows what the node has, though it says nothing of that itself.
  */
 import type { SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { marksAt } from "./counting.ts";
 import { type Item, madeBy, type Sums, sumOf } from "./heard.ts";
 
@@ -80,10 +80,11 @@ export function tookTotal(sums: Sums, to: string): Cause | undefined {
         if (isGreatest && number <= total) return total;
         // The sender cannot have counted an add of which nobody had heard.
         const isKnown = told.some(
-          (one) => journal.sent(one) > added && journal.arrived(one) < journal.sent(message),
+          (one) =>
+            journal.sendPosition(one) > added && journal.arrivalPosition(one) < journal.sendPosition(message),
         );
         // The network may deliver it again, and nobody sees that in a story.
-        const isFirst = at === journal.arrived(message);
+        const isFirst = at === journal.arrivalPosition(message);
         if (added > 0 && !isKnown && isFirst && number !== total)
           lost ??= cause(
             { kind: "took-the-total", from: message.src, to, earlier: total, number, messages: [message.id] },

@@ -2,8 +2,8 @@
  * What went wrong at a node of which it is known how it adds up what it hears (counting.ts): the first number that another model, which
  * ends with the right sum, counts in another way.
  */
-import { type Cause, cause } from "../causes/cause.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Counting, markOf, marksAt, play, type Step } from "./counting.ts";
 import { type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 
@@ -77,7 +77,9 @@ const isSameAdd = (one: Item, other: Item, name: string) =>
 /** What a node tells is the sum of its adds, and each such sum was added to the last. */
 function sumsAdded({ adds, items, journal }: Sums, { field }: Counting, to: string): Cause | undefined {
   const madeUntil = ({ about, message }: Item) =>
-    adds.filter((add) => add.node === about && message !== undefined && add.at < journal.sent(message));
+    adds.filter(
+      (add) => add.node === about && message !== undefined && add.at < journal.sendPosition(message),
+    );
   const told = (items.get(to) ?? []).filter((item) => item.kind === "told" && item.field === field);
   for (const from of items.keys()) {
     // What the network delivers twice was told once.

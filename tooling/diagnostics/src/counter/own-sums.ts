@@ -3,9 +3,9 @@
  * something else than it was told, others told it what its own adds make, or it lost an add.
  */
 import { printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Moment } from "../evidence/journal.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import type { TracePosition } from "../evidence/journal.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { marksAt } from "./counting.ts";
 import { type Item, idOf, madeBy, type Sums, sumOf } from "./heard.ts";
 import { mergedBy } from "./merged.ts";
@@ -41,7 +41,15 @@ export function keptAnother(sums: Sums, to: string): Cause | undefined {
   return undefined;
 }
 
-function adviceForMarks({ name, before, text }: { name: string; before: string; text: string }): Phrase | undefined {
+function adviceForMarks({
+  name,
+  before,
+  text,
+}: {
+  name: string;
+  before: string;
+  text: string;
+}): Phrase | undefined {
   if (name === "") return undefined;
   if (text === before) return phrase("advice-raise-version");
   if (Number(text) < Number(before)) return phrase("advice-version-can-fall");
@@ -78,12 +86,12 @@ export function lostOwn(sums: Sums, answer: number): Cause | undefined {
 /** The first wrong sum that a node told of its own adds, after the last right one. */
 function firstWrong({ adds, items }: Sums, node: string, field: string): Cause | undefined {
   const own = adds.filter((add) => add.node === node && add.delta !== 0);
-  const madeUntil = (until: Moment) => madeBy(own.filter(({ at }) => at < until));
+  const madeUntil = (until: TracePosition) => madeBy(own.filter(({ at }) => at < until));
   const all = (items.get(node) ?? []).filter((one) => one.about === node && one.field === field);
   const isRight = ({ kind, number, at }: Item) => kind === "sent" && number === madeUntil(at);
   const since = all.slice(all.findLastIndex(isRight) + 1);
   // What it is at work on may count or not.
-  const isOver = (moment: Moment) => own.every(({ at, done }) => at > moment || done < moment);
+  const isOver = (moment: TracePosition) => own.every(({ at, done }) => at > moment || done < moment);
   const wrong = since.find(({ kind, at }) => kind === "sent" && isOver(at));
   if (wrong?.message === undefined) return undefined;
   const { number, at, message } = wrong;

@@ -1,6 +1,6 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import { count } from "../finding/phrase.ts";
+import { pluralize } from "../wording/english.ts";
 
 interface ReadTotal {
   /** Null in a history without a trace. */
@@ -33,15 +33,22 @@ export const COUNTER_WORDING = {
     "Maelstrom accepts both, since some adds got no answer and may count or not.",
   "advice-maelstrom-judges-last-reads": "Maelstrom judges only the last reads.",
   "too-many-indeterminate-adds": (p: { count: number }): string =>
-    `${count(p.count, "add")} got no answer, and may count or not: too many sums are right.`,
-  "label-total": ({ nodes, reads, total }: { nodes: readonly string[]; total: string; reads: number }): string =>
-    `${nodes.length === 0 ? count(reads, "last read") : nodes.join(", ")} answered ${total}`,
+    `${pluralize(p.count, "add")} got no answer, and may count or not: too many sums are right.`,
+  "label-total": ({
+    nodes,
+    reads,
+    total,
+  }: {
+    nodes: readonly string[];
+    total: string;
+    reads: number;
+  }): string => `${nodes.length === 0 ? pluralize(reads, "last read") : nodes.join(", ")} answered ${total}`,
   "detail-acknowledged-adds": ({
     sums,
   }: {
     readonly sums: readonly { node: string; count: number; sum: number }[];
   }): string =>
-    `acknowledged: ${sums.map((own) => `${count(own.count, "add")} by ${own.node}, ${own.sum} in total`).join("; ")}`,
+    `acknowledged: ${sums.map((own) => `${pluralize(own.count, "add")} by ${own.node}, ${own.sum} in total`).join("; ")}`,
   "totals-differ": ({ answers }: { readonly answers: readonly ReadTotal[] }): string =>
     `The nodes do not agree in the end: ${answers.map(({ node, total }) => `${node ?? "one"} answered ${total}`).join(", ")}.`,
   "impossible-total": (p: ReadTotal & { readonly lowest: number; readonly highest: number }): string => {

@@ -2,8 +2,8 @@ import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkEcho } from "../../test/explained.ts";
-import { tell } from "../../test/tell.ts";
+import { checkEcho } from "../../test/checkers-with-findings.ts";
+import { formatStory } from "../../test/format-story.ts";
 
 const good = (text: string) => ({ type: "echo_ok", echo: text, in_reply_to: 1 });
 
@@ -47,7 +47,7 @@ describe("checkEcho", () => {
         },
       ],
     });
-    expect(verdict.findings.map(tell)).toEqual([
+    expect(verdict.findings.map(formatStory)).toEqual([
       `n0 echoed "Please echo 2" as "Please echo 2!".
 0.100 request: c4 asks n0 to echo "Please echo 1"
 0.200 request: c4 asks n0 to echo "Please echo 2"

@@ -12,9 +12,9 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { Journal } from "../evidence/journal.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** The requests with each text; looked up when the first wrong echo is found, as most runs have none. */
 const requestsByText = perRun((run) => {
@@ -33,12 +33,12 @@ export function whyWrong(run: Run, { completion }: CompletedCall, areMany: boole
   if (reply === undefined || request === undefined) return { claims: [] };
   const { dest: node } = request;
   const sameText = requestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
-  const known = sameText.filter((one) => journal.arrived(one) < journal.sent(reply));
+  const known = sameText.filter((one) => journal.arrivalPosition(one) < journal.sendPosition(reply));
   // A node that takes one request after the other may know only of those before it, and has answered them.
   const isOpen = (one: SendEvent) => {
     const answer = journal.replyTo(one);
-    const isLeft = answer === undefined || journal.sent(answer) > journal.sent(reply);
-    return one.dest === node && (isLeft || journal.arrived(one) > journal.arrived(request));
+    const isLeft = answer === undefined || journal.sendPosition(answer) > journal.sendPosition(reply);
+    return one.dest === node && (isLeft || journal.arrivalPosition(one) > journal.arrivalPosition(request));
   };
   const other = known.findLast(isOpen) ?? known.at(-1);
   if (other === undefined) return leftOver(journal, request, reply);
@@ -62,9 +62,10 @@ function leftOver(journal: Journal, request: SendEvent, reply: SendEvent): Cause
   const textOf = (message: SendEvent) => String(bodyField(message, "echo"));
   const [node, own, got] = [request.dest, textOf(request), textOf(reply)];
   const longer = journal
-    .to(node)
+    .deliveriesTo(node)
     .findLast(
-      ({ message, at }) => at < journal.sent(reply) && got === own + textOf(message).slice(own.length),
+      ({ message, position: at }) =>
+        at < journal.sendPosition(reply) && got === own + textOf(message).slice(own.length),
     );
   if (longer === undefined || got === own || !isClient(longer.message.src)) return { claims: [] };
   const named = { node, text: formatValue(textOf(longer.message)), messages: [longer.message.id] };

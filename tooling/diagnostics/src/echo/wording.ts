@@ -1,5 +1,5 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
-import type { Operand, Phrase, Renderer } from "../wording/ids.ts";
+import type { Operand, Phrase, Renderer } from "../wording/phrase.ts";
 import { printEcho } from "./claims.ts";
 
 interface Refused {

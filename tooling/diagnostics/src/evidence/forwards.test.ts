@@ -3,7 +3,7 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { actorOf } from "./handling.ts";
+import { nameHandler } from "./handling.ts";
 
 type Exchange = readonly [ask: object, answer: object];
 
@@ -40,7 +40,7 @@ function writerOf(write: Exchange, read: Exchange | null): string {
   const run = runOfEvents(script.events);
   const completion = run.history.find(({ type, f }) => type === "ok" && f === "write");
   if (completion === undefined) throw new Error("the script has a write");
-  return actorOf(run, completion);
+  return nameHandler(run, completion);
 }
 
 test("a leader that also answers reads did the write", () => {
@@ -82,6 +82,6 @@ test("a leader is known, though clients ask five nodes in turn", () => {
     script.events.push({ ...carrier, at: op.time, op }, { ...carrier, at: done.time, op: done, reply });
   }
   const run = runOfEvents(script.events);
-  const actors = run.history.filter(({ type }) => type === "ok").map((read) => actorOf(run, read));
+  const actors = run.history.filter(({ type }) => type === "ok").map((read) => nameHandler(run, read));
   expect(new Set(actors)).toStrictEqual(new Set(["n0"]));
 });

@@ -15,13 +15,13 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { contentOf, isError, mentions } from "./content.ts";
 import { isService, type Journal } from "./journal.ts";
+import { containsError, fingerprintMessage, mentions } from "./message-body.ts";
 
 export interface Forward {
   /** Of a request that was sent more than once, the one that was answered last, and the first of them. */
   readonly request: SendEvent;
-  readonly first: SendEvent;
+  readonly firstAttempt: SendEvent;
   /** Null if the receiver answered the client itself. */
   readonly reply: SendEvent | null;
 }
@@ -41,7 +41,7 @@ interface Followed extends Forward {
 }
 
 /** Who asked whom, and when. */
-type Questions = Pick<Journal, "arrived" | "sent" | "sentBy" | "requestOf" | "replyTo">;
+type Questions = Pick<Journal, "arrivalPosition" | "sendPosition" | "sentBetween" | "requestOf" | "replyTo">;
 
 export class Forwards {
   readonly #journal: Questions;
@@ -61,7 +61,7 @@ export class Forwards {
   }
 
   /** How a client's request was passed on, in order; none if the node that was asked did the work. */
-  of({ id }: SendEvent): readonly Forward[] {
+  chainFor({ id }: SendEvent): readonly Forward[] {
     const chain = this.#chainOf(id);
     // In most runs nobody passes anything on, and proofs are dear.
     if (chain.length === 0) return chain;
@@ -102,7 +102,7 @@ export class Forwards {
         // To reply directly, the receiver must be told the client. Other messages have the same numbers by chance.
         const [forward = first] = this.#ownOf(sent.filter((message) => mentions(message, asked.src)));
         if (answer.src === first.dest)
-          chain.push({ request: forward, first: forward, reply: null, weight: 0 });
+          chain.push({ request: forward, firstAttempt: forward, reply: null, weight: 0 });
         break;
       }
       const next = this.#lastAnswered(this.#ownOf(sent), until, told());
@@ -115,8 +115,8 @@ export class Forwards {
 
   /** The messages by which a node may have passed on what it was asked, before it answered; none if they go to several. */
   #passedOn(request: SendEvent, answer: SendEvent, wanted: () => readonly string[]): readonly SendEvent[] {
-    const [from, to] = [this.#journal.arrived(request), this.#journal.sent(answer)];
-    const sent = this.#journal.sentBy(request.dest, from, to).filter((message) => {
+    const [from, to] = [this.#journal.arrivalPosition(request), this.#journal.sendPosition(answer)];
+    const sent = this.#journal.sentBetween(request.dest, from, to).filter((message) => {
       const { dest } = message;
       if (isClient(dest) || isService(dest)) return false;
       if (this.#journal.requestOf(message) !== undefined) return false;
@@ -129,16 +129,18 @@ export class Forwards {
   #lastAnswered(sent: readonly SendEvent[], until: SendEvent, told: readonly string[]) {
     const answered = sent.toReversed().flatMap((request) => {
       const reply = this.#journal.replyTo(request);
-      if (reply === undefined || this.#journal.arrived(reply) > this.#journal.sent(until)) return [];
-      if (isError(reply.body) !== isError(until.body)) return [];
+      if (reply === undefined || this.#journal.arrivalPosition(reply) > this.#journal.sendPosition(until))
+        return [];
+      if (containsError(reply.body) !== containsError(until.body)) return [];
       return [{ request, reply, isProof: this.#hasParts(reply, told) }];
     });
     const best = answered.find(({ isProof }) => isProof) ?? answered[0];
     if (best === undefined) return null;
     const { request, reply, isProof } = best;
     const weight = told.length === 0 ? 0 : isProof ? 1 : -PROOFS_FOR_EACH_DOUBT;
-    const first = sent.find((message) => contentOf(message) === contentOf(request)) ?? request;
-    return { request, first, reply, weight };
+    const first =
+      sent.find((message) => fingerprintMessage(message) === fingerprintMessage(request)) ?? request;
+    return { request, firstAttempt: first, reply, weight };
   }
 
   /** Those that say no more than they must: `cas 3 to 4` has the 3 of `write 3`, and is another client's. */

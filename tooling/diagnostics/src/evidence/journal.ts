@@ -7,14 +7,14 @@
 
 import { bodyField, countBefore, getOrAdd, lazily, perRun, type Run } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { answersIn } from "./own-numbers.ts";
+import { matchRepliesByCorrelationId } from "./correlation-ids.ts";
 
-export type Moment = number;
+export type TracePosition = number;
 
 /** A message when it arrived. One that the network delivered twice arrived twice. */
-export interface Arrival {
+export interface Delivery {
   readonly message: SendEvent;
-  readonly at: Moment;
+  readonly position: TracePosition;
 }
 
 /** Messages by their sender and receiver, and their msg_id. */
@@ -26,10 +26,10 @@ export class Journal {
 
   readonly #run: Run;
   /** By the ids of messages, which count from 0. */
-  readonly #sent: Moment[] = [];
-  readonly #arrived: Moment[] = [];
+  readonly #sent: TracePosition[] = [];
+  readonly #arrived: TracePosition[] = [];
   readonly #from = new Map<string, SendEvent[]>();
-  readonly #to = new Map<string, Arrival[]>();
+  readonly #to = new Map<string, Delivery[]>();
   /** By the ids of replies. A node that was restarted uses its msg_ids again, so a reply means the last request before it. */
   readonly #requests: (SendEvent | undefined)[] = [];
   /** What answered a request first: it may arrive twice, and be answered as often. */
@@ -39,7 +39,10 @@ export class Journal {
     // What got a reply by its msg_id is a question: `{"type":"cas","key":0}` is no answer to `{"type":"backup","key":0}`.
     const isOpen = (message: SendEvent) => isBetweenNodes(message) && !this.#replies.has(message);
     const between = [...this.#run.messages.values()].filter(isOpen);
-    const answers = answersIn(between, (asked, answer) => this.arrived(asked) < this.sent(answer));
+    const answers = matchRepliesByCorrelationId(
+      between,
+      (asked, answer) => this.arrivalPosition(asked) < this.sendPosition(answer),
+    );
     return { answers, answered: new Map([...answers].map(([answer, asked]) => [asked, answer])) };
   });
 
@@ -51,11 +54,11 @@ export class Journal {
       const message = event.kind === "recv" ? run.messages.get(event.id) : undefined;
       if (message === undefined) return;
       this.#arrived[message.id] ??= at;
-      getOrAdd(this.#to, message.dest, (): Arrival[] => []).push({ message, at });
+      getOrAdd(this.#to, message.dest, (): Delivery[] => []).push({ message, position: at });
     });
   }
 
-  #send(message: SendEvent, at: Moment, numbered: Numbered): void {
+  #send(message: SendEvent, at: TracePosition, numbered: Numbered): void {
     const { id, src, dest } = message;
     this.#sent[id] = at;
     getOrAdd(this.#from, src, (): SendEvent[] => []).push(message);
@@ -68,49 +71,50 @@ export class Journal {
     if (request && number === answered && !this.#replies.has(request)) this.#replies.set(request, message);
   }
 
-  sent({ id }: SendEvent): Moment {
+  sendPosition({ id }: SendEvent): TracePosition {
     return this.#sent[id] ?? 0;
   }
 
   /** When it arrived first; infinity if it never did. */
-  arrived({ id }: Pick<SendEvent, "id">): Moment {
+  arrivalPosition({ id }: Pick<SendEvent, "id">): TracePosition {
     return this.#arrived[id] ?? Number.POSITIVE_INFINITY;
   }
 
-  timeOf(moment: Moment): Nanoseconds {
+  timeAt(moment: TracePosition): Nanoseconds {
     return this.#run.events[moment]?.at ?? Number.POSITIVE_INFINITY;
   }
 
   /** The first moment of a time. */
-  momentAt(time: Nanoseconds): Moment {
+  positionAt(time: Nanoseconds): TracePosition {
     return countBefore(this.#run.events, ({ at }) => at, time);
   }
 
   /** What reached somebody, in the order in which it did. */
-  to(receiver: string): readonly Arrival[] {
+  deliveriesTo(receiver: string): readonly Delivery[] {
     return this.#to.get(receiver) ?? [];
   }
 
   /** What somebody sent, in order, lost or not. */
-  from(sender: string): readonly SendEvent[] {
+  sentBy(sender: string): readonly SendEvent[] {
     return this.#from.get(sender) ?? [];
   }
 
   /** What somebody sent between two moments. */
-  sentBy(sender: string, from: Moment, to: Moment): readonly SendEvent[] {
-    const sent = this.from(sender);
-    const before = (moment: Moment) => countBefore(sent, (message) => this.sent(message), moment);
+  sentBetween(sender: string, from: TracePosition, to: TracePosition): readonly SendEvent[] {
+    const sent = this.sentBy(sender);
+    const before = (moment: TracePosition) =>
+      countBefore(sent, (message) => this.sendPosition(message), moment);
     return sent.slice(before(from), before(to + 1));
   }
 
   /** What somebody sent within a time. */
-  sentWithin(sender: string, from: Nanoseconds, to: Nanoseconds): readonly SendEvent[] {
-    return this.sentBy(sender, this.momentAt(from), this.momentAt(to + 1) - 1);
+  sentDuring(sender: string, from: Nanoseconds, to: Nanoseconds): readonly SendEvent[] {
+    return this.sentBetween(sender, this.positionAt(from), this.positionAt(to + 1) - 1);
   }
 
   /** What one node sent another one. */
-  between(sender: string, receiver: string): readonly SendEvent[] {
-    return this.from(sender).filter(({ dest }) => dest === receiver);
+  sentOnLink(sender: string, receiver: string): readonly SendEvent[] {
+    return this.sentBy(sender).filter(({ dest }) => dest === receiver);
   }
 
   replyTo(request: SendEvent): SendEvent | undefined {

@@ -4,8 +4,8 @@ import { bodyField, exchangeOf, perRun, type Run, typeOf } from "@gossip-glomers
 import { isClient, Keyword, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
 import { Journal } from "../evidence/journal.ts";
-import { gist } from "../finding/phrase.ts";
 import { findSchemaViolation } from "../triage/schema-violation.ts";
+import { abbreviateError } from "../wording/excerpts.ts";
 import { classifyMaelstromException } from "./maelstrom-text.ts";
 
 export type Failure = "timeout" | "error-reply" | "malformed-reply" | "other";
@@ -42,8 +42,11 @@ export function findLastExchange(run: Run, op: Operation): Exchange {
   const journal = Journal.of(run);
   const msgId = bodyField(request, "msg_id");
   const arrival = journal
-    .to(request.src)
-    .find(({ message, at }) => bodyField(message, "in_reply_to") === msgId && journal.timeOf(at) < op.time);
+    .deliveriesTo(request.src)
+    .find(
+      ({ message, position: at }) =>
+        bodyField(message, "in_reply_to") === msgId && journal.timeAt(at) < op.time,
+    );
   return { request, reply: arrival?.message };
 }
 
@@ -99,6 +102,6 @@ export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
   if (typeof text !== "string" || text.trim() === "" || text === registered) {
     return { ...identity, text: null, isAbridged: false };
   }
-  const quotation = gist(text, MAX_ERROR_WORDS);
+  const quotation = abbreviateError(text, MAX_ERROR_WORDS);
   return { ...identity, text: quotation, isAbridged: quotation !== text.trim().replace(/\s+/g, " ") };
 }

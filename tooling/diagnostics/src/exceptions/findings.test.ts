@@ -1,7 +1,7 @@
 import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { exceptionally, Script } from "@gossip-glomers/checkers/testing";
 import { describe, expect, test } from "vitest";
-import { checkExceptions } from "../../test/explained.ts";
+import { checkExceptions } from "../../test/checkers-with-findings.ts";
 
 describe("checkExceptions", () => {
   test("an error is told as what the node answered, not as a malformed reply", () => {

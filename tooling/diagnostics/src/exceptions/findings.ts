@@ -2,14 +2,16 @@
 
 import type { ExceptionsAnalysis, Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { type Told, tell } from "../causes/tell.ts";
-import { type Anomaly, condenseByNode } from "../finding/condense.ts";
-import { beginning, messagesOf, quoted, sentence } from "../finding/phrase.ts";
-import { answerStep, invocationOf, requestStep } from "../finding/steps.ts";
-import { whyFailed } from "../finding/why-failed.ts";
+import { explainFailedOperation } from "../answers/failed-operation.ts";
+import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
+import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { capitalize } from "../wording/english.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
   classifyFailure,
   findErrorReply,
@@ -27,13 +29,13 @@ export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis):
   const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
   return [
     ...explainMalformedReplies(run, operations.filter(isMalformed)),
-    ...condenseByNode(run, "unexpected-exception", "warning", others, groupOf, (op) =>
+    ...buildFindingsByNode(run, "unexpected-exception", "warning", others, groupOf, (op) =>
       explainException(run, op),
     ),
   ];
 }
 
-function explainException(run: Run, op: Operation): Anomaly {
+function explainException(run: Run, op: Operation): FindingCase {
   const node = findReplier(run, op);
   const { steps, ...explanation } = isTimeout(run, op)
     ? explainTimeout(run, op, node)
@@ -41,19 +43,19 @@ function explainException(run: Run, op: Operation): Anomaly {
   const marks = steps.some(({ isGuilty }) => isGuilty)
     ? { isWrong: true }
     : { isWrong: true, isGuilty: true };
-  return tell({
+  return buildCase({
     ...explanation,
-    steps: [requestStep(run, op), answerStep(run, op, marks), ...steps],
+    steps: [requestStep(run, op), replyStep(run, op, marks), ...steps],
     at: op.time,
     operations: [op.index],
-    messages: messagesOf(run, op.index),
+    messages: operationMessageIds(run, op.index),
     ...(findLastExchange(run, op).reply === undefined ? {} : { node }),
   });
 }
 
-function explainTimeout(run: Run, op: Operation, node: string): Told {
-  const time = op.time - invocationOf(run, op).time;
-  const { claims, advice = describeConsequence(op), steps } = whyFailed(run, op);
+function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
+  const time = op.time - findInvocation(run, op).time;
+  const { claims, advice = describeConsequence(op), steps } = explainFailedOperation(run, op);
   return {
     headline: { kind: "answered-too-late", node, type: op.f, time },
     claims: claims.filter(({ kind }) => kind !== "gave-no-answer"),
@@ -64,16 +66,16 @@ function explainTimeout(run: Run, op: Operation, node: string): Told {
   };
 }
 
-function explainError(run: Run, op: Operation, node: string): Told {
+function explainError(run: Run, op: Operation, node: string): ClaimedCase {
   const { class: name = "", message = "" } = op.exception ?? {};
-  const details = [phrase("detail-exception", { name, text: quoted(message) })];
+  const details = [phrase("detail-exception", { name, text: truncateLine(message) })];
   const common = { advice: describeConsequence(op), steps: [], details };
   const error = findErrorReply(run, op);
   if (error === null) {
     return {
       ...common,
       headline: { kind: "met-an-error", node, type: op.f },
-      claims: [{ kind: "client-reported", node, text: sentence(beginning(message, MAX_QUOTED_WORDS)) }],
+      claims: [{ kind: "client-reported", node, text: capitalize(firstWords(message, MAX_QUOTED_WORDS)) }],
     };
   }
   return {
@@ -88,5 +90,5 @@ function describeConsequence({ f }: Operation): Phrase {
 }
 
 function quoteException({ exception }: Operation): Phrase {
-  return phrase("detail-error-message", { text: quoted(exception?.message ?? "") });
+  return phrase("detail-error-message", { text: truncateLine(exception?.message ?? "") });
 }

@@ -4,13 +4,13 @@
 
 import { perRun } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
 import { has, oldAnswer } from "../causes/service.ts";
-import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
 import { readsFor } from "../transactions/holder.ts";
 import { whyUntold } from "../transactions/told.ts";
-import { phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 import { shown } from "./shown.ts";
@@ -22,30 +22,31 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   const fact = logs.factOf(entry);
   if (fact === undefined || given === null || asked === null) return UNKNOWN;
   const { node } = asked;
-  const began = journal.arrived(asked.request);
+  const began = journal.arrivalPosition(asked.request);
   const early = (other: string, text: "received" | "acknowledged", ...ids: readonly number[]): Cause => {
     if (than === undefined) return UNKNOWN;
     const messages = [...ids, asked.request.id];
     const before = { node, than, offset: entry.offset, other, text, messages };
     const advice = phrase("advice-hold-back-later-messages");
-    return { claims: [{ kind: "answered-before", ...before }], advice, isInside: true };
+    return { claims: [{ kind: "answered-before", ...before }], advice, isInternal: true };
   };
   const put = putBy(logs, entry);
   const read = readsFor(logs.run, asked).findLast(({ key }) => key === put?.key);
   if (put !== undefined)
-    return journal.arrived(put.request) > began
-      ? early(put.service, "received", put.request.id, put.answer.id)
+    return journal.arrivalPosition(put.request) > began
+      ? early(put.service, "received", put.request.id, put.reply.id)
       : ((read && !has(read, fact) ? oldAnswer(read) : undefined) ?? whyLeftOut(logs, entry, poll));
-  if (given.node === node && given.done > asked.done) return early(node, "acknowledged", given.request.id);
-  const hearing = knowledge.firstHeardBy(node).get(fact);
+  if (given.node === node && given.handlerReplyPosition > asked.handlerReplyPosition)
+    return early(node, "acknowledged", given.request.id);
+  const hearing = knowledge.firstReceiptsAt(node).get(fact);
   if (hearing === undefined)
     return whyUntold(logs.run, fact, given.node, node) ?? whyLeftOut(logs, entry, poll);
-  const { message, at } = hearing;
+  const { message, position: at } = hearing;
   if (at >= began) return early(node, "received", message.id);
   // The node that passed the poll on may be the one that dropped it.
   const reply = journal.replyTo(asked.request);
-  if (reply && knowledge.namedIn(reply).includes(fact)) return whyLeftOut(logs, entry, poll);
-  const time = journal.timeOf(began) - journal.timeOf(at);
+  if (reply && knowledge.mentionedIn(reply).includes(fact)) return whyLeftOut(logs, entry, poll);
+  const time = journal.timeAt(began) - journal.timeAt(at);
   const known: Claim = { kind: "left-out", ...named(entry), node, time };
   const { claims, advice } = whyLeftOut(logs, entry, poll);
   const isTextOrder = than !== undefined && `${than}` < `${entry.offset}`;
@@ -76,25 +77,29 @@ export function storedLater(logs: Logs, entry: Entry): Cause | undefined {
 /** Changes after which something else came to the same place. */
 const changedLater = perRun(
   (run) =>
-    new Set(storeCalls(run).flatMap(({ type, previous }) => (type === "read" ? [] : (previous ?? [])))),
+    new Set(
+      listServiceCalls(run).flatMap(({ type, previousUpdate: previous }) =>
+        type === "read" ? [] : (previous ?? []),
+      ),
+    ),
 );
 
 /**
  * The call by which a node put a message into a service. A number by itself is a message only if nothing else was ever there: the next
  * offset changes with each message.
  */
-function putBy({ run }: Logs, { key, value, send }: Entry): StoreCall | undefined {
+function putBy({ run }: Logs, { key, value, send }: Entry): ServiceCall | undefined {
   const { node, request = 0 } = run.operationEvents.get(send.index) ?? {};
   if (typeof value !== "number") return undefined;
-  return storeCalls(run).find(
+  return listServiceCalls(run).find(
     (call) =>
       call.node === node &&
       call.request.id > request &&
-      call.isDone &&
+      call.isOk &&
       call.type !== "read" &&
-      isNameOf(`${key}`, call.key) &&
+      namesKey(`${key}`, call.key) &&
       has(call, { value }) &&
-      !has(call.previous, { value }) &&
-      (typeof call.value === "object" || !(call.previous || changedLater(run).has(call))),
+      !has(call.previousUpdate, { value }) &&
+      (typeof call.value === "object" || !(call.previousUpdate || changedLater(run).has(call))),
   );
 }

@@ -2,15 +2,15 @@
 
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { overwriting } from "../causes/service.ts";
-import { type Handling, handlingOf } from "../evidence/handling.ts";
-import { isBetweenNodes, type Moment } from "../evidence/journal.ts";
-import { isNameOf, type StoreCall } from "../evidence/store-calls.ts";
-import { said } from "../finding/words.ts";
+import { findHandling, type Handling } from "../evidence/handling.ts";
+import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
+import { namesKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
 import { consultedFor } from "../linearizability/copies.ts";
 import { callsFor } from "../transactions/holder.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
+import { abbreviateJson } from "../wording/values.ts";
 import { storedLater } from "./absent.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 import { shown } from "./shown.ts";
@@ -18,7 +18,7 @@ import { shown } from "./shown.ts";
 const ONE_SOURCE = phrase("advice-one-source-of-offsets");
 
 interface Taker extends Entry, Handling {
-  readonly began: Moment;
+  readonly began: TracePosition;
 }
 
 export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
@@ -26,7 +26,9 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
   const takers = entries
     .flatMap((entry): readonly Taker[] => {
       const handling = logs.handling(entry.send, entry);
-      return handling === null ? [] : [{ ...entry, ...handling, began: journal.arrived(handling.request) }];
+      return handling === null
+        ? []
+        : [{ ...entry, ...handling, began: journal.arrivalPosition(handling.request) }];
     })
     .sort((one, other) => one.began - other.began);
   const [first, second] = takers;
@@ -37,7 +39,7 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
   if (stored !== UNKNOWN) return stored;
   if (calls.length > 0) return storedLater(logs, first) ?? storedLater(logs, second) ?? UNKNOWN;
   if (first.node === second.node)
-    return second.began < first.done
+    return second.began < first.handlerReplyPosition
       ? {
           claims: [{ kind: "was-at-work", node: first.node, ...named(first), other: shown(second.value) }],
           advice: phrase("advice-offset-and-store-atomically"),
@@ -45,17 +47,18 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
       : UNKNOWN;
   const [nodes, key] = [[...new Set(takers.map(({ node }) => node))].sort(), shown(first.key)];
   const hasOwners = analysis.completed.some(
-    ({ operation }) => operation.f === "send" && handlingOf(run, operation)?.forwards.length,
+    ({ operation }) => operation.f === "send" && findHandling(run, operation)?.forwards.length,
   );
   const forwards = [first, second].flatMap(({ request }) => (isBetweenNodes(request) ? request.id : []));
   if (hasOwners)
     return {
       claims: [{ kind: "both-own", nodes, key, messages: forwards }],
       advice: phrase("advice-same-owner-everywhere"),
-      isInside: true,
+      isInternal: true,
     };
   const isAlone = takers.every(
-    ({ node, began, done }) => consultedFor(run, { node, asked: began, done }).length === 0,
+    ({ node, began, handlerReplyPosition: done }) =>
+      consultedFor(run, { node, asked: began, done }).length === 0,
   );
   return {
     claims: isAlone ? [{ kind: "each-count", nodes, key }] : [],
@@ -64,30 +67,37 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
 }
 
 /** An offset that was read from a service and counted up there, though somebody else had done the same since. */
-export function whyAtService({ key, offset, value: own }: Entry, calls: readonly StoreCall[]): Cause {
+export function whyAtService({ key, offset, value: own }: Entry, calls: readonly ServiceCall[]): Cause {
   const over = calls.find(
-    ({ type, key: name, isDone, previous, seen }) =>
+    ({ type, key: name, isOk: isDone, previousUpdate: previous, lastRead: seen }) =>
       type === "write" &&
-      isNameOf(`${key}`, name) &&
+      namesKey(`${key}`, name) &&
       isDone &&
       previous !== undefined &&
       seen !== undefined &&
-      previous.answer.id > seen.answer.id &&
+      previous.reply.id > seen.reply.id &&
       !isSameDatum(previous.value, seen.value),
   );
   const claim = over && overwriting(over);
   if (claim !== undefined) return cause(claim, phrase("advice-cas-would-notice"));
   // The service holds the next offset, or the whole log.
-  const isFor = ({ from, value }: StoreCall) =>
+  const isFor = ({ from, value }: ServiceCall) =>
     [from, value].includes(offset) ||
     (isExactList(value) && value.length === offset + 1 && value.at(-1) === own);
   const refused = calls.find(
-    (call) => call.type === "cas" && !call.isDone && isNameOf(`${key}`, call.key) && isFor(call),
+    (call) => call.type === "cas" && !call.isOk && namesKey(`${key}`, call.key) && isFor(call),
   );
   if (refused === undefined) return UNKNOWN;
-  const { node, service, from, value, answer } = refused;
+  const { node, service, from, value, reply: answer } = refused;
   return cause(
-    { kind: "offset-refused", node, service, before: said(from), text: said(value), messages: [answer.id] },
+    {
+      kind: "offset-refused",
+      node,
+      service,
+      before: abbreviateJson(from),
+      text: abbreviateJson(value),
+      messages: [answer.id],
+    },
     phrase("advice-offset-from-successful-cas"),
   );
 }

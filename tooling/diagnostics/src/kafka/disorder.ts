@@ -2,10 +2,10 @@
 
 import { type LogCase, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Anomaly } from "../finding/condense.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { type Cause, cause } from "../finding/cause.ts";
 import { callsFor } from "../transactions/holder.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { storedLater } from "./absent.ts";
 import { whyAtService, whyTwice } from "./clash.ts";
 import { offsetIn } from "./exchanges.ts";
@@ -16,7 +16,7 @@ import { messageParam, shown } from "./shown.ts";
 export function clashStory(
   logs: Logs,
   { key, values, offsets: [offset = 0] = [], operations }: LogCase,
-): Anomaly {
+): FindingCase {
   const takers = operations
     .map((send, place): Entry => ({ key, value: values[place] ?? null, offset, send }))
     .sort((one, other) => one.send.time - other.send.time);
@@ -40,7 +40,7 @@ export function clashStory(
       { key, value: takers[0]?.value ?? null },
       takers.map(({ send }) => send),
       why,
-      { brief: phrase("label-offset", { offset, key: shown(key) }) },
+      { label: phrase("label-offset", { offset, key: shown(key) }) },
     )
   );
 }
@@ -58,7 +58,7 @@ function placesOf({ analysis }: Logs, { key, value }: Message): readonly Entry[]
 export function duplicateStory(
   logs: Logs,
   { key, values: [value = null], offsets: { length: times } = [], operations }: LogCase,
-): Anomaly {
+): FindingCase {
   const it = { key, value };
   const again = advise(phrase("advice-resent-and-appended-again"));
   const places = placesOf(logs, it);
@@ -71,7 +71,7 @@ export function duplicateStory(
 }
 
 /** A poll shows a message where its sender was not told that it is: then two messages are at one offset, or one at two. */
-function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
+function movedStory(logs: Logs, place: Entry): FindingCase | undefined {
   const { offset, send: poll } = place;
   const entry = logs.entryOf(place);
   const sender = entry && logs.handling(entry.send, entry);
@@ -82,7 +82,7 @@ function movedStory(logs: Logs, place: Entry): Anomaly | undefined {
   const headline = { kind: "shown-elsewhere", ...named(entry), other, offset, than: entry.offset } as const;
   const brief = phrase("label-message-at-offset", { datum: headline.value, key: headline.key, offset });
   const tell = (why: Cause, ...others: Operation[]) =>
-    logs.tell(headline, entry, [entry.send, ...others, poll], why, { brief });
+    logs.tell(headline, entry, [entry.send, ...others, poll], why, { label: brief });
   const twin = twinOf(logs, entry, sender.node);
   const twice = twin === undefined ? UNKNOWN : whyTwice(logs, [entry, twin]);
   if (twin !== undefined && twice !== UNKNOWN) return tell(twice, twin.send);
@@ -112,14 +112,14 @@ function twinOf(logs: Logs, { key, value, offset }: Entry, node: string): Entry 
 export function backwardsStory(
   logs: Logs,
   { key, values: [before = null, value = null], size, operations }: LogCase,
-): Anomaly {
+): FindingCase {
   const [it, poll] = [{ key, value }, operations.at(-1)];
   const client = poll === undefined ? "a client" : logs.clientOf(poll);
   const got = { ...named(it), client, other: shown(before) };
   const headline = { kind: size === 0 ? "got-twice" : "got-after", ...got } as const;
   const why = operations.length === 1 && poll !== undefined ? whyOutOfOrder(logs, it, poll) : UNKNOWN;
   const brief = phrase("label-message", { datum: messageParam(value), key: shown(key) });
-  return logs.tell(headline, { key, value: null }, operations, why, { brief });
+  return logs.tell(headline, { key, value: null }, operations, why, { label: brief });
 }
 
 /** One answer that shows a message before an earlier one. */

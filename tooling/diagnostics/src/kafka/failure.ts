@@ -1,10 +1,10 @@
 /** Explains histories on which Maelstrom's own analysis throws. */
 
 import type { LogCase, MaelstromFailure, MaelstromFailureKind } from "@gossip-glomers/checkers";
-import type { Claim } from "../causes/claims.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type Logs, named } from "./logs.ts";
 import { shown } from "./shown.ts";
 
@@ -27,10 +27,10 @@ export function failureFindings(logs: Logs, { kind, cases }: MaelstromFailure): 
     kind === "only-empty-polls" ? cases.filter(({ key }) => !logs.analysis.writerOf.has(key)) : cases;
   const stories = told.map((one) => () => storyOf(logs, kind, one));
   const all = [phrase("advice-maelstrom-analysis-fails"), ...advice];
-  return condense(logs.run, kind, severity, stories, all);
+  return buildFindings(logs.run, kind, severity, stories, all);
 }
 
-function storyOf(logs: Logs, kind: MaelstromFailureKind, one: LogCase): Anomaly {
+function storyOf(logs: Logs, kind: MaelstromFailureKind, one: LogCase): FindingCase {
   const { key, operations } = one;
   const [[value = null], [offset = 0]] = [one.values, one.offsets ?? []];
   const it = { key, value };

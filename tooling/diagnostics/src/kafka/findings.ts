@@ -13,9 +13,9 @@ import {
   type LogCase,
   type Unseen,
 } from "@gossip-glomers/checkers";
-import { type Anomaly, condense } from "../finding/condense.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { isOddity } from "./claims.ts";
 import { backwardsStory, clashStory, duplicateStory } from "./disorder.ts";
 import { failureFindings } from "./failure.ts";
@@ -51,7 +51,13 @@ function logFindings(
     const stories = skippedFirsts(logs).map((one) => () => missedStory(logs, one));
     return [
       ...findings,
-      ...condense(run, "poll-skips-first", "warning", stories, phrase("advice-maelstrom-does-not-notice")),
+      ...buildFindings(
+        run,
+        "poll-skips-first",
+        "warning",
+        stories,
+        phrase("advice-maelstrom-does-not-notice"),
+      ),
     ];
   }
   const told = new Set<Identity>();
@@ -59,12 +65,12 @@ function logFindings(
     kind: string | undefined,
     severity: Finding["severity"],
     cases: readonly Case[],
-    story: (logs: Logs, one: Case) => Anomaly,
+    story: (logs: Logs, one: Case) => FindingCase,
     before: ReadonlySet<Identity> = told,
   ): void => {
     const left = cases.filter(({ key }) => !before.has(key));
     const stories = left.slice(0, MOST_STORIES).map((one) => () => story(logs, one));
-    findings.push(...condense(run, kind ?? "", severity, stories, [], left.length - stories.length));
+    findings.push(...buildFindings(run, kind ?? "", severity, stories, [], left.length - stories.length));
     for (const { key } of left) told.add(key);
   };
   const timeOf = ({ operations }: LogCase) => operations.at(-1)?.time ?? 0;
@@ -100,7 +106,7 @@ function logFindings(
 }
 
 /** A message came into the log although its send was refused. */
-function refusedStory(logs: Logs, { key, values: [value = null], operations }: LogCase): Anomaly {
+function refusedStory(logs: Logs, { key, values: [value = null], operations }: LogCase): FindingCase {
   const it = { key, value };
   const node = logs.run.operationEvents.get(operations.at(-1)?.index ?? -1)?.node ?? "a node";
   const why = advise(phrase("advice-refusal-has-no-effect"));
@@ -116,14 +122,14 @@ function circles(logs: Logs, kinds: CasesByType): readonly Finding[] {
   const advice = phrase("advice-operations-form-cycle");
   const why = advise(oddity === "circle" ? advice : phrase("advice-maelstrom-calls-invalid"));
   const story = logs.tell({ kind: "odd", oddity }, { key: null, value: null }, first.operations, why);
-  return condense(logs.run, kind, "error", [story], [], cases.length - 1);
+  return buildFindings(logs.run, kind, "error", [story], [], cases.length - 1);
 }
 
 /** From about here on Maelstrom's analysis takes minutes, or for ever: for each key it fills a list from 0 to the highest offset. */
 const HUGE = 1_000_000;
 
 function hugeOffsets(logs: Logs): readonly Finding[] {
-  const anomalies = [...logs.analysis.orders].flatMap(([key, { log }]): Anomaly[] => {
+  const anomalies = [...logs.analysis.orders].flatMap(([key, { log }]): FindingCase[] => {
     const { offset = 0, values: [value = null] = [] } = log.at(-1) ?? {};
     if (offset < HUGE) return [];
     const headline = { kind: "has-offset", key: shown(key), value: shown(value), offset } as const;
@@ -131,5 +137,5 @@ function hugeOffsets(logs: Logs): readonly Finding[] {
   });
   anomalies.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
   const advice = phrase("advice-avoid-huge-offsets");
-  return condense(logs.run, "huge-offset", "warning", anomalies, advice);
+  return buildFindings(logs.run, "huge-offset", "warning", anomalies, advice);
 }

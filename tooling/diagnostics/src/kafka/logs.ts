@@ -12,21 +12,21 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { type Operation, printExactJson } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { stepFor } from "../causes/story.ts";
-import { tell } from "../causes/tell.ts";
-import { mentions } from "../evidence/content.ts";
-import type { Fact } from "../evidence/facts.ts";
-import { type Handling, handlingOf } from "../evidence/handling.ts";
+import { carrierStep } from "../causes/missing-value-steps.ts";
+import { findHandling, type Handling } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import type { Anomaly } from "../finding/condense.ts";
-import { contentIn, contentStep } from "../finding/content-steps.ts";
-import { answerStep, requestStep } from "../finding/steps.ts";
+import { mentions } from "../evidence/message-body.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import { formatBody, quotedStep } from "../steps/quoted-steps.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { questionsFor } from "../transactions/holder.ts";
-import { type Operand, type Phrase, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Operand, type Phrase, phrase } from "../wording/phrase.ts";
 import { type Exchange, exchangesIn, offsetIn } from "./exchanges.ts";
 import { messageParam, shown } from "./shown.ts";
 
@@ -89,8 +89,8 @@ export class Logs {
     this.journal = Journal.of(this.run);
   }
 
-  get knowledge(): Knowledge {
-    return Knowledge.of(this.run);
+  get knowledge(): ValueFlow {
+    return ValueFlow.of(this.run);
   }
 
   /** The send of a message, with the offset that its sender was told, or that polls show if he was told none. */
@@ -104,8 +104,8 @@ export class Logs {
     return send === undefined || offset === undefined ? undefined : { key, value, offset, send };
   }
 
-  factOf({ key, value }: Message): Fact | undefined {
-    return typeof value === "number" ? this.knowledge.facts.find(value, `${key}`) : undefined;
+  factOf({ key, value }: Message): WrittenValue | undefined {
+    return typeof value === "number" ? this.knowledge.writtenValues.find(value, `${key}`) : undefined;
   }
 
   clientOf({ index, process }: Operation): string {
@@ -122,7 +122,7 @@ export class Logs {
    */
   handling(operation: Operation, it: Message): Handling | null {
     const { run, journal } = this;
-    const handling = handlingOf(run, operation);
+    const handling = findHandling(run, operation);
     if (handling === null || handling.forwards.length > 0) return handling;
     const offset = operation.f === "send" ? this.entryOf(it)?.offset : undefined;
     const asked = questionsFor(run, handling).flatMap(([question, reply]) => {
@@ -132,7 +132,14 @@ export class Logs {
       const isSource =
         offset === undefined ? hasList : mentions(reply, offset) && !mentions(question, offset);
       return isSource
-        ? [{ ...handling, request: question, node: question.dest, done: journal.sent(reply) }]
+        ? [
+            {
+              ...handling,
+              request: question,
+              node: question.dest,
+              handlerReplyPosition: journal.sendPosition(reply),
+            },
+          ]
         : [];
     });
     return asked.every((one) => one.node === asked[0]?.node) ? (asked.at(-1) ?? handling) : handling;
@@ -147,14 +154,14 @@ export class Logs {
     headline: Claim,
     it: Message,
     operations: readonly Operation[],
-    { claims, advice, isInside = false }: Cause = UNKNOWN,
-    more: Pick<Anomaly, "brief" | "at"> = {},
-  ): Anomaly {
+    { claims, advice, isInternal: isInside = false }: Cause = UNKNOWN,
+    more: Pick<FindingCase, "label" | "at"> = {},
+  ): FindingCase {
     const last = operations.at(-1);
     const guilty = isInside ? undefined : claims.flatMap(({ messages = [] }) => messages).at(-1);
-    const { messages: _, ...anomaly } = tell({
+    const { messages: _, ...anomaly } = buildCase({
       ...{ headline, claims, advice, at: last?.time ?? 0 },
-      brief:
+      label:
         it.value === null
           ? phrase("label-key", { key: shown(it.key) })
           : phrase("label-message", { datum: messageParam(it.value), key: shown(it.key) }),
@@ -174,7 +181,7 @@ export class Logs {
   #stepsOf(operation: Operation, { key, value }: Message, isLast: boolean): readonly Step[] {
     const marks = isLast ? { isWrong: true } : {};
     if (operation.f !== "poll" || operation.type !== "ok" || key === null)
-      return [requestStep(this.run, operation), answerStep(this.run, operation, marks)];
+      return [requestStep(this.run, operation), replyStep(this.run, operation, marks)];
     const polled = this.analysis.logOperationAt.get(operation.index)?.polls ?? [];
     const messages = messagesOf(polled, key) ?? [];
     const node = this.run.operationEvents.get(operation.index)?.node ?? null;
@@ -185,7 +192,7 @@ export class Logs {
       offset: from ?? null,
       reply: this.#contentOf(messages, { key, value }),
     });
-    return [answerStep(this.run, operation, { sentence, ...marks })];
+    return [replyStep(this.run, operation, { phrase: sentence, ...marks })];
   }
 
   /** `offsets 0 to 6 and 8`: what a poll showed, as far as it matters for a message. */
@@ -208,11 +215,11 @@ export class Logs {
     const [message, fact] = [run.messages.get(id), this.factOf(it)];
     if (message === undefined) return [];
     const mark = isGuilty ? { isGuilty } : {};
-    if (fact === undefined || contentIn(message) !== "") return [{ ...contentStep(run, message), ...mark }];
-    const messages = knowledge.toldIn(message).includes(fact) ? [message] : [];
-    const spreadOf = () => ({ fact, messages, isSure: true, isAllTold: () => false });
+    if (fact === undefined || formatBody(message) !== "") return [{ ...quotedStep(run, message), ...mark }];
+    const messages = knowledge.carriedBy(message).includes(fact) ? [message] : [];
+    const spreadOf = () => ({ value: fact, messages, isCertain: true, isCompleteFor: () => false });
     // Other messages may have told other nodes.
-    const { gives: _, ...step } = stepFor({ knowledge, fact, spreadOf }, message);
+    const { gives: _, ...step } = carrierStep({ flow: knowledge, fact, spreadOf }, message);
     return [{ ...step, ...mark }];
   }
 }

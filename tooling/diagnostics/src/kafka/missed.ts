@@ -2,7 +2,7 @@
 
 import { type CasesByType, exchangeOf, getOrAdd, messagesOf, type Unseen } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import type { Anomaly } from "../finding/condense.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
 import { whyAbsent } from "./absent.ts";
 import { exchangesIn, offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named } from "./logs.ts";
@@ -67,7 +67,7 @@ function pollWithout(
 /** So many polls without an answer that a client could use are named: why that is so explains what nobody was shown. */
 const MOST_FAILED = 4;
 
-export function missedStory(logs: Logs, missed: Missed): Anomaly {
+export function missedStory(logs: Logs, missed: Missed): FindingCase {
   const { key, value, send } = missed;
   const { history } = logs.run;
   const it = named(missed);

@@ -1,6 +1,6 @@
 /** Keys and messages of a log as text. */
 import { abbreviate, datumOf, type Identity } from "@gossip-glomers/checkers";
-import { historyValue, type Operand } from "../wording/ids.ts";
+import { historyValue, type Operand } from "../wording/phrase.ts";
 
 /** So much of a key or a message fits into a sentence. */
 const LONGEST = 20;

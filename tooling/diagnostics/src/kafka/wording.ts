@@ -1,14 +1,13 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { Operand, Renderer } from "../wording/ids.ts";
-import { printOperand } from "../wording/values.ts";
-import { type Phrase } from "../wording/ids.ts";
+import type { Operand, Phrase, Renderer } from "../wording/phrase.ts";
+import { formatOperand } from "../wording/values.ts";
 
 interface StepAnswersPollParams {
-readonly client: string;
-readonly reply: Phrase;
-readonly node: string | null;
-readonly offset: number | null;
+  readonly client: string;
+  readonly reply: Phrase;
+  readonly node: string | null;
+  readonly offset: number | null;
 }
 
 export const KAFKA_WORDING = {
@@ -27,14 +26,18 @@ export const KAFKA_WORDING = {
   "advice-offset-from-successful-cas":
     "Does it still use that offset? Take the offset only from a cas that succeeded.",
   "label-offset": (p: { offset: number; key: string }): string => `offset ${p.offset} of key ${p.key}`,
-  "label-message-at-offset": (p: { datum: Operand; key: string; offset: number }, renderer: Renderer): string => `value ${printOperand(p.datum, renderer)} of key ${p.key} at offset ${p.offset}`,
-  "label-message": (p: { datum: Operand; key: string }, renderer: Renderer): string => `value ${printOperand(p.datum, renderer)} of key ${p.key}`,
+  "label-message-at-offset": (
+    p: { datum: Operand; key: string; offset: number },
+    renderer: Renderer,
+  ): string => `value ${formatOperand(p.datum, renderer)} of key ${p.key} at offset ${p.offset}`,
+  "label-message": (p: { datum: Operand; key: string }, renderer: Renderer): string =>
+    `value ${formatOperand(p.datum, renderer)} of key ${p.key}`,
   "advice-resent-and-appended-again": "Was it resent, and appended again? A repeat must have no effect.",
   "advice-show-own-offset": "Show each message with its own offset.",
-  "advice-store-at-returned-offset":
-    (p: { node: string }): string => `Does ${p.node} store each message at the offset that it returns, and look it up there?`,
-  "advice-store-copies-at-own-offset":
-    (p: { node: string }): string => `Does ${p.node} append copies as they arrive? Store each at its own offset.`,
+  "advice-store-at-returned-offset": (p: { node: string }): string =>
+    `Does ${p.node} store each message at the offset that it returns, and look it up there?`,
+  "advice-store-copies-at-own-offset": (p: { node: string }): string =>
+    `Does ${p.node} append copies as they arrive? Store each at its own offset.`,
   "advice-sort-offsets-as-numbers": "Sort offsets as numbers.",
   "advice-show-in-offset-order":
     "Show messages in the order of their offsets. Are segments sorted as strings, or copies kept as they arrive?",
@@ -48,17 +51,14 @@ export const KAFKA_WORDING = {
   "advice-avoid-huge-offsets":
     "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
   "label-key": (p: { key: string }): string => `key ${p.key}`,
-  "step-answers-poll": (
-    p: StepAnswersPollParams,
-    renderer: Renderer,
-  ): string => {
+  "step-answers-poll": (p: StepAnswersPollParams, renderer: Renderer): string => {
     const poll = p.offset === null ? p.client : `${p.client}'s poll from offset ${p.offset}`;
     return `${p.node ?? "the node"} answers ${poll} with ${renderer.phrase(p.reply)}`;
   },
   "polled-message": (
     p: { readonly value: Operand; readonly offsets: readonly number[] },
     renderer: Renderer,
-  ): string => `${printOperand(p.value, renderer, 20)} at offset ${p.offsets.join(" and ")}`,
+  ): string => `${formatOperand(p.value, renderer, 20)} at offset ${p.offsets.join(" and ")}`,
   "polled-out-of-order": ({ offsets }: { readonly offsets: readonly number[] }): string =>
     `offset ${offsets.join(" before ")}`,
   "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,

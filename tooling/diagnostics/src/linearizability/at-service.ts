@@ -5,26 +5,27 @@
 
 import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { type Datum, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { didNotAsk, ignoredRefusal, oldAnswer, overwriting, REUSED } from "../causes/service.ts";
 import { Journal } from "../evidence/journal.ts";
-import { isNameOf, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { phrase } from "../wording/ids.ts";
+import { listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Deed, held, idsOf } from "./deeds.ts";
 
 /** What a node asked services about the key while it was at work on an operation. */
-function callsFor(run: Run, { node, key, asked, done }: Deed): readonly StoreCall[] {
+function callsFor(run: Run, { node, key, asked, done }: Deed): readonly ServiceCall[] {
   const journal = Journal.of(run);
-  const isWithin = (call: StoreCall) =>
-    journal.sent(call.request) > asked && journal.arrived(call.answer) < done;
-  const calls = storeCalls(run).filter((call) => call.node === node && isWithin(call));
+  const isWithin = (call: ServiceCall) =>
+    journal.sendPosition(call.request) > asked && journal.arrivalPosition(call.reply) < done;
+  const calls = listServiceCalls(run).filter((call) => call.node === node && isWithin(call));
   return about(key, calls);
 }
 
 /** A service may have a key for each register, or one for all. */
-function about(key: Datum, calls: readonly StoreCall[]): readonly StoreCall[] {
-  const ofKey = calls.filter((call) => isNameOf(key, call.key));
-  const isForAll = ({ value, previous }: StoreCall) => isExactRecord(value) || isExactRecord(previous?.value);
+function about(key: Datum, calls: readonly ServiceCall[]): readonly ServiceCall[] {
+  const ofKey = calls.filter((call) => namesKey(key, call.key));
+  const isForAll = ({ value, previousUpdate: previous }: ServiceCall) =>
+    isExactRecord(value) || isExactRecord(previous?.value);
   return ofKey.length > 0 ? ofKey : calls.filter(isForAll);
 }
 
@@ -34,15 +35,14 @@ export function whyAtService(run: Run, deed: Deed): Cause | null {
   const { f, key, expected } = deed;
   const calls = callsFor(run, deed);
   if (f === "cas") {
-    const last = calls.findLast((call) => call.isDone && isPut(call, deed));
-    const { type, previous, seen } = last ?? {};
+    const last = calls.findLast((call) => call.isOk && isPut(call, deed));
+    const { type, previousUpdate: previous, lastRead: seen } = last ?? {};
     if (last && !previous && bodyField(last.request, "create_if_not_exists") === true)
       return { claims: [], advice: phrase("advice-cas-of-missing-key-fails") };
     // What it had read already is no news, but was not compared.
     const isNews =
       previous !== undefined &&
-      (seen === undefined ||
-        (previous.answer.id > seen.answer.id && !isSameDatum(previous.value, seen.value)));
+      (seen === undefined || (previous.reply.id > seen.reply.id && !isSameDatum(previous.value, seen.value)));
     const isOver = type === "write" && isNews && !isSameDatum(held(previous.value, key), expected);
     const claim = last && isOver ? overwriting(last) : undefined;
     return claim
@@ -51,7 +51,8 @@ export function whyAtService(run: Run, deed: Deed): Cause | null {
   }
   const read = calls.findLast(({ type }) => type === "read");
   const isOld =
-    isSameDatum(held(read?.value, key), expected) && !isSameDatum(held(read?.previous?.value, key), expected);
+    isSameDatum(held(read?.value, key), expected) &&
+    !isSameDatum(held(read?.previousUpdate?.value, key), expected);
   if (read !== undefined) return (isOld ? oldAnswer(read, String(key)) : null) ?? null;
   return f === "read" ? whyRemembered(run, deed, deed.handling.request) : null;
 }
@@ -59,18 +60,20 @@ export function whyAtService(run: Run, deed: Deed): Cause | null {
 /** A node answered a read without one of its own, with a value that the service no longer had when the request arrived. */
 function whyRemembered(run: Run, deed: Deed, request: SendEvent): Cause | null {
   const { node, key, expected = null, asked } = deed;
-  const has = (call: StoreCall | undefined, value: Datum) => isSameDatum(held(call?.value, key), value);
-  const earlier = about(key, storeCalls(run)).filter(({ answer }) => Journal.of(run).sent(answer) < asked);
+  const has = (call: ServiceCall | undefined, value: Datum) => isSameDatum(held(call?.value, key), value);
+  const earlier = about(key, listServiceCalls(run)).filter(
+    ({ reply: answer }) => Journal.of(run).sendPosition(answer) < asked,
+  );
   const put = earlier.findLast(
-    (call) => call.type !== "read" && call.isDone && !has(call.previous, held(call.value, key)),
+    (call) => call.type !== "read" && call.isOk && !has(call.previousUpdate, held(call.value, key)),
   );
   if (put === undefined || has(put, expected)) return null;
   const read = callsFor(run, { ...deed, asked: 0 }).findLast(
     (one) => one.type === "read" && has(one, expected),
   );
   const unasked = didNotAsk(run, deed.end, put.request, request);
-  if (unasked !== undefined || read === undefined || read.answer.id > put.answer.id) return unasked ?? null;
-  const messages = [...idsOf(deed).messages, read.request.id, put.answer.id, read.answer.id];
+  if (unasked !== undefined || read === undefined || read.reply.id > put.reply.id) return unasked ?? null;
+  const messages = [...idsOf(deed).messages, read.request.id, put.reply.id, read.reply.id];
   const named = { node, service: read.service, content: formatValue(expected), messages };
   return cause({ kind: "asked-before", ...named }, REUSED);
 }
@@ -78,10 +81,10 @@ function whyRemembered(run: Run, deed: Deed, request: SendEvent): Cause | null {
 /** A node that reads a key back after it has changed it may find a later change, and answer for that one. */
 export function whyReadBack(run: Run, deed: Deed): Cause | null {
   const calls = deed.f === "cas" && deed.handling !== null ? callsFor(run, deed) : [];
-  const [own, read] = [calls.findLast(({ type, isDone }) => type !== "read" && isDone), calls.at(-1)];
-  const later = read?.type === "read" && read.key === own?.key ? read.previous : undefined;
-  if (!own || !read || !later || later === own || own.heardAt > read.request.at) return null;
-  const messages = [...idsOf(deed).messages, own.answer.id, later.answer.id, read.answer.id];
+  const [own, read] = [calls.findLast(({ type, isOk: isDone }) => type !== "read" && isDone), calls.at(-1)];
+  const later = read?.type === "read" && read.key === own?.key ? read.previousUpdate : undefined;
+  if (!own || !read || !later || later === own || own.receivedAt > read.request.at) return null;
+  const messages = [...idsOf(deed).messages, own.reply.id, later.reply.id, read.reply.id];
   return cause(
     { kind: "read-back", node: deed.node, name: read.key, by: later.node, messages },
     phrase("advice-answer-from-own-change"),
@@ -94,13 +97,13 @@ export function whyRefusalIgnored(run: Run, deed: Deed): Cause | null {
   if (f === "read" || outcome !== "ok" || deed.handling === null || typeof wish !== "number") return null;
   const tries = callsFor(run, deed).filter((call) => isPut(call, deed));
   const last = tries.at(-1);
-  if (last === undefined || tries.some(({ isDone }) => isDone)) return null;
+  if (last === undefined || tries.some(({ isOk: isDone }) => isDone)) return null;
   const advice =
     f === "cas" ? phrase("advice-answer-with-error-22") : phrase("advice-retry-before-confirming");
   return { ...ignoredRefusal(last, wish, false), advice };
 }
 
 /** Whether a call was to store what an operation puts there. */
-function isPut({ type, value }: StoreCall, { key, wish }: Deed): boolean {
+function isPut({ type, value }: ServiceCall, { key, wish }: Deed): boolean {
   return type !== "read" && isSameDatum(held(value, key), wish);
 }

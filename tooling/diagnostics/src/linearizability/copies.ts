@@ -6,11 +6,11 @@
 
 import { countBefore, formatValue, isSameDatum, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { isBetweenNodes, Journal, type Moment } from "../evidence/journal.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
-import { phrase } from "../wording/ids.ts";
+import { isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
+import { listServiceCalls } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Deed, deedsIn, idsOf } from "./deeds.ts";
 import { asksFor, mayTell } from "./refused.ts";
 
@@ -23,17 +23,19 @@ export function consultedFor(
   { node, asked, done }: Pick<Deed, "node" | "asked" | "done">,
 ): readonly string[] {
   const journal = Journal.of(run);
-  const first = new Map<string, Moment>();
-  for (const message of journal.sentBy(node, asked, done)) {
-    const at = journal.arrived(message);
+  const first = new Map<string, TracePosition>();
+  for (const message of journal.sentBetween(node, asked, done)) {
+    const at = journal.arrivalPosition(message);
     if (!isClient(message.dest) && message.dest !== node && at < (first.get(message.dest) ?? done))
       first.set(message.dest, at);
   }
   if (first.size === 0) return [];
-  const heard = journal.to(node);
-  const back = heard.slice(countBefore(heard, ({ at }) => at, asked)).filter(({ at }) => at < done);
+  const heard = journal.deliveriesTo(node);
+  const back = heard
+    .slice(countBefore(heard, ({ position: at }) => at, asked))
+    .filter(({ position: at }) => at < done);
   return [...first].flatMap(([other, at]) =>
-    back.some(({ message }) => message.src === other && journal.sent(message) > at) ? other : [],
+    back.some(({ message }) => message.src === other && journal.sendPosition(message) > at) ? other : [],
   );
 }
 
@@ -42,7 +44,7 @@ export function whyOld(run: Run, old: Deed, newer: Deed): Cause | null {
   const { node, f } = old;
   if (f === "write" || old.handling === null || consultedFor(run, old).length > 0) return null;
   // What a service had is another matter (at-service.ts).
-  if (storeCalls(run).length > 0) return null;
+  if (listServiceCalls(run).length > 0) return null;
   const owners = twoOwners(run, old, newer);
   if (owners !== null) return owners;
   const news = node === newer.node ? null : newsOf(run, old, newer);
@@ -110,8 +112,8 @@ function newsOf(run: Run, old: Deed, newer: Deed): Claim | null {
     (message) =>
       message.dest === to &&
       isBetweenNodes(message) &&
-      journal.sent(message) > newer.asked &&
-      journal.sent(message) < done &&
+      journal.sendPosition(message) > newer.asked &&
+      journal.sendPosition(message) < done &&
       asksFor(message, change),
   );
   const { messages } = idsOf(newer, old);
@@ -124,7 +126,7 @@ function newsOf(run: Run, old: Deed, newer: Deed): Claim | null {
       content: formatValue(written),
       messages,
     };
-  const arrived = (message: SendEvent) => journal.arrived(message);
+  const arrived = (message: SendEvent) => journal.arrivalPosition(message);
   const inOrder = sent.toSorted((one, other) => arrived(one) - arrived(other));
   const tells = mayTell(run);
   // If all that may have told it came too late, it does not matter which of them did.

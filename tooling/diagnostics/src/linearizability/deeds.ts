@@ -18,8 +18,8 @@ import {
   type Operation,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { type Handling, handlingOf } from "../evidence/handling.ts";
-import { Journal, type Moment } from "../evidence/journal.ts";
+import { findHandling, type Handling } from "../evidence/handling.ts";
+import { Journal, type TracePosition } from "../evidence/journal.ts";
 
 export interface Deed extends RegisterOp {
   readonly f: string;
@@ -35,19 +35,19 @@ export interface Deed extends RegisterOp {
   /** Null if no trace tells. */
   readonly handling: Handling | null;
   /** When that node was asked, and when it answered. */
-  readonly asked: Moment;
-  readonly done: Moment;
+  readonly asked: TracePosition;
+  readonly done: TracePosition;
   readonly request: SendEvent | undefined;
   readonly reply: SendEvent | undefined;
 }
 
 /** Every operation of a run, in the order in which clients began them. */
 export const deedsIn: (run: Run) => readonly Deed[] = perRun((run) => {
-  const places = new Map<number, Moment>();
+  const places = new Map<number, TracePosition>();
   run.events.forEach((event, place) => {
     if (event.kind === "op") places.set(event.op.index, place);
   });
-  const momentOf = ({ index }: Operation): Moment => places.get(index) ?? index;
+  const momentOf = ({ index }: Operation): TracePosition => places.get(index) ?? index;
   return pairCalls(run.history).map(({ invocation, completion }): Deed => {
     const outcome = completion?.type ?? "info";
     const end = completion ?? invocation;
@@ -59,7 +59,7 @@ export const deedsIn: (run: Run) => readonly Deed[] = perRun((run) => {
       outcome === "ok" ? momentOf(end) : Number.POSITIVE_INFINITY,
     ];
     // To find out who passed what on takes time, and most operations are never asked about.
-    const handling = lazily(() => handlingOf(run, end));
+    const handling = lazily(() => findHandling(run, end));
     const { node } = run.operationEvents.get(end.index) ?? {};
     return {
       ...{ f, key, wish, outcome, invocation, end, invokedAt, completedAt },
@@ -73,10 +73,10 @@ export const deedsIn: (run: Run) => readonly Deed[] = perRun((run) => {
       },
       get asked() {
         const handled = handling();
-        return handled === null ? invokedAt : Journal.of(run).arrived(handled.request);
+        return handled === null ? invokedAt : Journal.of(run).arrivalPosition(handled.request);
       },
       get done() {
-        return handling()?.done ?? completedAt;
+        return handling()?.handlerReplyPosition ?? completedAt;
       },
     };
   });

@@ -2,12 +2,12 @@
 
 import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import type { CasScope } from "../causes/register-claims.ts";
 import { isService, Journal } from "../evidence/journal.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { whyAtService, whyReadBack, whyRefusalIgnored } from "./at-service.ts";
+import type { CasScope } from "./claims.ts";
 import { consultedFor, whyOld } from "./copies.ts";
 import { type Deed, deedsIn, idsOf, refusalOf } from "./deeds.ts";
 import { admitsOrder, fewestWithoutOrder } from "./order.ts";
@@ -24,7 +24,7 @@ export function explainRegister(run: Run, key: Datum, firstUnlinearizable: numbe
   const all = ofKey.filter(({ outcome }) => outcome !== "fail");
   const wrong = all.find(({ end }) => end.index === firstUnlinearizable);
   if (wrong === undefined)
-    return { advice: undefined, sentence: phrase("key-not-linearizable", { key: formatValue(key) }) };
+    return { advice: undefined, headline: phrase("key-not-linearizable", { key: formatValue(key) }) };
   const told = fewestWithoutOrder(all, wrong) ?? [wrong];
   const refused = whyRefused(run, ofKey, all, told);
   if (refused !== null) return refused;
@@ -208,7 +208,7 @@ function whyRefused(run: Run, ofKey: readonly Deed[], all: readonly Deed[], told
     );
     const refused = seen.length > 0 ? refusedYetDone(run, deed) : null;
     if (refused === null) continue;
-    const invokedAt = Journal.of(run).arrived(refused.done.request);
+    const invokedAt = Journal.of(run).arrivalPosition(refused.done.request);
     const made = {
       invokedAt,
       completedAt: Number.POSITIVE_INFINITY,

@@ -4,7 +4,7 @@ import { runOfHistory } from "@gossip-glomers/checkers";
 import { historyOf } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { checkLinearizableByKey } from "../../test/explained.ts";
+import { checkLinearizableByKey } from "../../test/checkers-with-findings.ts";
 
 /** 1 is written to key 7, and then a read of `key` finds nothing. */
 function findingsWhere(key: number) {

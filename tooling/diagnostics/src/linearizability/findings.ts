@@ -12,12 +12,12 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, isVector, type SendEvent } from "@gossip-glomers/history";
 import { didNotAsk } from "../causes/service.ts";
-import { actorOf } from "../evidence/handling.ts";
+import { nameHandler } from "../evidence/handling.ts";
 import { isService } from "../evidence/journal.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
-import { answerStep, requestStep } from "../finding/steps.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { listPhrases, type Phrase, phrase } from "../wording/ids.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
+import { listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { type Deed, deedsIn, refusalOf } from "./deeds.ts";
 import { explainRegister, ZERO_IS_FALSE } from "./explain.ts";
 import { explainObservation } from "./observations.ts";
@@ -54,7 +54,7 @@ function explainViolations({ keyedRun, registers, maelstromRegisters }: Lineariz
         () =>
           explainObservation(run, register, blocked),
     );
-  return [...broken(run, maelstromRegisters), ...condense(run, "not-linearizable", "error", anomalies)];
+  return [...broken(run, maelstromRegisters), ...buildFindings(run, "not-linearizable", "error", anomalies)];
 }
 
 /** One finding for each kind of mistake, which tells the key that broke first. */
@@ -65,12 +65,12 @@ function broken(run: Run, registers: readonly RegisterResult[]): readonly Findin
   const causes = new Map<string, Explained[]>();
   for (const { key, at, ops } of failed.toSorted((one, other) => one.at - other.at)) {
     const told = explainRegister(run, key, at);
-    const brief = phrase("label-key-and-headline", { key: formatValue(key), headline: told.sentence });
+    const brief = phrase("label-key-and-headline", { key: formatValue(key), headline: told.headline });
     const adviceKey = JSON.stringify(listPhrases(told.advice));
     const details = !causes.has(adviceKey) && isSequential(ops) ? [sequential(key)] : [];
-    getOrAdd(causes, adviceKey, (): Explained[] => []).push({ ...told, brief, details });
+    getOrAdd(causes, adviceKey, (): Explained[] => []).push({ ...told, label: brief, details });
   }
-  return [...causes.values()].flatMap((told) => condense(run, "not-linearizable", "error", told));
+  return [...causes.values()].flatMap((told) => buildFindings(run, "not-linearizable", "error", told));
 }
 
 const sequential = (key: Datum): Phrase =>
@@ -80,7 +80,7 @@ function undecided(run: Run, registers: readonly RegisterResult[]): readonly Fin
   const anomalies = registers
     .filter(({ valid }) => valid === "unknown")
     .map(({ key, firstUnlinearizable }) => ({
-      sentence: phrase("key-undecided", { key: formatValue(key) }),
+      headline: phrase("key-undecided", { key: formatValue(key) }),
       because: [
         ...(firstUnlinearizable === null
           ? []
@@ -92,7 +92,7 @@ function undecided(run: Run, registers: readonly RegisterResult[]): readonly Fin
         ? {}
         : { at: firstUnlinearizable.end.time, operations: [firstUnlinearizable.end.index] }),
     }));
-  return condense(run, "undecided", "warning", anomalies);
+  return buildFindings(run, "undecided", "warning", anomalies);
 }
 
 /** A read that got null says nothing to Knossos, so a node that answers null to every read passes. */
@@ -103,9 +103,13 @@ function nulls(run: Run): readonly Finding[] {
   if (first === undefined) return [];
   // A history by itself may be of any database, which knows nothing of Maelstrom's errors.
   const advice = run.events.length === 0 ? [] : [phrase("advice-answer-with-error-20")];
-  return condense(run, "read-of-null", "warning", [
+  return buildFindings(run, "read-of-null", "warning", [
     {
-      sentence: phrase("reads-of-null", { count: empty.length, of: reads.length, node: actorOf(run, first) }),
+      headline: phrase("reads-of-null", {
+        count: empty.length,
+        of: reads.length,
+        node: nameHandler(run, first),
+      }),
       because: [phrase("null-reads-unchecked"), ...advice],
       at: first.time,
       operations: [first.index],
@@ -140,7 +144,7 @@ function missingKeys(run: Run): readonly Finding[] {
       return refusedRead(run, deed, "written-key-not-found", because, write);
     };
   });
-  return condense(run, "missing-key", "warning", anomalies);
+  return buildFindings(run, "missing-key", "warning", anomalies);
 }
 
 const IGNORED = phrase("advice-maelstrom-ignores-failed-reads");
@@ -151,7 +155,7 @@ function readsTakenForCas(run: Run): readonly Finding[] {
   const anomalies = deedsIn(run)
     .filter((deed) => deed.f === "read" && refusalOf(deed) === "precondition-failed")
     .map((read) => () => refusedRead(run, read, "read-got-error-22", because));
-  return condense(run, "impossible-read", "warning", anomalies);
+  return buildFindings(run, "impossible-read", "warning", anomalies);
 }
 
 const codeOf = (reply: SendEvent | undefined): number => Number(reply && bodyField(reply, "code"));
@@ -162,24 +166,21 @@ function refusedRead(
   id: "written-key-not-found" | "read-got-error-22",
   because: readonly Phrase[],
   ...earlier: Deed[]
-): Anomaly {
+): FindingCase {
   // A forwarder may turn any error that it gets into another one.
   const isPassedOn = read.handling?.forwards.every(
     ({ reply }) => !reply || codeOf(reply) === codeOf(read.reply),
   );
   const ends = [...earlier, read].map(({ end }) => end);
   return {
-    sentence: phrase(id, {
+    headline: phrase(id, {
       node: (isPassedOn === false ? read.reply?.src : undefined) ?? read.node,
       key: formatValue(read.key),
     }),
     because,
     at: read.end.time,
     operations: ends.map(({ index }) => index),
-    steps: ends.flatMap((end) => [
-      requestStep(run, end),
-      answerStep(run, end, { isWrong: end === read.end }),
-    ]),
+    steps: ends.flatMap((end) => [requestStep(run, end), replyStep(run, end, { isWrong: end === read.end })]),
   };
 }
 
@@ -189,8 +190,8 @@ function onlyCasIsMissing(run: Run): readonly Finding[] {
     run.history.some((operation) => operation.type === type && operation.f === f);
   if (!done("invoke", "cas") || done("ok", "cas") || !done("ok", "read") || !done("ok", "write")) return [];
   const because = [phrase("no-cas-succeeded")];
-  return condense(run, "linearizable-without-cas", "warning", [
-    { sentence: phrase("reads-and-writes-linearizable"), because },
+  return buildFindings(run, "linearizable-without-cas", "warning", [
+    { headline: phrase("reads-and-writes-linearizable"), because },
   ]);
 }
 
@@ -206,5 +207,5 @@ function unnoticedRefusals(run: Run): readonly Finding[] {
       (isService(dest) || deedsIn(run).some((one) => one.request?.dest !== dest && one.node === dest));
     return isSure ? [tellRefused(run, refused, [])] : [];
   });
-  return condense(run, "done-yet-refused", "warning", anomalies, phrase("advice-no-client-noticed"));
+  return buildFindings(run, "done-yet-refused", "warning", anomalies, phrase("advice-no-client-noticed"));
 }

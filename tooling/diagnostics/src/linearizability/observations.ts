@@ -12,12 +12,12 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
 import { didNotAsk } from "../causes/service.ts";
-import type { Anomaly } from "../finding/condense.ts";
-import { faultSteps } from "../finding/fault-steps.ts";
-import { answerStep, requestStep } from "../finding/steps.ts";
-import { answerOf, wishOf } from "../finding/wishes.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { describeReply, describeRequest } from "../steps/describe-operation.ts";
+import { faultSteps } from "../steps/fault-steps.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { listPhrases, type Phrase, phrase } from "../wording/ids.ts";
+import { listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { ZERO_IS_FALSE } from "./explain.ts";
 
 /** The number of recent observations that are tested for being part of a contradiction. */
@@ -32,7 +32,11 @@ const MAX_SHOWN_WRITES = 2;
  * @param run has a key in every value
  * @param blocked the operation that cannot be linearized
  */
-export function explainObservation(run: Run, register: RegisterResult, blocked: ClientRegisterOp): Anomaly {
+export function explainObservation(
+  run: Run,
+  register: RegisterResult,
+  blocked: ClientRegisterOp,
+): FindingCase {
   return (
     explainMissingKey(run, register, blocked) ??
     explainRejectedCas(run, register, blocked) ??
@@ -45,7 +49,7 @@ function explainMissingKey(
   run: Run,
   { key, ops }: RegisterResult,
   blocked: ClientRegisterOp,
-): Anomaly | null {
+): FindingCase | null {
   if (blocked.expected !== null || !isObservation(blocked)) return null;
   if (ops.some(({ written }) => written === null)) return null;
   const earlier = ops.filter((op) => op.completedAt < blocked.invokedAt && (valueAfter(op) ?? null) !== null);
@@ -74,7 +78,7 @@ function explainMissingKey(
   const params = { node, key: formatValue(key), content: formatValue(value) };
   return {
     ...evidence(run, [...new Set([witness, zero ?? witness])], blocked, crashes),
-    sentence: phrase(
+    headline: phrase(
       wrong.type === "ok" ? "null-read-of-written-key" : "written-key-reported-missing",
       params,
     ),
@@ -87,7 +91,7 @@ function explainRejectedCas(
   run: Run,
   { key, ops }: RegisterResult,
   blocked: ClientRegisterOp,
-): Anomaly | null {
+): FindingCase | null {
   const { excluded } = blocked;
   if (excluded === undefined) return null;
   const witness = ops.findLast((op) => {
@@ -106,7 +110,7 @@ function explainRejectedCas(
   const node = replierOf(run, blocked.end);
   return {
     ...evidence(run, [witness], blocked),
-    sentence: phrase("matching-cas-rejected", {
+    headline: phrase("matching-cas-rejected", {
       node,
       key: formatValue(key),
       content: formatValue(excluded),
@@ -120,7 +124,7 @@ function explainRejectedCas(
 }
 
 /** The general case shows the latest writes, and an observation without which there would be an order. */
-function explainContradiction(run: Run, { ops }: RegisterResult, blocked: ClientRegisterOp): Anomaly {
+function explainContradiction(run: Run, { ops }: RegisterResult, blocked: ClientRegisterOp): FindingCase {
   const prefix = ops
     .filter(({ invokedAt }) => invokedAt < blocked.completedAt)
     .map((op) =>
@@ -139,11 +143,11 @@ function explainContradiction(run: Run, { ops }: RegisterResult, blocked: Client
   const because = [phrase("errors-are-observations")];
   if (conflicting !== undefined) {
     shown.push(conflicting);
-    because.unshift(phrase("conflicts-with-reply", describeReply(run, conflicting)));
+    because.unshift(phrase("conflicts-with-reply", nameReply(run, conflicting)));
   }
   return {
     ...evidence(run, shown, blocked),
-    sentence: phrase("reply-fits-no-order", describeReply(run, blocked)),
+    headline: phrase("reply-fits-no-order", nameReply(run, blocked)),
     because,
   };
 }
@@ -153,11 +157,11 @@ function evidence(
   witnesses: readonly ClientRegisterOp[],
   blocked: ClientRegisterOp,
   faults: readonly Step[] = [],
-): Pick<Anomaly, "at" | "operations" | "steps"> {
+): Pick<FindingCase, "at" | "operations" | "steps"> {
   const ends = [...witnesses, blocked].map((op) => keyedEnd(run, op));
   const exchanges = ends.flatMap((end) => [
     requestStep(run, end),
-    { ...replyStep(run, end), isWrong: end.index === blocked.end.index },
+    { ...observedReplyStep(run, end), isWrong: end.index === blocked.end.index },
   ]);
   return {
     at: blocked.end.time,
@@ -169,10 +173,13 @@ function evidence(
 /**
  * A read of null has the same value as its invocation, which `answerStep` would describe as a confirmation.
  */
-function replyStep(run: Run, completion: Operation): Step {
-  if (completion.f !== "read" || completion.type !== "ok") return answerStep(run, completion);
-  const sentence = phrase("step-answers", { node: replierOf(run, completion), reply: answerOf(completion) });
-  return answerStep(run, completion, { sentence });
+function observedReplyStep(run: Run, completion: Operation): Step {
+  if (completion.f !== "read" || completion.type !== "ok") return replyStep(run, completion);
+  const sentence = phrase("step-replies", {
+    node: replierOf(run, completion),
+    reply: describeReply(completion),
+  });
+  return replyStep(run, completion, { phrase: sentence });
 }
 
 function describeWitness(run: Run, witness: ClientRegisterOp, blocked: ClientRegisterOp): Phrase {
@@ -181,8 +188,8 @@ function describeWitness(run: Run, witness: ClientRegisterOp, blocked: ClientReg
   return phrase("value-known-before-request", { time, content, isRead: witness.end.f === "read" });
 }
 
-function describeReply(run: Run, op: ClientRegisterOp): { readonly node: string; readonly wish: Phrase } {
-  return { node: replierOf(run, op.end), wish: wishOf(operationAt(run, op.invokedAt, op.end)) };
+function nameReply(run: Run, op: ClientRegisterOp): { readonly node: string; readonly wish: Phrase } {
+  return { node: replierOf(run, op.end), wish: describeRequest(operationAt(run, op.invokedAt, op.end)) };
 }
 
 /**

@@ -8,10 +8,10 @@ import {
   isExactRecord,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { contentOf, isError } from "../evidence/content.ts";
+import { type FieldPath, FieldPaths } from "../evidence/field-paths.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
-import { type Place, Places } from "../evidence/places.ts";
-import { isNameOf, unpacked } from "../evidence/store-calls.ts";
+import { containsError, fingerprintMessage } from "../evidence/message-body.ts";
+import { namesKey, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import { type Deed, deedsIn, held } from "./deeds.ts";
 
 /** Errors that say what was found: the key is missing or there, or its value is another one. */
@@ -37,19 +37,19 @@ export function refusedYetDone(run: Run, deed: Deed): RefusedYetDone | null {
   const journal = Journal.of(run);
   const code = Number(bodyField(refusal, "code"));
   const exchanges = journal
-    .sentBy(asked.dest, journal.arrived(asked), journal.sent(refusal))
+    .sentBetween(asked.dest, journal.arrivalPosition(asked), journal.sendPosition(refusal))
     .filter(({ dest }) => !isClient(dest) && dest !== asked.dest)
     // The numbers of a ballot may be those of the change by chance.
     .filter((message) => asksFor(message, deed) && (isService(message.dest) || mayTell(run)(message, deed)))
     .flatMap((request) => {
       const reply = journal.replyTo(request);
-      return reply === undefined ? [] : [{ request, reply, isRefused: isError(reply.body) }];
+      return reply === undefined ? [] : [{ request, reply, isRefused: containsError(reply.body) }];
     });
   const done = exchanges.find(({ request, isRefused }) => !isRefused && !isForAnother(run, deed, request));
   if (done === undefined) return null;
   // Who is asked again finds its own first change, and refuses. Or it refuses first, and does it when the value is there.
   const refused = exchanges.find(
-    ({ request, isRefused }) => isRefused && contentOf(request) === contentOf(done.request),
+    ({ request, isRefused }) => isRefused && fingerprintMessage(request) === fingerprintMessage(done.request),
   );
   // What a service did is certain; what another node means by its answer is not.
   const isSure = refused !== undefined || isService(done.request.dest) || !FOUND_OTHERWISE.includes(code);
@@ -59,7 +59,7 @@ export function refusedYetDone(run: Run, deed: Deed): RefusedYetDone | null {
 /** Whether the same node was then at work on the same change for another client, too. */
 function isForAnother(run: Run, { key, wish, end, request: asked }: Deed, message: SendEvent): boolean {
   const journal = Journal.of(run);
-  const at = journal.sent(message);
+  const at = journal.sendPosition(message);
   return deedsIn(run).some(
     (other) =>
       other.f !== "read" &&
@@ -68,7 +68,7 @@ function isForAnother(run: Run, { key, wish, end, request: asked }: Deed, messag
       isSameDatum(other.key, key) &&
       (other.request?.dest === asked?.dest || other.node === asked?.dest) &&
       other.invokedAt < at &&
-      (other.reply === undefined || journal.sent(other.reply) > at),
+      (other.reply === undefined || journal.sendPosition(other.reply) > at),
   );
 }
 
@@ -77,7 +77,7 @@ export function asksFor(message: SendEvent, { key, wish }: Pick<Deed, "key" | "w
   if (isService(message.dest)) {
     const stored =
       bodyField(message, "type") === "cas" ? bodyField(message, "to") : bodyField(message, "value");
-    const isThere = isExactRecord(stored) || isNameOf(key, String(bodyField(message, "key")));
+    const isThere = isExactRecord(stored) || namesKey(key, String(bodyField(message, "key")));
     return stored !== undefined && isThere && isSameDatum(held(stored, key), wish);
   }
   const parts = partsOf(message.body);
@@ -95,16 +95,16 @@ export function asksFor(message: SendEvent, { key, wish }: Pick<Deed, "key" | "w
 export const mayTell: (run: Run) => (message: SendEvent, change: Pick<Deed, "key" | "wish">) => boolean =
   perRun((run) => {
     const given = new Set(deedsIn(run).map(({ key, wish }) => `${key} ${wish}`));
-    const places = new Places(true);
-    const others = new Set<Place>();
+    const places = new FieldPaths(true);
+    const others = new Set<FieldPath>();
     for (const message of run.messages.values())
       if (isBetweenNodes(message))
-        places.look(message, (value, place, key) => {
+        places.visitNumbers(message, (value, place, key) => {
           if (!given.has(`${key} ${value}`)) others.add(place);
         });
     return (message, { key: wanted, wish }) => {
       let isTold = false;
-      places.look(message, (value, place, key) => {
+      places.visitNumbers(message, (value, place, key) => {
         isTold ||= !others.has(place) && key === String(wanted) && value === wish;
       });
       return isTold;
@@ -113,7 +113,7 @@ export const mayTell: (run: Run) => (message: SendEvent, change: Pick<Deed, "key
 
 /** All that is in a message, with the names of fields; of a name like `reg-9` only the number. */
 function partsOf(packed: ExactJson | undefined): readonly string[] {
-  const part = unpacked(packed);
+  const part = parseEmbeddedJson(packed);
   if (isExactList(part)) return part.flatMap(partsOf);
   if (isExactRecord(part)) return Object.entries(part).flatMap(([name, item]) => [name, ...partsOf(item)]);
   return [typeof part === "string" ? (/\d+$/.exec(part)?.[0] ?? part) : String(part)];

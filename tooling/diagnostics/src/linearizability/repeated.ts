@@ -2,10 +2,10 @@
 
 import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isClient } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import { contentOf } from "../evidence/content.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
-import { phrase } from "../wording/ids.ts";
+import { fingerprintMessage } from "../evidence/message-body.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { type Deed, idsOf } from "./deeds.ts";
 import { asksFor } from "./refused.ts";
 
@@ -23,11 +23,13 @@ export function doneAgain(run: Run, ofKey: readonly Deed[], told: readonly Deed[
   const request = change?.request;
   if (change === undefined || request === undefined) return null;
   const sent = journal
-    .sentBy(request.dest, journal.arrived(request), wrong.completedAt)
+    .sentBetween(request.dest, journal.arrivalPosition(request), wrong.completedAt)
     .filter((message) => !isClient(message.dest) && asksFor(message, change));
-  const copies = sent.filter((message) => contentOf(message) === contentOf(sent[0] ?? message));
+  const copies = sent.filter(
+    (message) => fingerprintMessage(message) === fingerprintMessage(sent[0] ?? message),
+  );
   const late = copies.slice(1).find((message) => {
-    const at = journal.arrived(message);
+    const at = journal.arrivalPosition(message);
     return at > other.invokedAt && at < wrong.completedAt && copies[0]?.dest === message.dest;
   });
   // Another client may have asked the same node for the same change.
@@ -50,9 +52,9 @@ export function cameBetween(
   other: Deed,
   { node, key, expected: wish = null, done }: Deed,
 ): boolean {
-  const heard = Journal.of(run).to(node);
+  const heard = Journal.of(run).deliveriesTo(node);
   return heard.some(
-    ({ at, message }) =>
+    ({ position: at, message }) =>
       at > other.done && at < done && isBetweenNodes(message) && asksFor(message, { key, wish }),
   );
 }

@@ -1,19 +1,19 @@
 import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isClient } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import type { Done } from "../causes/register-claims.ts";
-import { tell } from "../causes/tell.ts";
-import type { Anomaly } from "../finding/condense.ts";
-import { contentStep } from "../finding/content-steps.ts";
-import { answerStep, type Marks, messageStep, requestStep } from "../finding/steps.ts";
-import { wishOf } from "../finding/wishes.ts";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import { describeRequest } from "../steps/describe-operation.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { type Advice, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Advice, phrase } from "../wording/phrase.ts";
+import type { Done } from "./claims.ts";
 import { type Deed, idsOf } from "./deeds.ts";
 import type { RefusedYetDone } from "./refused.ts";
 
-export interface Explained extends Anomaly {
+export interface Explained extends FindingCase {
   /** Faults with the same are told as one. */
   readonly advice: Advice | undefined;
 }
@@ -34,13 +34,13 @@ export function tellRefused(run: Run, refused: RefusedYetDone, seen: readonly De
   const steps = [
     ...stepsOf(run, deed, isRepeated ? {} : { isGuilty: true }),
     ...exchanges.flatMap(({ request, reply }, place) => [
-      { ...contentStep(run, request), ...(place > 0 ? { isGuilty: true } : {}) },
-      contentStep(run, reply),
+      { ...quotedStep(run, request), ...(place > 0 ? { isGuilty: true } : {}) },
+      quotedStep(run, reply),
     ]),
     ...seen.flatMap((one) => stepsOf(run, one)),
   ];
   const { key, f, expected = null, wish } = deed;
-  const refusedWish = wishOf({ f, value: [key, f === "cas" ? [expected, wish] : wish] });
+  const refusedWish = describeRequest({ f, value: [key, f === "cas" ? [expected, wish] : wish] });
   const headline: Claim = {
     kind: "refused-yet-done",
     node,
@@ -48,7 +48,10 @@ export function tellRefused(run: Run, refused: RefusedYetDone, seen: readonly De
     isSeen: seen.length > 0,
     ...idsOf(deed),
   };
-  return { ...tell({ headline, claims: [claim], advice, steps, at: (seen[0] ?? deed).end.time }), advice };
+  return {
+    ...buildCase({ headline, claims: [claim], advice, steps, at: (seen[0] ?? deed).end.time }),
+    advice,
+  };
 }
 
 /**
@@ -72,7 +75,7 @@ export function story(
   const confirmed = ({ f, outcome, request }: Deed) =>
     f === "read" || outcome !== "ok" || request === undefined
       ? {}
-      : { sentence: phrase("step-confirms-change", { node: request.dest, client: request.src }) };
+      : { phrase: phrase("step-confirms-change", { node: request.dest, client: request.src }) };
   const steps = [
     ...told.toReversed().flatMap((deed) =>
       stepsOf(run, deed, {
@@ -82,13 +85,17 @@ export function story(
     ),
     // Where a client's message comes last, those between nodes were as they should be.
     ...proofs.map((message) => ({
-      ...contentStep(run, message),
+      ...quotedStep(run, message),
       ...(message.id === last ? { isGuilty: true } : {}),
     })),
   ];
   const operations = told.map(({ end }) => end.index);
   const at = wrong.end.time;
-  return { ...tell({ headline: headlineOf(ofKey, told), claims, advice, steps, at }), operations, advice };
+  return {
+    ...buildCase({ headline: headlineOf(ofKey, told), claims, advice, steps, at }),
+    operations,
+    advice,
+  };
 }
 
 function headlineOf(ofKey: readonly Deed[], told: readonly Deed[]): Claim {
@@ -125,12 +132,12 @@ export function doneBy({ node, f, expected, wish }: Deed): Done {
 }
 
 /** What a client asked, who passed it on, and what it was told. */
-function stepsOf(run: Run, { end, handling, outcome }: Deed, marks: Marks = {}): readonly Step[] {
+function stepsOf(run: Run, { end, handling, outcome }: Deed, marks: StepOverrides = {}): readonly Step[] {
   return [
     requestStep(run, end),
-    ...(outcome === "info" ? [] : [answerStep(run, end, marks)]),
-    ...(handling?.forwards ?? []).map(({ first }) =>
-      messageStep(run, first, { sentence: phrase("step-passes-on", { from: first.src, to: first.dest }) }),
+    ...(outcome === "info" ? [] : [replyStep(run, end, marks)]),
+    ...(handling?.forwards ?? []).map(({ firstAttempt: first }) =>
+      messageStep(run, first, { phrase: phrase("step-forwards", { from: first.src, to: first.dest }) }),
     ),
   ];
 }

@@ -2,12 +2,12 @@
 
 import { getOrAdd, type NodeFaultsAnalysis, type Run } from "@gossip-glomers/checkers";
 import type { NodeFaultEvent } from "@gossip-glomers/history";
-import { tell } from "../causes/tell.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
-import { lastStderrLines } from "../finding/phrase.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { quoteLastStderrLines } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { tellFault } from "./tell-fault.ts";
 
 /** Tells the faults of nodes, grouped by node and kind in the order in which they began. */
@@ -29,20 +29,20 @@ export function explainNodeFaults(
       const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
       const anomalies = events.map((event) => () => describe(run, event));
       const [kind = ""] = events.map(({ fault }) => fault.fault);
-      return condense(run, kind, severity, anomalies, [], repetitions.get(name) ?? 0);
+      return buildFindings(run, kind, severity, anomalies, [], repetitions.get(name) ?? 0);
     }),
   ];
 }
 
-function describe(run: Run, event: NodeFaultEvent): Anomaly {
+function describe(run: Run, event: NodeFaultEvent): FindingCase {
   const { node, at, fault } = event;
   const told = tellFault(run, event);
   const { details = [] } = told;
-  return tell({
+  return buildCase({
     ...{ at, node, operations: [], messages: [], quotes: details },
-    brief: phrase("label-fault", { at, detail: details[0] ?? null }),
+    label: phrase("label-fault", { at, detail: details[0] ?? null }),
     ...told,
     // An exit brings the last lines itself, and more of them, as a stack trace is long.
-    details: fault.fault === "exited" ? details : [...details, ...lastStderrLines(run, node, at)],
+    details: fault.fault === "exited" ? details : [...details, ...quoteLastStderrLines(run, node, at)],
   });
 }

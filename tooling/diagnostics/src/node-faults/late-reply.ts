@@ -8,17 +8,17 @@ import {
   typeOf,
 } from "@gossip-glomers/checkers";
 import type { NodeFaultEvent } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import type { Told } from "../causes/tell.ts";
-import { messageStep } from "../finding/steps.ts";
-import { vainErrand, whatTookTime } from "../finding/why-failed.ts";
-import { phrase } from "../wording/ids.ts";
+import { findCasContention, findUnansweredCall } from "../answers/failed-operation.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A node that answers whoever sent `init`, or a client's name that it keeps in one variable. */
 const SWAP = phrase("advice-answer-src-of-each-request");
 const IN_TIME = phrase("advice-answer-in-time");
 
-export function tellLateReply(run: Run, event: NodeFaultEvent): Told {
+export function tellLateReply(run: Run, event: NodeFaultEvent): ClaimedCase {
   const { node, at, fault } = event;
   const { client, line } = fault.fault === "late-reply" ? fault : { client: "", line: "" };
   const late = { role: "answer", at, node, isWrong: true, isGuilty: true } as const;
@@ -36,7 +36,7 @@ export function tellLateReply(run: Run, event: NodeFaultEvent): Told {
       advice: SWAP,
       steps: [
         ...[sent, meant?.request].flatMap((request) => (request ? messageStep(run, request) : [])),
-        { ...late, sentence: phrase("step-answers-client", { node, client }) },
+        { ...late, phrase: phrase("step-answers-client", { node, client }) },
       ],
       messages: meant === undefined ? [] : [meant.request.id],
       details,
@@ -47,24 +47,24 @@ export function tellLateReply(run: Run, event: NodeFaultEvent): Told {
     return {
       headline: { kind: "came-when-it-had-left", node, client },
       advice: IN_TIME,
-      steps: [{ ...late, sentence: phrase("step-answers-departed-client", { node, client }) }],
+      steps: [{ ...late, phrase: phrase("step-answers-departed-client", { node, client }) }],
       details,
     };
   const { request, until } = asked;
   const time = at - request.at;
-  const errand = vainErrand(run, request, at);
+  const errand = findUnansweredCall(run, request, at);
   const left: Claim = { kind: "left-after", client, time: until - request.at };
   return {
     headline: { kind: "took-too-long", node, time, type: typeOf(request), messages: [request.id] },
     claims: [
       ...(until < Number.POSITIVE_INFINITY ? [left] : []),
-      ...((errand ?? whatTookTime(run, request, at))?.claims ?? []),
+      ...((errand ?? findCasContention(run, request, at))?.claims ?? []),
     ],
     advice: IN_TIME,
     steps: [
       messageStep(run, request),
       ...(errand?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
-      { ...late, sentence: phrase("step-answers-late", { node, time }) },
+      { ...late, phrase: phrase("step-answers-late", { node, time }) },
     ],
     details,
     messages: [request.id],

@@ -2,15 +2,15 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type NodeFault } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkNodeFaults } from "../../test/explained.ts";
-import { falseAmongAll } from "../../test/proofs/held.ts";
-import { tell } from "../../test/tell.ts";
+import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
+import { formatStory } from "../../test/format-story.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 
 const STRICT = { maelstromCompat: false };
 
 function check({ events }: Script) {
   const verdict = checkNodeFaults(runOfEvents(events), STRICT);
-  expect(falseAmongAll(verdict.findings, events)).toEqual([]);
+  expect(verifyClaimsOf(verdict.findings, events)).toEqual([]);
   return verdict;
 }
 
@@ -34,7 +34,7 @@ describe("a node that", () => {
     script.log(11, "n0", "after the fault");
     const { valid, findings } = check(script);
     expect(valid).toBe(false);
-    expect(findings.map(tell)).toEqual([
+    expect(findings.map(formatStory)).toEqual([
       `n0 printed text to stdout, which is only for messages.
 The first such line from n0 is "got an echo!". After that, the real Maelstrom ignores the node's output. Print everything else to stderr.
 0.008 request: c1 sends n0 "init"
@@ -124,7 +124,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
     script.fault(7_100, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
     const { findings } = check(script);
     expect(findings).toMatchObject([{ kind: "late-reply", severity: "error", node: "n1", messages: [0] }]);
-    expect(findings.map(tell)).toEqual([
+    expect(findings.map(formatStory)).toEqual([
       `n1 took 6.1 s to answer an echo.
 c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.
 1.000 request: c4 asks n1 to echo "a"

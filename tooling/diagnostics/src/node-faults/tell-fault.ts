@@ -1,21 +1,22 @@
 /** Each fault of a node as a story: what it did, why that matters, and what to do instead. */
 import { bodyField, findInterleavedLine, type Run } from "@gossip-glomers/checkers";
 import { isClient, isExactRecord, type NodeFaultEvent, readExactJson } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import type { Told } from "../causes/tell.ts";
 import { Journal } from "../evidence/journal.ts";
-import { beginning, excerpt, sentence } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
 import { explainExit } from "../triage/crash.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
-import { type Advice, listPhrases, type Phrase, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { capitalize } from "../wording/english.ts";
+import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
+import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { tellLateReply } from "./late-reply.ts";
 
 const NEVER_AGAIN = phrase("advice-maelstrom-mutes-node");
 const ONE_AT_A_TIME = phrase("advice-print-in-one-call");
 
 /** Its details are what the node printed. */
-export function tellFault(run: Run, event: NodeFaultEvent): Told {
+export function tellFault(run: Run, event: NodeFaultEvent): ClaimedCase {
   const { node, at, fault } = event;
   switch (fault.fault) {
     case "not-json": {
@@ -26,14 +27,14 @@ export function tellFault(run: Run, event: NodeFaultEvent): Told {
         : tellText(run, event, fault.line, fault.reason);
     }
     case "malformed-message": {
-      const broken = { kind: "is-broken", node, text: sentence(beginning(fault.reason, 12)) } as const;
+      const broken = { kind: "is-broken", node, text: capitalize(firstWords(fault.reason, 12)) } as const;
       const advice = [phrase("advice-envelope-fields"), NEVER_AGAIN];
       return printed(run, event, fault.line, { kind: "has-a-wrong-envelope", node }, advice, [broken]);
     }
     case "unknown-address": {
       const kind = isSender(fault.line, fault.address) ? "sent-as-nobody" : "sent-to-nobody";
       const advice = [phrase("advice-known-addresses"), NEVER_AGAIN];
-      return printed(run, event, fault.line, { kind, node, text: excerpt(fault.address, 3) }, advice);
+      return printed(run, event, fault.line, { kind, node, text: quoteExcerpt(fault.address, 3) }, advice);
     }
     case "late-reply":
       return tellLateReply(run, event);
@@ -58,7 +59,7 @@ export function tellFault(run: Run, event: NodeFaultEvent): Told {
 }
 
 /** A line that is no JSON. */
-function tellText(run: Run, event: NodeFaultEvent, line: string, reason: string): Told {
+function tellText(run: Run, event: NodeFaultEvent, line: string, reason: string): ClaimedCase {
   const { node } = event;
   const print = (headline: Claim, advice?: Phrase, claims: readonly Claim[] = []) =>
     printed(run, event, line, headline, [NEVER_AGAIN, ...listPhrases(advice)], claims);
@@ -67,11 +68,11 @@ function tellText(run: Run, event: NodeFaultEvent, line: string, reason: string)
   // What begins like a message was meant as one; anything else, as "[n0] ready", was meant for a person.
   if (!/^\s*[{\ufeff]/.test(line))
     return print({ kind: "printed-text", node }, phrase("advice-log-to-stderr"), [
-      { kind: "first-such-line", node, text: excerpt(line, 8) },
+      { kind: "first-such-line", node, text: quoteExcerpt(line, 8) },
     ]);
   if (line.split('"dest"').length > 2 && line.split('"body"').length > 2)
     return print({ kind: "printed-two-mixed", node }, ONE_AT_A_TIME);
-  const text = sentence(beginning(reason, 24));
+  const text = capitalize(firstWords(reason, 24));
   return print({ kind: "printed-no-json", node }, undefined, [{ kind: "is-broken", node, text }]);
 }
 
@@ -89,15 +90,15 @@ function printed(
   headline: Claim,
   advice: Advice,
   claims: readonly Claim[] = [],
-): Told {
+): ClaimedCase {
   const journal = Journal.of(run);
-  const before = journal.to(node).findLast((arrival) => journal.timeOf(arrival.at) <= at);
-  const sentence = phrase("step-prints", { node, text: excerpt(line, 8) });
+  const before = journal.deliveriesTo(node).findLast((arrival) => journal.timeAt(arrival.position) <= at);
+  const sentence = phrase("step-prints", { node, text: quoteExcerpt(line, 8) });
   return {
     ...{ headline, claims, advice },
     steps: [
       ...(before === undefined ? [] : [messageStep(run, before.message)]),
-      { role: "answer", sentence, at, node, isWrong: true, isGuilty: true },
+      { role: "answer", phrase: sentence, at, node, isWrong: true, isGuilty: true },
     ],
     details: [phrase("detail-output", { stream: "stdout", line })],
     messages: requestsIn(run, node, line),

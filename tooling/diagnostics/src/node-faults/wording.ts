@@ -1,26 +1,28 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import { quoted, seconds } from "../finding/phrase.ts";
-import type { Phrase, Renderer } from "../wording/ids.ts";
-import { duration } from "../finding/words.ts";
-import { type Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { truncateLine } from "../wording/excerpts.ts";
+import type { Phrase, Renderer } from "../wording/phrase.ts";
+import { formatRoughDuration, formatTime } from "../wording/time.ts";
 
-interface FaultLabel  {
-readonly at: Nanoseconds;
+interface FaultLabel {
+  readonly at: Nanoseconds;
   readonly detail: Phrase | null;
 }
 
 export const FAULT_WORDING = {
   "detail-output": (p: { stream: string; line: string }): string => `${p.stream}: ${p.line}`,
   "label-fault": (p: FaultLabel, renderer: Renderer): string =>
-    `at ${seconds(p.at)}, ${p.detail === null ? "" : quoted(renderer.phrase(p.detail))}`,
+    `at ${formatTime(p.at)}, ${p.detail === null ? "" : truncateLine(renderer.phrase(p.detail))}`,
   "advice-answer-src-of-each-request":
     "Answer the src of each request. Maelstrom now ignores this node's output.",
   "advice-answer-in-time":
     "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.",
   "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,
-  "step-answers-departed-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}, which has left`,
-  "step-answers-late": (p: { node: string; time: Nanoseconds }): string => `${p.node} answers, ${duration(p.time)} later`,
+  "step-answers-departed-client": (p: { node: string; client: string }): string =>
+    `${p.node} answers ${p.client}, which has left`,
+  "step-answers-late": (p: { node: string; time: Nanoseconds }): string =>
+    `${p.node} answers, ${formatRoughDuration(p.time)} later`,
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",

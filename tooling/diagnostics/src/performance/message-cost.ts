@@ -8,8 +8,8 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { type Ways, waysOf } from "../evidence/ways.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
 import { maxBy } from "./max-by.ts";
 
@@ -18,7 +18,7 @@ const MIN_TRAFFIC_FRACTION = 0.1;
 
 /** Says which messages a value costs, and how to save some. Empty if there were no values or messages. */
 export function explainMessageCost(run: Run, nodes: readonly string[]): readonly Phrase[] {
-  const ways = waysOf(run);
+  const ways = traceValueRoutes(run);
   const valueCount = ways.values.length;
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
   if (valueCount === 0 || messages.length === 0) return [];
@@ -46,7 +46,7 @@ function describeCostPerValue(messages: readonly SendEvent[], valueCount: number
 /** Checks the usual causes, from the most wasteful to the least. */
 function explainWaste(
   run: Run,
-  ways: Ways,
+  ways: ValueRoutes,
   requests: readonly SendEvent[],
   nodeCount: number,
 ): readonly Phrase[] {
@@ -59,7 +59,7 @@ function explainWaste(
   }
 
   const value = ways.values[Math.floor(ways.values.length / 2)] ?? 0;
-  const carriers = ways.telling(value);
+  const carriers = ways.carriersOf(value);
   const links = countByLink(carriers);
   const busiestLink = maxBy(links, ({ count }) => count);
   if (busiestLink !== undefined && carriers.length >= 2 * links.length) {
@@ -73,7 +73,7 @@ function explainWaste(
   const unbatchedMinimum = ways.values.length * (nodeCount - 1);
   if (requests.length > unbatchedMinimum * (1 + MIN_TRAFFIC_FRACTION))
     return [phrase("advice-one-request-per-node")];
-  const isUnbatched = requests.every((request) => ways.toldIn(request).length === 1);
+  const isUnbatched = requests.every((request) => ways.carriedBy(request).length === 1);
   return [isUnbatched ? phrase("advice-batch-values") : phrase("advice-batch-longer")];
 }
 

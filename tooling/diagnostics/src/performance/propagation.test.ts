@@ -1,6 +1,6 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
-import type { Arrival, Ways } from "../evidence/ways.ts";
+import type { Arrival, ValueRoutes } from "../evidence/value-routes.ts";
 import { pickSampleValues, tracePropagation } from "./propagation.ts";
 import { renderPropagation } from "./render-propagation.ts";
 
@@ -22,7 +22,12 @@ function forwardAlong(nodes: readonly string[], waitMs: number): readonly Arriva
 }
 
 function explain(arrivals: readonly Arrival[]): string | null {
-  const ways: Ways = { values: [7], of: () => arrivals, toldIn: () => [7], telling: () => [] };
+  const ways: ValueRoutes = {
+    values: [7],
+    arrivalsOf: () => arrivals,
+    carriedBy: () => [7],
+    carriersOf: () => [],
+  };
   const propagation = tracePropagation(runOfEvents([]), ways, 7);
   return propagation === null ? null : renderPropagation(propagation);
 }
@@ -57,11 +62,11 @@ test("picks the typical value from the middle of the run", () => {
     message: { kind: "send", at, id: 0, src: "c0", dest: node, body: {} },
   });
   const arrivals = values.map(({ start, latency }) => [arrive("n0", start), arrive("n1", start + latency)]);
-  const ways: Ways = {
+  const ways: ValueRoutes = {
     values: [...values.keys()],
-    of: (value) => arrivals[value] ?? [],
-    toldIn: () => [],
-    telling: () => [],
+    arrivalsOf: (value) => arrivals[value] ?? [],
+    carriedBy: () => [],
+    carriersOf: () => [],
   };
   expect(pickSampleValues(ways, 2)).toEqual([
     { name: "typical", value: 2 },

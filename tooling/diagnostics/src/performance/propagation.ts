@@ -2,8 +2,8 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { type Arrival, type Ways, waysOf } from "../evidence/ways.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
 import { maxBy } from "./max-by.ts";
 
@@ -17,10 +17,10 @@ export interface SampleValue {
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /** Picks the typical, the fastest and the slowest of the values that reached all nodes. */
-export function pickSampleValues(ways: Ways, nodeCount: number): readonly SampleValue[] {
+export function pickSampleValues(ways: ValueRoutes, nodeCount: number): readonly SampleValue[] {
   const delivered: { value: number; start: Nanoseconds; latency: Nanoseconds }[] = [];
   for (const value of ways.values) {
-    const arrivals = ways.of(value);
+    const arrivals = ways.arrivalsOf(value);
     if (arrivals.length < nodeCount) continue;
     const start = arrivals[0]?.at ?? 0;
     delivered.push({ value, start, latency: (arrivals.at(-1)?.at ?? 0) - start });
@@ -67,12 +67,12 @@ const MIN_HOPS_TO_REPORT = 3;
 const MIN_WAIT_FRACTION = 0.15;
 
 /** Returns null if no node received the value. */
-export function tracePropagation(run: Run, ways: Ways, value: number): Propagation | null {
-  const arrivals = ways.of(value);
+export function tracePropagation(run: Run, ways: ValueRoutes, value: number): Propagation | null {
+  const arrivals = ways.arrivalsOf(value);
   const first = arrivals[0];
   const last = arrivals.at(-1);
   if (first === undefined || last === undefined) return null;
-  const dropped = ways.telling(value).filter(({ id, at }) => run.drops.has(id) && at <= last.at);
+  const dropped = ways.carriersOf(value).filter(({ id, at }) => run.drops.has(id) && at <= last.at);
 
   const delays: Phrase[] = [];
   const hops = countHopsToLast(arrivals);
@@ -92,7 +92,7 @@ export function explainLatency(
   nodes: readonly string[],
   name: SampleValue["name"],
 ): readonly Phrase[] {
-  const ways = waysOf(run);
+  const ways = traceValueRoutes(run);
   const samples = pickSampleValues(ways, nodes.length);
   const sample = samples.find((candidate) => candidate.name === name) ?? samples[0];
   const propagation = sample === undefined ? null : tracePropagation(run, ways, sample.value);

@@ -2,7 +2,7 @@
  * Renders a propagation without `render`. Every HTML report embeds this code, and the whole wording table
  * would make a small report half as large again.
  */
-import type { Phrase, Renderer } from "../wording/ids.ts";
+import type { Phrase, Renderer } from "../wording/phrase.ts";
 import { describePropagation, type Propagation } from "./propagation.ts";
 import { PERFORMANCE_WORDING } from "./wording.ts";
 

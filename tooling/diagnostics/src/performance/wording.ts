@@ -1,8 +1,8 @@
 /** Wording of why a run missed a limit on latency or messages, or was overloaded. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { formatDuration } from "../finding/duration.ts";
-import type { Phrase, Renderer } from "../wording/ids.ts";
+import type { Phrase, Renderer } from "../wording/phrase.ts";
+import { formatDuration } from "../wording/time.ts";
 import type { LinkCount } from "./links.ts";
 
 interface PropagationParams {

@@ -9,7 +9,7 @@ import {
 import { echoRun } from "@gossip-glomers/checkers/testing";
 import { keyword, prettyEdn } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { judgeRun } from "../../test/explained.ts";
+import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
 import { diagnose } from "./diagnose.ts";
 
 const OPTIONS = { maelstromCompat: false, availability: null };
@@ -24,7 +24,7 @@ describe("diagnose", () => {
   test("puts what Maelstrom does not see apart, behind its parts, and lets it count", () => {
     const script = echoRun();
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
-    const { valid, datum, findings } = judgeRun(runOfEvents(script.events), checkEcho, OPTIONS);
+    const { valid, datum, findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, OPTIONS);
     expect(valid).toBe(false);
     expect(findings).toHaveLength(1);
     expect(Object.keys(datum).slice(-3)).toStrictEqual(["workload", "findings", "valid?"]);
@@ -44,12 +44,12 @@ describe("diagnose", () => {
     const script = echoRun();
     script.fault(100, "n0", { fault: "trailing-text", line: "{}{}", text: "{}" });
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
-    const { findings } = judgeRun(runOfEvents(script.events), checkEcho, OPTIONS);
+    const { findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, OPTIONS);
     expect(findings.map(({ severity }) => severity)).toStrictEqual(["error", "warning"]);
   });
 
   test("says which operation cannot be one of the workload", () => {
-    const { valid, findings } = judgeRun(
+    const { valid, findings } = judgeAndDiagnose(
       runOfEvents(echoRun().events),
       () => {
         throw new MalformedOperationError(
@@ -85,7 +85,7 @@ describe("diagnose", () => {
         },
       },
     });
-    const judged = judgeRun(runOfEvents(echoRun().events), checker, OPTIONS);
+    const judged = judgeAndDiagnose(runOfEvents(echoRun().events), checker, OPTIONS);
     expect([judged.valid, judged.datum["valid?"], asked]).toStrictEqual([false, false, 0]);
     expect(judged.findings).toMatchObject([
       { kind: "untold", summary: expect.stringContaining("a bug in a story") },

@@ -16,12 +16,12 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword } from "@gossip-glomers/history";
 import { explainAnswers } from "../answers/answers.ts";
-import { condense } from "../finding/condense.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { describeUncheckable } from "../transactions/unchecked.ts";
 import { explainStorm } from "../triage/storm.ts";
 import { triage } from "../triage/triage.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { explainDisagreement } from "./disagreement.ts";
 import { explainMalformedOperation, explainVerdict } from "./explain.ts";
@@ -70,8 +70,8 @@ function attempt(run: Run, explain: () => readonly Finding[]): readonly Finding[
   } catch (error) {
     if (error instanceof MalformedOperationError) return explainMalformedOperation(run, error);
     const text = error instanceof Error ? error.message : String(error);
-    return condense(run, "untold", "warning", [
-      { sentence: phrase("findings-unexplained"), because: [phrase("detail-error-message", { text })] },
+    return buildFindings(run, "untold", "warning", [
+      { headline: phrase("findings-unexplained"), because: [phrase("detail-error-message", { text })] },
     ]);
   }
 }

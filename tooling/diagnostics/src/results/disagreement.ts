@@ -1,8 +1,8 @@
 /** Reports that the verdict by the definition differs from Maelstrom's. */
 import type { BothVerdicts, Run, Validity } from "@gossip-glomers/checkers";
-import { condense } from "../finding/condense.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 
 export function explainDisagreement(
   run: Run,
@@ -12,5 +12,5 @@ export function explainDisagreement(
   const sentence = maelstromCompat
     ? phrase("verdict-by-definition-differs", { valid: definition })
     : phrase("maelstrom-verdict-differs", { valid: maelstrom });
-  return condense(run, "verdicts-differ", "warning", [{ sentence }]);
+  return buildFindings(run, "verdicts-differ", "warning", [{ headline: sentence }]);
 }

@@ -4,8 +4,7 @@ import { explainAvailability } from "../availability/findings.ts";
 import { explainCounter } from "../counter/findings.ts";
 import { explainEcho } from "../echo/findings.ts";
 import { explainExceptions } from "../exceptions/findings.ts";
-import { condense } from "../finding/condense.ts";
-import { sentence } from "../finding/phrase.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainKafka } from "../kafka/findings.ts";
 import { explainLinearizability } from "../linearizability/findings.ts";
@@ -15,7 +14,8 @@ import { explainStats } from "../stats/findings.ts";
 import { explainTransactions } from "../transactions/findings.ts";
 import { explainUncheckable } from "../transactions/unchecked.ts";
 import { explainUniqueIds } from "../unique-ids/findings.ts";
-import { phrase } from "../wording/ids.ts";
+import { capitalize } from "../wording/english.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** The findings of one checker's verdict on a run. */
 export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): readonly Finding[] {
@@ -59,8 +59,8 @@ export function explainMalformedOperation(
   { operation, message }: MalformedOperationError,
 ): readonly Finding[] {
   const told = {
-    sentence: phrase("malformed-operation", { text: sentence(message) }),
+    headline: phrase("malformed-operation", { text: capitalize(message) }),
     operations: [operation.index],
   };
-  return condense(run, "malformed-operation", "error", [told]);
+  return buildFindings(run, "malformed-operation", "error", [told]);
 }

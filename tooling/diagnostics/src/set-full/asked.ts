@@ -8,26 +8,26 @@ import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/ch
 import type { SendEvent } from "@gossip-glomers/history";
 import { type Explanation, holdersOf, type Missing } from "../causes/missing.ts";
 import { areQuestions, ENOUGH, MOST_COMPARED, NEARLY_ALL } from "../causes/questions.ts";
-import { isBetweenNodes, type Moment } from "../evidence/journal.ts";
-import { type Hearing, Knowledge } from "../evidence/knowledge.ts";
+import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
+import { type Receipt, ValueFlow } from "../evidence/value-flow.ts";
 import { MEANINGS, type Position } from "./meanings.ts";
 
 /** Undefined if nodes do not speak so. */
 export function whyAskedForTooLittle(missing: Missing): Explanation | undefined {
-  const { knowledge } = missing;
-  const lacking = missing.lacking.filter((node) => !knowledge.firstHeardBy(node).has(missing.fact));
+  const { flow: knowledge } = missing;
+  const lacking = missing.lacking.filter((node) => !knowledge.firstReceiptsAt(node).has(missing.fact));
   const { value } = missing.fact;
   const passedOver = positionsIn(knowledge.run).flatMap((position) =>
     holdersOf(missing).flatMap((node) =>
-      knowledge.heardBy(node).flatMap(({ message }) => {
+      knowledge.receiptsAt(node).flatMap(({ message }) => {
         const { src } = message;
         const number = numberIn(message, position.field);
         if (typeOf(message) !== position.type || number === undefined || !lacking.includes(src)) return [];
         const { isPassedOver, numberOf } = MEANINGS[position.meaning];
         // It may be delivered twice, and only what came before the first counts.
-        const known = knownBy(knowledge, node, knowledge.journal.arrived(message));
+        const known = knownBy(knowledge, node, knowledge.journal.arrivalPosition(message));
         if (!known.includes(value) || !isPassedOver(value, number, known)) return [];
-        const isSaid = number === numberOf(knownBy(knowledge, src, knowledge.journal.sent(message)));
+        const isSaid = number === numberOf(knownBy(knowledge, src, knowledge.journal.sendPosition(message)));
         return isSaid ? [{ position, message, number }] : [];
       }),
     ),
@@ -46,10 +46,10 @@ export function whyAskedForTooLittle(missing: Missing): Explanation | undefined 
 }
 
 const positionsIn = perRun((run: Run): readonly Position[] => {
-  const knowledge = Knowledge.of(run);
+  const knowledge = ValueFlow.of(run);
   const byType = [...groupBy([...run.messages.values()].filter(isBetweenNodes), typeOf)];
   // Where nodes ignore all that they are told, each value that a node passes on is also the greatest that it knows.
-  const others = byType.filter(([, [first]]) => first !== undefined && !knowledge.isTelling(first));
+  const others = byType.filter(([, [first]]) => first !== undefined && !knowledge.hasCarrierType(first));
   return (others.length === byType.length ? [] : others).flatMap(([type, all]) => {
     const some = all.filter((_, place) => place % Math.ceil(all.length / MOST_COMPARED) === 0);
     return positionAmong(knowledge, type, some) ?? [];
@@ -62,24 +62,24 @@ function numberIn(message: SendEvent, field: string): number | undefined {
 }
 
 /** What the numbers of one type of message mean, if anything. */
-function positionAmong(knowledge: Knowledge, type: string, sent: readonly SendEvent[]): Position | undefined {
+function positionAmong(knowledge: ValueFlow, type: string, sent: readonly SendEvent[]): Position | undefined {
   const fields = Object.keys(sent[0]?.body ?? {}).filter((field) =>
     sent.some((one) => numberIn(one, field) !== undefined),
   );
   if (fields.length === 0) return undefined;
   const cases = sent.flatMap((message) => {
-    const known = knownBy(knowledge, message.src, knowledge.journal.sent(message));
+    const known = knownBy(knowledge, message.src, knowledge.journal.sendPosition(message));
     return known.length === 0 ? [] : [{ message, known }];
   });
   // Nobody acknowledges a value to a node that never told it.
   const isNoAnswer = (field: string): boolean =>
     cases.filter(({ message, known }) => {
       const number = numberIn(message, field) ?? Number.NaN;
-      const isTold = ({ at, facts, message: { src } }: Hearing) =>
+      const isTold = ({ position: at, values: facts, message: { src } }: Receipt) =>
         src === message.dest &&
-        at < knowledge.journal.sent(message) &&
+        at < knowledge.journal.sendPosition(message) &&
         facts.some(({ value }) => value === number);
-      return known.includes(number) && !knowledge.heardBy(message.src).some(isTold);
+      return known.includes(number) && !knowledge.receiptsAt(message.src).some(isTold);
     }).length >= ENOUGH;
   const positions = fields.flatMap((field) =>
     (["greatest", "count"] as const)
@@ -98,6 +98,8 @@ function positionAmong(knowledge: Knowledge, type: string, sent: readonly SendEv
 }
 
 /** The values that a node knew at a moment. */
-function knownBy(knowledge: Knowledge, node: string, until: Moment): readonly number[] {
-  return [...knowledge.firstHeardBy(node)].flatMap(([{ value }, { at }]) => (at < until ? value : []));
+function knownBy(knowledge: ValueFlow, node: string, until: TracePosition): readonly number[] {
+  return [...knowledge.firstReceiptsAt(node)].flatMap(([{ value }, { position: at }]) =>
+    at < until ? value : [],
+  );
 }

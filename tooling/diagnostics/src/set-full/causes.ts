@@ -1,12 +1,12 @@
 /** Why nodes lack a value of a set: what only sets have comes before what may go wrong with any fact (../causes/why-missing.ts). */
 
-import type { Claim } from "../causes/claims.ts";
 import type { Explanation, Missing } from "../causes/missing.ts";
 import { didNotAsk, has, whyLostAtService } from "../causes/service.ts";
 import { whyMissing } from "../causes/why-missing.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
-import { answerStep } from "../finding/steps.ts";
-import { historyValue, phrase } from "../wording/ids.ts";
+import { listServiceCalls } from "../evidence/service-calls.ts";
+import { replyStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { whyAskedForTooLittle } from "./asked.ts";
 import { type NodeReads, numbersIn } from "./node-reads.ts";
 
@@ -26,10 +26,10 @@ export function whyLacking(missing: Missing, reads: NodeReads): SetExplanation {
 }
 
 /** A service holds the value, and a node that reads from there did not ask again. */
-function whyCached({ knowledge: { run }, fact, lacking: [node = ""] }: Missing, reads: NodeReads) {
-  const last = storeCalls(run).findLast((call) => call.node === node && call.type === "read");
-  const stored = storeCalls(run).findLast(
-    ({ key, type, isDone }) => key === last?.key && type !== "read" && isDone,
+function whyCached({ flow: { run }, fact, lacking: [node = ""] }: Missing, reads: NodeReads) {
+  const last = listServiceCalls(run).findLast((call) => call.node === node && call.type === "read");
+  const stored = listServiceCalls(run).findLast(
+    ({ key, type, isOk: isDone }) => key === last?.key && type !== "read" && isDone,
   );
   const read = reads.of(node).at(-1)?.completion;
   const why = read && has(stored, fact) && !has(last, fact) ? didNotAsk(run, read) : undefined;
@@ -37,7 +37,10 @@ function whyCached({ knowledge: { run }, fact, lacking: [node = ""] }: Missing, 
 }
 
 /** A node shows the text "5" for the number 5, or a list or an object with 5 in it as if that were a value. */
-function shownOtherwise({ knowledge, fact, lacking }: Missing, reads: NodeReads): SetExplanation | undefined {
+function shownOtherwise(
+  { flow: knowledge, fact, lacking }: Missing,
+  reads: NodeReads,
+): SetExplanation | undefined {
   const { value } = fact;
   for (const node of lacking) {
     const all = reads.of(node);
@@ -45,7 +48,7 @@ function shownOtherwise({ knowledge, fact, lacking }: Missing, reads: NodeReads)
     const read = all.find(({ values }) => odd !== undefined && values.includes(odd));
     if (read === undefined || odd === undefined) continue;
     const isText = odd === String(value);
-    const words = isText ? { sentence: phrase("step-read-with-string", { node, value }) } : {};
+    const words = isText ? { phrase: phrase("step-read-with-string", { node, value }) } : {};
     return {
       link: { kind: "inside", node },
       headline: isText
@@ -53,7 +56,7 @@ function shownOtherwise({ knowledge, fact, lacking }: Missing, reads: NodeReads)
         : { kind: "shows-as-one", node, value: historyValue(odd) },
       claims: [],
       advice: isText ? phrase("advice-object-keys-are-strings") : phrase("advice-add-each-value"),
-      steps: [answerStep(knowledge.run, read.completion, { ...words, isWrong: true, isGuilty: true })],
+      steps: [replyStep(knowledge.run, read.completion, { ...words, isWrong: true, isGuilty: true })],
     };
   }
   return undefined;

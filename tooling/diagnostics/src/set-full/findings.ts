@@ -7,12 +7,11 @@ import {
   type Run,
   type SetHistory,
 } from "@gossip-glomers/checkers";
-import { type Claim, phraseOf } from "../causes/claims.ts";
-import { condense } from "../finding/condense.ts";
-
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
-import { atMost40Words } from "../wording/length.ts";
+import { type Claim, claimToPhrase } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import { fitWordLimit } from "../wording/word-limit.ts";
 import { storyteller } from "./missing.ts";
 import { NodeReads } from "./node-reads.ts";
 import { oddReads } from "./odd-reads.ts";
@@ -63,25 +62,25 @@ function missingValues(
     missing.slice(0, MOST_STORIES).map(({ timeline }) => timeline);
   const [lostOnes, staleOnes] = [chosen(lost), chosen(stale)];
   const tell = storyteller(run, byNode, [...lostOnes, ...staleOnes]);
-  const more: Claim = { kind: "more-are-missing", others: stale.length };
+  const more: Claim = { kind: "more-values-missing", others: stale.length };
   const staleStories = staleOnes.map((timeline, place) => () => {
     const story = tell(timeline);
     if (place > 0) return story;
     // Where there is much to say of the cause, that matters more.
     return lost.length === 0
-      ? { ...story, because: atMost40Words(story.because, STALE) }
-      : { ...story, sentence: phraseOf(more), because: [STALE], claims: [more] };
+      ? { ...story, because: fitWordLimit(story.because, STALE) }
+      : { ...story, headline: claimToPhrase(more), because: [STALE], claims: [more] };
   });
   const lostStories = lostOnes.map((one) => () => tell(one));
   const [moreLost, moreStale] = [lost.length - lostOnes.length, stale.length - staleOnes.length];
   return [
-    ...condense(run, "lost-element", "error", lostStories, [], moreLost),
-    ...condense(run, "stale-element", "warning", staleStories, [], moreStale),
+    ...buildFindings(run, "lost-element", "error", lostStories, [], moreLost),
+    ...buildFindings(run, "stale-element", "warning", staleStories, [], moreStale),
   ];
 }
 
 const STALE = phrase("advice-maelstrom-misses-stale-reads");
 
 function nothingToCheck(run: Run): readonly Finding[] {
-  return condense(run, "nothing-to-check", "warning", [{ sentence: phrase("nothing-to-check") }]);
+  return buildFindings(run, "nothing-to-check", "warning", [{ headline: phrase("nothing-to-check") }]);
 }

@@ -1,5 +1,5 @@
 /** Numbers by which a node may say what it has. Whoever sends only what comes after them leaves out what is missing below. */
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export interface Position {
   readonly type: string;

@@ -9,17 +9,18 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Answer, answerWith } from "../causes/box.ts";
-import type { Claim } from "../causes/claims.ts";
-import type { Fate } from "../causes/common-claims.ts";
+import type { Fate } from "../causes/claims.ts";
 import type { Missing } from "../causes/missing.ts";
-import { stepsOf } from "../causes/story.ts";
-import { tell } from "../causes/tell.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
-import type { Anomaly } from "../finding/condense.ts";
-import { answerStep, inOrder, requestStep } from "../finding/steps.ts";
+import { missingValueSteps } from "../causes/missing-value-steps.ts";
+import { listServiceCalls } from "../evidence/service-calls.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { sortSteps } from "../steps/arrange.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { historyValue, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { whyLacking } from "./causes.ts";
 import { hasElement, type NodeReads } from "./node-reads.ts";
 
@@ -31,17 +32,17 @@ export function storyteller(
   run: Run,
   reads: NodeReads,
   timelines: readonly ElementTimeline[],
-): (timeline: ElementTimeline) => Anomaly {
-  const knowledge = Knowledge.of(run);
-  const all = timelines.flatMap(({ element }) => knowledge.facts.find(element) ?? []);
-  const spreadOf = knowledge.spreadsOf(all);
+): (timeline: ElementTimeline) => FindingCase {
+  const knowledge = ValueFlow.of(run);
+  const all = timelines.flatMap(({ element }) => knowledge.writtenValues.find(element) ?? []);
+  const spreadOf = knowledge.traceSpreads(all);
   const answers = new Map(reads.nodes.map((node) => [node, answersOf(knowledge, reads, node)]));
   return (timeline) => {
     const { element, add } = timeline;
     const last = reads.lacking(timeline);
     // Of two reads of a node at a time, the one that lacks it may have ended first.
     const wrong = last.length > 0 ? last : [timeline.lastAbsent ?? []].flat();
-    const fact = knowledge.facts.find(element);
+    const fact = knowledge.writtenValues.find(element);
     const carrier = run.operationEvents.get(add.invocation.index);
     const lacking = wrong.flatMap(({ completion }) => run.operationEvents.get(completion.index)?.node ?? []);
     if (carrier?.node === undefined || lacking.length === 0 || fact === undefined)
@@ -49,30 +50,30 @@ export function storyteller(
     const origin = carrier.node;
     const until = Math.max(...lacking.map((node) => answers.get(node)?.at(-1)?.asked ?? 0));
     const missing: Missing = {
-      ...{ knowledge, fact, origin, lacking, answers, all, spreadOf },
+      ...{ flow: knowledge, fact, origin, lacking, answers, all, spreadOf },
       request: run.messages.get(carrier.request ?? -1),
       shownAt: (node) => reads.of(node).findLast((read) => hasElement(read, element))?.completion.time,
       answerWithout: (node, since) =>
         reads
           .of(node)
           .find(
-            (read) => read.invocation.time >= knowledge.journal.timeOf(since) && !hasElement(read, element),
+            (read) => read.invocation.time >= knowledge.journal.timeAt(since) && !hasElement(read, element),
           )?.completion,
       arrivals: arrivalsOf(knowledge, spreadOf(fact).messages, origin, until),
     };
     const explanation = whyLacking(missing, reads);
-    const told = tell({
+    const told = buildCase({
       ...explanation,
       headline: explanation.headline ?? headlineOf(missing, timeline, reads),
-      steps: [...operationSteps(run, timeline, wrong), ...stepsOf(missing, explanation)],
-      brief: phrase("label-given-to", {
+      steps: [...operationSteps(run, timeline, wrong), ...missingValueSteps(missing, explanation)],
+      label: phrase("label-given-to", {
         datum: historyValue(element),
         node: origin,
         at: add.invocation.time,
       }),
       at: (timeline.known ?? add.invocation).time,
     });
-    const steps = inOrder(told.steps);
+    const steps = sortSteps(told.steps);
     return {
       ...told,
       steps: areAllTold(missing, steps) ? steps : steps.map(({ gives: _, ...step }) => step),
@@ -82,38 +83,48 @@ export function storyteller(
 
 /** Whether the steps show each message that told a node of the value. Otherwise nobody sees from them who was told. */
 function areAllTold(missing: Missing, steps: readonly Step[]): boolean {
-  const { knowledge, fact, origin, arrivals, spreadOf } = missing;
+  const { flow: knowledge, fact, origin, arrivals, spreadOf } = missing;
   const shown = new Set(steps.map(({ message }) => message));
   const others = knowledge.nodes.filter((node) => node !== origin && !arrivals.has(node));
   return (
     // A service may have told any node.
-    storeCalls(knowledge.run).length === 0 &&
-    spreadOf(fact).isAllTold(others) &&
+    listServiceCalls(knowledge.run).length === 0 &&
+    spreadOf(fact).isCompleteFor(others) &&
     [...arrivals.values()].every(({ id }) => shown.has(id))
   );
 }
 
-function answersOf(knowledge: Knowledge, reads: NodeReads, node: string): readonly Answer[] {
-  const { run, facts, journal } = knowledge;
+function answersOf(knowledge: ValueFlow, reads: NodeReads, node: string): readonly Answer[] {
+  const { run, writtenValues: facts, journal } = knowledge;
   return reads.of(node).flatMap(({ completion, values }): readonly Answer[] => {
     const { request: asked, reply: answered } = exchangeOf(run, completion.index);
     if (asked === undefined) return [];
-    const at = answered === undefined ? journal.momentAt(completion.time) : journal.sent(answered);
-    return [answerWith(() => values.flatMap((value) => facts.find(value) ?? []), journal.arrived(asked), at)];
+    const at = answered === undefined ? journal.positionAt(completion.time) : journal.sendPosition(answered);
+    return [
+      answerWith(
+        () => values.flatMap((value) => facts.find(value) ?? []),
+        journal.arrivalPosition(asked),
+        at,
+      ),
+    ];
   });
 }
 
 /** The message that first brought the value to each node. */
-function arrivalsOf({ journal }: Knowledge, messages: readonly SendEvent[], origin: string, until: number) {
-  const arrived = messages.filter((message) => message.dest !== origin && journal.arrived(message) < until);
+function arrivalsOf({ journal }: ValueFlow, messages: readonly SendEvent[], origin: string, until: number) {
+  const arrived = messages.filter(
+    (message) => message.dest !== origin && journal.arrivalPosition(message) < until,
+  );
   const arrivals = new Map<string, SendEvent>();
-  for (const message of arrived.toSorted((one, other) => journal.arrived(one) - journal.arrived(other)))
+  for (const message of arrived.toSorted(
+    (one, other) => journal.arrivalPosition(one) - journal.arrivalPosition(other),
+  ))
     if (!arrivals.has(message.dest)) arrivals.set(message.dest, message);
   return arrivals;
 }
 
 function headlineOf(
-  { knowledge, fact, origin, lacking, shownAt, spreadOf }: Missing,
+  { flow: knowledge, fact, origin, lacking, shownAt, spreadOf }: Missing,
   { add }: ElementTimeline,
   reads: NodeReads,
 ): Claim {
@@ -121,14 +132,14 @@ function headlineOf(
   const spread = spreadOf(fact);
   const isUnheard =
     // A service may have told them.
-    storeCalls(knowledge.run).length === 0 &&
+    listServiceCalls(knowledge.run).length === 0 &&
     !lacking.includes(origin) &&
-    spread.isAllTold(lacking) &&
+    spread.isCompleteFor(lacking) &&
     !spread.messages.some(({ id, dest }) => lacking.includes(dest) && knowledge.run.deliveries.has(id));
   const never: Fate = isUnheard ? "never heard of" : "never showed";
   const fate: Fate = shown === lacking.length ? "forgot" : shown > 0 ? "do not show" : never;
   return {
-    kind: "missing",
+    kind: "value-missing",
     nodes: lacking,
     of: reads.nodes.length,
     value: String(fact.value),
@@ -138,15 +149,15 @@ function headlineOf(
 }
 
 /** A history by itself does not tell which node a client spoke to, and of what is no number nobody knows who told it. */
-function withoutTrace(run: Run, timeline: ElementTimeline, wrong: readonly SetRead[]): Anomaly {
+function withoutTrace(run: Run, timeline: ElementTimeline, wrong: readonly SetRead[]): FindingCase {
   const { element, add, known } = timeline;
   const [value, given] = [abbreviate(element, LONGEST_VALUE), add.invocation.time];
   const until = Math.max(...wrong.map(({ completion }) => completion.time));
   const isAcknowledged = add.completion?.type === "ok";
-  return tell({
+  return buildCase({
     headline: { kind: "missing-in-a-history", value, isAcknowledged },
     claims: [{ kind: "read-too-late", value, given, until }],
-    brief: phrase("label-given", { datum: historyValue(element), at: given }),
+    label: phrase("label-given", { datum: historyValue(element), at: given }),
     at: (known ?? add.invocation).time,
     steps: operationSteps(run, timeline, wrong),
   });
@@ -167,8 +178,8 @@ function operationSteps(
     const reader = run.operationEvents.get(one.completion.index)?.node;
     const readers = reader === undefined ? [] : [reader];
     const absence = one.values.includes(value) ? "string" : "missing";
-    return answerStep(run, one.completion, {
-      sentence: phrase("step-reads-value", {
+    return replyStep(run, one.completion, {
+      phrase: phrase("step-reads-value", {
         client: client(one.completion),
         node: reader ?? null,
         value: historyValue(element),
@@ -183,7 +194,7 @@ function operationSteps(
   const telling = wrong.toSorted((one, other) => isOfOrigin(other) - isOfOrigin(one));
   return [
     requestStep(run, invocation, {
-      sentence: phrase("step-gives-value", {
+      phrase: phrase("step-gives-value", {
         client: client(invocation),
         node: node ?? null,
         value: historyValue(element),
@@ -192,7 +203,7 @@ function operationSteps(
     }),
     ...telling.slice(0, 1).map((one) => read(one, true)),
     ...(completion?.type === "ok"
-      ? [answerStep(run, completion, { sentence: phrase("step-acknowledges", { node: node ?? null }) })]
+      ? [replyStep(run, completion, { phrase: phrase("step-acknowledges", { node: node ?? null }) })]
       : []),
     ...(lastPresent === null ? [] : [read(lastPresent, false)]),
     ...telling.slice(1, 2).map((one) => read(one, true)),

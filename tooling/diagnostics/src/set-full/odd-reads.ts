@@ -9,11 +9,11 @@ import {
   type SetHistory,
 } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { tell } from "../causes/tell.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
-import { answerStep, requestStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { historyValue, phrase } from "../wording/ids.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import type { Oddity } from "./claims.ts";
 import { numbersIn } from "./node-reads.ts";
 
@@ -24,7 +24,7 @@ export function oddReads(
   missing: ReadonlySet<Identity>,
 ): readonly Finding[] {
   const adds = new Map(elements.map(({ element, add }) => [identityOf(element), add]));
-  const found = new Map<Oddity, Map<Identity, Anomaly>>();
+  const found = new Map<Oddity, Map<Identity, FindingCase>>();
   for (const { completion: read, values } of reads) {
     const seen = new Set<Identity>();
     for (const value of values) {
@@ -35,23 +35,29 @@ export function oddReads(
       const { invocation, completion } = add ?? {};
       const node = run.operationEvents.get(read.index)?.node ?? "A node";
       getOrAdd(
-        getOrAdd(found, oddity, () => new Map<Identity, Anomaly>()),
+        getOrAdd(found, oddity, () => new Map<Identity, FindingCase>()),
         identity,
         () =>
-          tell({
+          buildCase({
             headline: { kind: "shown-wrongly", node, value: historyValue(value), oddity },
             at: read.time,
             steps: [
-              answerStep(run, read, { isWrong: true, isGuilty: true }),
+              replyStep(run, read, { isWrong: true, isGuilty: true }),
               ...(invocation === undefined ? [] : [requestStep(run, invocation)]),
-              ...(completion?.type === "fail" ? [answerStep(run, completion)] : []),
+              ...(completion?.type === "fail" ? [replyStep(run, completion)] : []),
             ],
           }),
       );
     }
   }
   return [...found].flatMap(([oddity, anomalies]) =>
-    condense(run, oddity, "warning", [...anomalies.values()], phrase("advice-maelstrom-does-not-notice")),
+    buildFindings(
+      run,
+      oddity,
+      "warning",
+      [...anomalies.values()],
+      phrase("advice-maelstrom-does-not-notice"),
+    ),
   );
 }
 

@@ -2,7 +2,7 @@ import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkAvailability, checkStats } from "../../test/explained.ts";
+import { checkAvailability, checkStats } from "../../test/checkers-with-findings.ts";
 
 describe("checkStats", () => {
   test("tells of a function that never succeeded who tried it first and what came of it", () => {

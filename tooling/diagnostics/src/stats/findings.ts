@@ -1,9 +1,9 @@
 import type { Run, StatsAnalysis, Tally } from "@gossip-glomers/checkers";
-import { tell } from "../causes/tell.ts";
-import { condense } from "../finding/condense.ts";
-import { firstFailure } from "../finding/why-failed.ts";
+import { explainFirstFailure } from "../answers/failed-operation.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 
 export function explainStats(
   run: Run,
@@ -23,11 +23,11 @@ function neverSucceeded(
   severity: Finding["severity"],
 ): readonly Finding[] {
   if (first === undefined) return [];
-  const failure = firstFailure(run, first);
+  const failure = explainFirstFailure(run, first);
   // Of the nemesis; a node that exits by itself has no operation.
   const wasKilled = failure.steps.some(({ role, operation }) => role === "killed" && operation !== undefined);
-  return condense(run, "never-ok", severity, [
-    tell({
+  return buildFindings(run, "never-ok", severity, [
+    buildCase({
       headline: { kind: "never-succeeded", name, times: fail + info },
       ...failure,
       ...(wasKilled ? { advice: REVIVE } : {}),

@@ -1,8 +1,9 @@
 /** Wording of what the engine finds when it reads a stored run: how it ended, and what had to be assumed. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { count, seconds } from "../finding/phrase.ts";
-import type { HistoryValue, Renderer } from "../wording/ids.ts";
+import { pluralize } from "../wording/english.ts";
+import type { HistoryValue, Renderer } from "../wording/phrase.ts";
+import { formatTime } from "../wording/time.ts";
 
 interface InitialValue {
   readonly initialValue: HistoryValue;
@@ -18,22 +19,24 @@ export const STORED_RUN_WORDING = {
   "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
 
   "maelstrom-crashed": "Maelstrom crashed before it reached a verdict.",
-  "advice-see-jepsen-log": (p: { text: string }): string => `${p.text}; for details, see the end of jepsen.log.`,
-  "maelstrom-crashed-on-exit":
-    (p: { node: string; status: string }): string => `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
+  "advice-see-jepsen-log": (p: { text: string }): string =>
+    `${p.text}; for details, see the end of jepsen.log.`,
+  "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
   "advice-run-until-killed":
     "Maelstrom only notices this at the end of the run. A node must run until it is killed.",
-  "maelstrom-crashed-on-init":
-    (p: { node: string }): string => `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
+  "maelstrom-crashed-on-init": (p: { node: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
   "advice-reply-to-init": "Reply with init_ok immediately, before anything else.",
-  "maelstrom-could-not-start":
-    (p: { program: string }): string => `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
-  "advice-run-doctor": (p: { text: string }): string => `${p.text}; see \`glomers maelstrom doctor --bin FILE\`.`,
+  "maelstrom-could-not-start": (p: { program: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
+  "advice-run-doctor": (p: { text: string }): string =>
+    `${p.text}; see \`glomers maelstrom doctor --bin FILE\`.`,
 
   "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
-    `${node} sent ${since === null ? "nothing at all" : `nothing more after ${seconds(since)}`}.`,
+    `${node} sent ${since === null ? "nothing at all" : `nothing more after ${formatTime(since)}`}.`,
   "requests-after-silence": (p: { count: number }): string =>
-    `${count(p.count, "request")} from clients reached it after that.`,
+    `${pluralize(p.count, "request")} from clients reached it after that.`,
   "advice-see-maelstrom-logs":
     "Either the node exited or hung, or Maelstrom stopped reading it, for example after an invalid line on stdout. See node-logs and jepsen.log.",
 
@@ -67,7 +70,8 @@ export const STORED_RUN_WORDING = {
     `The check ignored ${fields.length === 1 ? "the field" : "the fields"} ${fields.map((name) => `:${name}`).join(", ")}.`,
   "advice-use-value-field": "Arguments and results belong in :value, and a register's name in :key.",
 
-  "difference-excused": (p: { field: string }): string => `${p.field} differs from the stored value for a known reason.`,
+  "difference-excused": (p: { field: string }): string =>
+    `${p.field} differs from the stored value for a known reason.`,
   "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
     `ours ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
   "excuse-no-graphs":

@@ -1,8 +1,8 @@
 /** What is so of all reads of a run, and so names a mistake inside the nodes. */
 
 import { elementsOf, hasValue, isWrite, lastWrite, type MicroOperation } from "@gossip-glomers/checkers";
-import { type Cause, cause } from "../causes/cause.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Scene } from "./scene.ts";
 
 /** So often it is no accident. */

@@ -14,9 +14,9 @@ import {
   WR,
   WW,
 } from "@gossip-glomers/checkers";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { whyMissed } from "./missed.ts";
 import { ofHalf, ofLater, ofOld, ofOwn, ofWrongOrder, type Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";

@@ -17,9 +17,9 @@ import {
   type Witness,
   type WitnessGroup,
 } from "@gossip-glomers/checkers";
-import { condense } from "../finding/condense.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { Scene } from "./scene.ts";
 import { silentFindings } from "./silent.ts";
 import { type Told, tell } from "./story.ts";
@@ -106,7 +106,14 @@ function findingOf(run: Run, { names, told, readers, untold }: Group): readonly 
   const others = stories.filter((story) => story !== first).slice(0, MOST_TOLD - 1);
   if (first === undefined) return [];
   const opening = { ...first(), details: [phrase("detail-elle-names", { names: [...names] })], quotes: [] };
-  return condense(run, kind, "error", [opening, ...others], [], readers.size + untold - 1 - others.length);
+  return buildFindings(
+    run,
+    kind,
+    "error",
+    [opening, ...others],
+    [],
+    readers.size + untold - 1 - others.length,
+  );
 }
 
 /** What is to be told, the earliest first. Cycles are told by pairs of transactions where there are any. */
@@ -132,7 +139,9 @@ function untold(run: Run, reported: Anomalies, valid: Validity): readonly Findin
   const [kind] = reported.keys();
   if (kind === undefined) return [];
   const [sentence, because] = UNTOLD[kind] ?? [phrase("long-cycle"), phrase("long-cycle-has-no-order")];
-  return condense(run, kind, valid === false ? "error" : "warning", [{ sentence, because: [because] }]);
+  return buildFindings(run, kind, valid === false ? "error" : "warning", [
+    { headline: sentence, because: [because] },
+  ]);
 }
 
 const UNTOLD: { readonly [kind: string]: readonly [sentence: Phrase, because: Phrase] | undefined } = {

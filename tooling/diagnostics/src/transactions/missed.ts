@@ -15,13 +15,13 @@ import {
   type Transaction,
 } from "@gossip-glomers/checkers";
 import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
 import { neverTalk } from "../causes/never-talk.ts";
 import { didNotAsk, neverRetried, oldAnswer } from "../causes/service.ts";
-import { type Handling, handlingOf, overlap } from "../evidence/handling.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import { mayHold, type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { phrase } from "../wording/ids.ts";
+import { findHandling, type Handling, wereHandledConcurrently } from "../evidence/handling.ts";
+import { listServiceCalls, mayStoreKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { whyGrown, whyNeverFound } from "./always.ts";
 import { triesOf, whyFirstTry } from "./first-try.ts";
 import { type Holder, holderOf, locksIn, questionsFor, readsFor } from "./holder.ts";
@@ -47,10 +47,10 @@ const ALL_LOCK = phrase("advice-lock-for-every-transaction");
 export function whyMissed(scene: Scene, missed: MissedWrite, there?: MicroOperation): Cause | undefined {
   const { from, fromStep, to, toStep } = missed;
   const { run } = scene;
-  const { journal } = Knowledge.of(run);
-  const [read, write] = [from, to].map(({ completion }) => handlingOf(run, completion));
+  const { journal } = ValueFlow.of(run);
+  const [read, write] = [from, to].map(({ completion }) => findHandling(run, completion));
   // Nobody could show what was not written yet.
-  if (!read || !write || journal.arrived(write.request) > read.done) return undefined;
+  if (!read || !write || journal.arrivalPosition(write.request) > read.handlerReplyPosition) return undefined;
   const [{ key }, { value }] = [fromStep, toStep];
   const holder = holderOf(run, read, missed);
   const known =
@@ -73,10 +73,19 @@ export function whyMissed(scene: Scene, missed: MissedWrite, there?: MicroOperat
   // What a service had comes of that, too, if half of a transaction was there, or if nobody else stores the key.
   const isAlone = call === undefined ? node === read.node : there || !isShared(run, key);
   const both = { client: scene.clientOf(from), other: scene.clientOf(to) };
-  const isRetried = storeCalls(run).some(({ type, isDone }) => type === "cas" && !isDone);
-  if (isAlone && write.node === read.node && from !== to && overlap(run, from.completion, to.completion))
+  const isRetried = listServiceCalls(run).some(({ type, isOk: isDone }) => type === "cas" && !isDone);
+  if (
+    isAlone &&
+    write.node === read.node &&
+    from !== to &&
+    wereHandledConcurrently(run, from.completion, to.completion)
+  )
     return cause({ kind: "got-both-at-once", node: read.node, ...both }, isRetried ? REDO : AT_ONCE);
-  const sent = journal.sentBy(write.node, journal.arrived(write.request), write.done);
+  const sent = journal.sentBetween(
+    write.node,
+    journal.arrivalPosition(write.request),
+    write.handlerReplyPosition,
+  );
   const didOnlyRead = sent.every((one) => isClient(one.dest) || bodyField(one, "type") === "read");
   if (!first && didOnlyRead && to.status === "ok" && call && versions.some(({ by }) => by === write.node)) {
     const claim = { kind: "not-stored", node: write.node, service: node, client: both.other } as const;
@@ -90,9 +99,9 @@ export function whyMissed(scene: Scene, missed: MissedWrite, there?: MicroOperat
     by: first.by,
     key: formatValue(key),
     value: formatValue(value),
-    at: journal.timeOf(first.at),
+    at: journal.timeAt(first.at),
   };
-  const messages = [...(call === undefined ? [] : [call.answer.id]), first.message.id];
+  const messages = [...(call === undefined ? [] : [call.reply.id]), first.message.id];
   return cause(
     { kind: "had-it-late", ...late, text: call ? "stored" : "got", other: asker, messages },
     completedBefore(to, from) ? (call === undefined ? ONE_ORDER : STORED) : undefined,
@@ -108,10 +117,10 @@ function whyHalf(
   missed: MicroOperation,
   { key, value }: MicroOperation,
 ): Cause | undefined {
-  const { journal } = Knowledge.of(run);
+  const { journal } = ValueFlow.of(run);
   // Who does not wait for an answer only tells a copy of it. Lists need one order at all nodes, so there the copy is the mistake.
   const reply = journal.replyTo(late.message);
-  const isCopy = reply === undefined || journal.arrived(reply) > write.done;
+  const isCopy = reply === undefined || journal.arrivalPosition(reply) > write.handlerReplyPosition;
   const versions = call === undefined ? versionsAtNode(run, key, node) : versionsAtServices(run, key);
   const early = versions.find(
     ({ at, by, message, elements }) =>
@@ -129,10 +138,10 @@ function whyHalf(
   };
   const locks = locksIn(run);
   const [held, taken] = [early.call, call].map((use) =>
-    locks.findLast((one) => one.node === use?.node && one.answer.id < use.request.id),
+    locks.findLast((one) => one.node === use?.node && one.reply.id < use.request.id),
   );
   const isApart = taken && held && !locks.some((one) => one.node === other && one.key === held.key);
-  const between = [held, isApart ? taken : undefined, call].flatMap((one) => one?.answer.id ?? []);
+  const between = [held, isApart ? taken : undefined, call].flatMap((one) => one?.reply.id ?? []);
   return cause(
     { kind: "one-by-one", ...named, messages: [early.message.id, ...between, late.message.id] },
     call === undefined ? ONE_MESSAGE : isApart ? SAME_LOCK : held ? ALL_LOCK : ONE_CAS,
@@ -140,24 +149,24 @@ function whyHalf(
 }
 
 /** Nodes that confirm whatever became of their cas. A refusal among these tries says more than the first of the run. */
-function whyRefused({ run, transactions }: Scene, tries: readonly StoreCall[]): Cause | undefined {
+function whyRefused({ run, transactions }: Scene, tries: readonly ServiceCall[]): Cause | undefined {
   const confirmed = transactions.filter(({ status }) => status === "ok");
   const updates = confirmed.filter(({ steps }) => steps.some(isWrite));
   const { claims: [claim] = [], advice } = neverRetried(run, updates.length, confirmed.length) ?? {};
-  const refused = tries.find(({ isDone }) => !isDone);
-  return claim && cause(refused ? { ...claim, messages: [refused.answer.id] } : claim, advice);
+  const refused = tries.find(({ isOk: isDone }) => !isDone);
+  return claim && cause(refused ? { ...claim, messages: [refused.reply.id] } : claim, advice);
 }
 
 /** A transaction's writes went to a node that had what its read had missed, and it succeeded all the same. */
 function whyAccepted(scene: Scene, { from, to, toStep }: MissedWrite, handling: Handling): Cause | undefined {
-  const knowledge = Knowledge.of(scene.run);
-  const own = knowledge.toldIn(handling.request);
-  const isCommit = (one: SendEvent) => knowledge.toldIn(one).some((fact) => own.includes(fact));
+  const knowledge = ValueFlow.of(scene.run);
+  const own = knowledge.carriedBy(handling.request);
+  const isCommit = (one: SendEvent) => knowledge.carriedBy(one).some((fact) => own.includes(fact));
   const [commit, reply] = questionsFor(scene.run, handling).findLast(([one]) => isCommit(one)) ?? [];
   if (commit === undefined || reply === undefined || from.status !== "ok") return undefined;
   const versions = versionsAtNode(scene.run, toStep.key, commit.dest);
   const first = versions.find(({ elements }) => elements.includes(toStep.value));
-  if (first === undefined || first.at >= knowledge.journal.arrived(commit)) return undefined;
+  if (first === undefined || first.at >= knowledge.journal.arrivalPosition(commit)) return undefined;
   const named = { ...scene.entry(from, toStep), node: commit.dest, client: scene.clientOf(from) };
   const messages = [first.message.id, commit.id, reply.id];
   return cause({ kind: "accepted", ...named, other: scene.clientOf(to), messages }, CHECK);
@@ -169,21 +178,21 @@ function didNotWait(
   { toStep }: MissedWrite,
   handling: Handling,
 ): Cause | undefined {
-  const [knowledge, { node, request, done }] = [Knowledge.of(run), handling];
+  const [knowledge, { node, request, handlerReplyPosition: done }] = [ValueFlow.of(run), handling];
   const asked = printExactJson(bodyField(request, "txn") ?? null);
   const questions = questionsFor(run, handling).filter(([one]) => printExactJson(one.body).includes(asked));
   const [question] = questions[0] ?? [];
   if (!question || !isClient(request.src) || questions.some(([, reply]) => reply)) return undefined;
   const [late, other] = [knowledge.journal.replyTo(question), question.dest];
   // Who tells a backup of it sends much the same, and need not wait. But a backup knows no better, and answers for nobody.
-  const facts = late ? knowledge.namedIn(late) : [];
+  const facts = late ? knowledge.mentionedIn(late) : [];
   const isNeeded =
     facts.some(({ key, value }) => key === `${toStep.key}` && value === toStep.value) ||
-    transactions.some((one) => handlingOf(run, one.completion)?.forwards[0]?.request.dest === other);
-  const way = { node, other, client: request.src, time: knowledge.journal.timeOf(done) - question.at };
+    transactions.some((one) => findHandling(run, one.completion)?.forwards[0]?.request.dest === other);
+  const way = { node, other, client: request.src, time: knowledge.journal.timeAt(done) - question.at };
   const messages = [question.id, ...(late ? [late.id] : [])];
   const why = cause({ kind: "answered-unheard", ...way, messages }, WAIT);
-  return isNeeded ? { ...why, isInside: true } : undefined;
+  return isNeeded ? { ...why, isInternal: true } : undefined;
 }
 
 /** A service that answered from an old state: without the list that was asked for, or with what the client then got. */
@@ -192,11 +201,11 @@ export function whyStale(
   { completion, steps }: Transaction,
   { key, value: got }: MicroOperation,
 ): Cause | undefined {
-  const handling = handlingOf(run, completion);
+  const handling = findHandling(run, completion);
   const isEmpty = steps.some((step) => step.key === key && elementsOf(step.value).length === 0);
   const old = (handling === null ? [] : readsFor(run, handling)).findLast((call) => {
-    if (call.previous === undefined || !mayHold(call.key, key)) return false;
-    const [found, newer] = [call, call.previous].map((one) => `${elementsFor(one, key)}`);
+    if (call.previousUpdate === undefined || !mayStoreKey(call.key, key)) return false;
+    const [found, newer] = [call, call.previousUpdate].map((one) => `${elementsFor(one, key)}`);
     return call.value === undefined ? isEmpty : found === `${elementsOf(got)}` && found !== newer;
   });
   return old && oldAnswer(old, String(key));
@@ -216,12 +225,12 @@ function whyGivenOtherwise(
   if (!call || hasOwn || !isFound || `${found}` === `${elementsOf(got)}`) return undefined;
   // What no client wrote to the key may be a pointer to it, or a version.
   if (!found.every((element) => scene.writeOf(fromStep, element))) return undefined;
-  const { node, service, answer } = call;
+  const { node, service, reply: answer } = call;
   const value = formatValue(scene.isList ? [...found] : (found[0] ?? null));
   const named = { node, service, key: formatValue(key), value, got: formatValue(got), messages: [answer.id] };
   return {
     claims: [{ kind: "given-otherwise", ...named }],
     advice: phrase("advice-key-lookup-or-earlier-try", { key: String(key) }),
-    isInside: true,
+    isInternal: true,
   };
 }

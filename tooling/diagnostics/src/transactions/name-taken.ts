@@ -2,9 +2,9 @@
 
 import { elementsOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { type Datum, isExactList, type Nanoseconds } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
-import { phrase } from "../wording/ids.ts";
+import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import { elementsIn, namesIn, namesOf } from "./versions.ts";
 
 /**
@@ -15,11 +15,11 @@ import { elementsIn, namesIn, namesOf } from "./versions.ts";
  * @param got what that answer had, which may have grown from the list that came last
  */
 export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datum[]): Cause | undefined {
-  const updates = storeCalls(run).filter(({ type, isDone }) => type !== "read" && isDone);
+  const updates = listServiceCalls(run).filter(({ type, isOk: isDone }) => type !== "read" && isDone);
   const names = new Set(updates.flatMap(namesIn));
   // Nobody needs the list of a try that was refused, so the next try may replace it.
-  const refused = storeCalls(run).filter(({ type, isDone }) => type === "cas" && !isDone);
-  const isGivenUp = ({ node, key, request }: StoreCall, next: StoreCall) =>
+  const refused = listServiceCalls(run).filter(({ type, isOk: isDone }) => type === "cas" && !isDone);
+  const isGivenUp = ({ node, key, request }: ServiceCall, next: ServiceCall) =>
     refused.some(
       (call) =>
         call.node === node &&
@@ -28,7 +28,7 @@ export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datu
         namesOf(key).some((name) => namesIn(call).includes(name)),
     );
   const again = updates.filter((call) => {
-    const { type, key, value, previous, request } = call;
+    const { type, key, value, previousUpdate: previous, request } = call;
     return (
       type === "write" &&
       namesOf(key).some((name) => names.has(name)) &&
@@ -39,12 +39,12 @@ export function whyNameTaken(run: Run, until: Nanoseconds, ...got: readonly Datu
       !isGivenUp(previous, call)
     );
   });
-  const sizeOf = ({ value }: StoreCall) => elementsIn(value).length;
+  const sizeOf = ({ value }: ServiceCall) => elementsIn(value).length;
   const [last = again[0]] = again
     .filter(({ value }) => got.some((list) => `${elementsOf(list)},`.startsWith(`${elementsIn(value)},`)))
     .sort((one, other) => sizeOf(other) - sizeOf(one));
-  if (last?.previous === undefined) return undefined;
-  const { node, service, key: name, previous, request } = last;
+  if (last?.previousUpdate === undefined) return undefined;
+  const { node, service, key: name, previousUpdate: previous, request } = last;
   const messages = [previous.request.id, request.id];
   return cause(
     { kind: "name-taken", node, service, name, by: previous.node, messages },

@@ -1,9 +1,9 @@
 /** Why somebody who was told a value of a key in time did not show it. */
 
 import { formatValue, type MissedWrite } from "@gossip-glomers/checkers";
-import { type Cause, cause } from "../causes/cause.ts";
 import { Journal } from "../evidence/journal.ts";
-import { phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Holder } from "./holder.ts";
 import type { Scene } from "./scene.ts";
 import type { Version } from "./versions.ts";
@@ -25,7 +25,7 @@ export function whyNotKept(
       last?.by === first.by &&
       last.elements.at(-1) === got &&
       last.at > first.at &&
-      journal.sent(last.message) < journal.sent(first.message);
+      journal.sendPosition(last.message) < journal.sendPosition(first.message);
     if (isOvertaken) {
       const messages = [first.message.id, last.message.id];
       return cause(
@@ -35,14 +35,14 @@ export function whyNotKept(
           : phrase("advice-keep-newest-value"),
       );
     }
-    const told = { at: journal.timeOf(first.at), other: asker, messages: [first.message.id] };
+    const told = { at: journal.timeAt(first.at), other: asker, messages: [first.message.id] };
     return {
       claims: [{ kind: "answered-without", ...named, ...told }],
       advice:
         !scene.isList && first.elements.some((one) => one === got)
           ? phrase("advice-last-write-wins")
           : phrase("advice-write-dropped-or-stale-copy"),
-      isInside: true,
+      isInternal: true,
     };
   }
   const has = (version: Version | undefined): boolean => version?.elements.includes(value) === true;

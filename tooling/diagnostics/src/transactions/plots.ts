@@ -15,11 +15,11 @@ import {
   type WitnessOfKind,
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { handlingOf, overlap } from "../evidence/handling.ts";
+import { findHandling, wereHandledConcurrently } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
-import { type Advice, phrase } from "../wording/ids.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Advice, phrase } from "../wording/phrase.ts";
 import { showsOwn, whyGrown, whyNeverFound, whyNeverOwn } from "./always.ts";
 import { timesIn, whyAddedAgain } from "./first-try.ts";
 import { whyMissed } from "./missed.ts";
@@ -167,7 +167,10 @@ export function ofOwn(
       ? { kind: "came-between", ...named, read, appended, got }
       : { kind: "two-states", ...named, value: formatValue(conflictingStep.value), got },
     why: whyGrown(scene) ?? whyChanged(scene, reader, conflictingStep, old),
-    advice: old && scene.isList && !overlap(scene.run, reader.completion, old.to.completion) ? KEEP : BETWEEN,
+    advice:
+      old && scene.isList && !wereHandledConcurrently(scene.run, reader.completion, old.to.completion)
+        ? KEEP
+        : BETWEEN,
   };
 }
 
@@ -183,7 +186,11 @@ function addedBetween(scene: Scene, reader: Transaction, before: MicroOperation,
 /** Another transaction wrote what this one read the second time. */
 function whyChanged(scene: Scene, reader: Transaction, before: MicroOperation, added?: Write) {
   const { to, toStep } = added ?? {};
-  if (to?.status !== "ok" || toStep === undefined || !overlap(scene.run, reader.completion, to.completion))
+  if (
+    to?.status !== "ok" ||
+    toStep === undefined ||
+    !wereHandledConcurrently(scene.run, reader.completion, to.completion)
+  )
     return undefined;
   // Where reads never look at writes of their own, it may have been there all the time.
   if (isWrite(before) && !showsOwn(scene).includes(true)) return undefined;
@@ -223,9 +230,10 @@ function whyKept(
     ...versionsAtServices(run, step.key),
     ...versionsAtNode(run, step.key, scene.who(reader)),
   ];
-  const handling = handlingOf(run, writer.completion);
+  const handling = findHandling(run, writer.completion);
   // What left the node after the refusal was kept there first.
-  const isInTime = ({ message }: Version) => Journal.of(run).sent(message) < (handling?.to ?? 0);
+  const isInTime = ({ message }: Version) =>
+    Journal.of(run).sendPosition(message) < (handling?.clientReplyPosition ?? 0);
   const withValue = (sought: Datum | undefined) =>
     versions.find(
       (one) =>

@@ -13,7 +13,7 @@ import {
   type Transaction,
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
-import { actorOf } from "../evidence/handling.ts";
+import { nameHandler } from "../evidence/handling.ts";
 
 export type Entry = { readonly [name in "node" | "key" | "value"]: string };
 export type Write = Pick<MissedWrite, "to" | "toStep">;
@@ -42,7 +42,7 @@ export class Scene {
   }
 
   who({ completion }: Transaction): string {
-    return actorOf(this.run, completion);
+    return nameHandler(this.run, completion);
   }
 
   clientOf({ completion, process }: Transaction): string {

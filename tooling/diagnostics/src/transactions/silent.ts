@@ -12,11 +12,11 @@ import {
   type Validity,
 } from "@gossip-glomers/checkers";
 import { neverTalk } from "../causes/never-talk.ts";
-import { tell as tellClaims } from "../causes/tell.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { buildCase as tellClaims } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Plot } from "./plots.ts";
 import type { Scene } from "./scene.ts";
 import { ofChanged, stepsOfOne, tell } from "./story.ts";
@@ -33,7 +33,12 @@ export function silentFindings(
   valid: Validity,
 ): readonly Finding[] {
   const { run } = scene;
-  const unwritten = condense(run, "unwritten-value", "warning", scene.isList ? [] : valuesFromNowhere(scene));
+  const unwritten = buildFindings(
+    run,
+    "unwritten-value",
+    "warning",
+    scene.isList ? [] : valuesFromNowhere(scene),
+  );
   if (valid !== true || unwritten.length > 0) return unwritten;
   const altered = scene.transactions.filter(({ steps, requestedSteps }) => steps !== requestedSteps);
   const changed = altered.flatMap((one) => {
@@ -41,11 +46,17 @@ export function silentFindings(
     return plot ? () => anomalyOf(scene, one, one.requestedSteps, plot) : [];
   });
   if (changed.length > 0)
-    return condense(run, "changed-answer", "warning", changed, phrase("advice-maelstrom-does-not-notice"));
-  if (Knowledge.of(run).nodes.length > 1 && neverTalk(run, "") !== undefined)
-    return condense(run, "not-replicated", "warning", [
+    return buildFindings(
+      run,
+      "changed-answer",
+      "warning",
+      changed,
+      phrase("advice-maelstrom-does-not-notice"),
+    );
+  if (ValueFlow.of(run).nodes.length > 1 && neverTalk(run, "") !== undefined)
+    return buildFindings(run, "not-replicated", "warning", [
       {
-        sentence: phrase("not-replicated"),
+        headline: phrase("not-replicated"),
         because: [phrase("only-own-writes-shown")],
         details: UNDER_STRONGER,
       },
@@ -55,12 +66,12 @@ export function silentFindings(
     const anomaly = cases[0]?.witness ?? null;
     if (anomaly === null) return [];
     const told = { ...tell(scene, anomaly), details: UNDER_STRONGER };
-    return condense(run, kind, "warning", [told], [], cases.length - 1);
+    return buildFindings(run, kind, "warning", [told], [], cases.length - 1);
   });
 }
 
 /** Reads of registers that got what no client had asked to write. */
-function valuesFromNowhere(scene: Scene): readonly (() => Anomaly)[] {
+function valuesFromNowhere(scene: Scene): readonly (() => FindingCase)[] {
   const asked = new Map<Identity, Set<Identity>>();
   for (const { requestedSteps } of scene.transactions)
     for (const step of requestedSteps)
@@ -80,7 +91,12 @@ function valuesFromNowhere(scene: Scene): readonly (() => Anomaly)[] {
   );
 }
 
-function anomalyOf(scene: Scene, one: Transaction, about: readonly MicroOperation[], plot: Plot): Anomaly {
+function anomalyOf(
+  scene: Scene,
+  one: Transaction,
+  about: readonly MicroOperation[],
+  plot: Plot,
+): FindingCase {
   const steps = stepsOfOne(scene, one, new Set(about.map(({ keyIdentity }) => keyIdentity)), true);
   return tellClaims({ headline: plot.headline, advice: plot.advice, at: one.completion.time, steps });
 }

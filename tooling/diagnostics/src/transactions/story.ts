@@ -10,16 +10,16 @@ import {
   type Witness,
 } from "@gossip-glomers/checkers";
 import { type Datum, isClient, isVector, type SendEvent } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { tell as tellClaims } from "../causes/tell.ts";
-import { handlingOf } from "../evidence/handling.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import type { Anomaly } from "../finding/condense.ts";
-import { contentIn, contentStep, withFate } from "../finding/content-steps.ts";
-import { answerStep, messageStep, requestStep } from "../finding/steps.ts";
+import { findHandling } from "../evidence/handling.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { buildCase as tellClaims } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import { appendDeliveryOutcome, formatBody, quotedStep } from "../steps/quoted-steps.ts";
+import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 import { ofCircle } from "./circle.ts";
 import { whyStale } from "./missed.ts";
 import { ofRead, type Plot } from "./plots.ts";
@@ -32,7 +32,7 @@ const MISTAKES: { readonly [kind: string]: string | null } = {
 };
 
 /** A story, and which mistake it shows: the kind of what is claimed of it; null if no cause is known. */
-export interface Told extends Anomaly {
+export interface Told extends FindingCase {
   readonly mistake: string | null;
 }
 
@@ -99,7 +99,7 @@ function othersIn(anomaly: Witness): readonly Transaction[] {
 }
 
 /** The messages that claims name, of which the last went wrong. */
-function proofOf(scene: Scene, { claims, isInside = false }: Cause): readonly Step[] {
+function proofOf(scene: Scene, { claims, isInternal: isInside = false }: Cause): readonly Step[] {
   const steps = claims.flatMap((claim) =>
     (claim.messages ?? []).flatMap((id) => {
       const message = scene.run.messages.get(id);
@@ -114,14 +114,14 @@ function proofOf(scene: Scene, { claims, isInside = false }: Cause): readonly St
 /** A message as it is, or what a long one says of the key of a claim: `n0 sends n1 [3,4] for key 9`. */
 function stepFor({ run, isList }: Scene, claim: Claim, message: SendEvent): Step {
   const { src, dest, id } = message;
-  const facts = Knowledge.of(run).toldIn(message);
+  const facts = ValueFlow.of(run).carriedBy(message);
   const keys = ["key" in claim ? claim.key : "", "otherKey" in claim ? claim.otherKey : ""];
   const key = keys.find((one) => facts.some((fact) => fact.key === one)) ?? keys[0];
   const elements = facts.flatMap((fact) => (fact.key === key ? fact.value : []));
-  const step = contentStep(run, message, key);
-  if (elements.length === 0 || contentIn(message) !== "") return step;
+  const step = quotedStep(run, message, key);
+  if (elements.length === 0 || formatBody(message) !== "") return step;
   const sends = phrase("step-sends-key", { from: src, to: dest, key: String(key), values: elements, isList });
-  return { ...step, sentence: withFate(run, id, sends) };
+  return { ...step, phrase: appendDeliveryOutcome(run, id, sends) };
 }
 
 /** Lists are shown whole up to twice Maelstrom's usual length: the value that a story is about may be anywhere in them. */
@@ -156,21 +156,21 @@ export function stepsOfOne(
   const client = scene.clientOf(transaction);
   const meant = requestedSteps.filter(isMeant);
   const sentence = phrase("step-transaction", { client, steps: meant.map(wish) });
-  const request = requestStep(run, invocation, { sentence });
+  const request = requestStep(run, invocation, { phrase: sentence });
   if (completion === invocation) return [request];
-  const answer = answerStep(run, completion, { isWrong });
+  const answer = replyStep(run, completion, { isWrong });
   const parties = { node: answer.node ?? `process ${process}`, client };
   const confirmed =
     reads.length === 0
       ? phrase("step-confirms-transaction", parties)
       : phrase("step-answers-transaction", { ...parties, hasWrites: meant.some(isWrite), reads });
   const told = status === "fail" ? phrase("step-refuses-transaction", parties) : confirmed;
-  const forwards = handlingOf(run, completion)?.forwards ?? [];
+  const forwards = findHandling(run, completion)?.forwards ?? [];
   return [
     request,
-    status === "info" ? answer : { ...answer, sentence: told },
+    status === "info" ? answer : { ...answer, phrase: told },
     ...forwards.map(({ request: { src, dest, id } }) =>
-      messageStep(run, id, { sentence: phrase("step-passes-on", { from: src, to: dest }) }),
+      messageStep(run, id, { phrase: phrase("step-forwards", { from: src, to: dest }) }),
     ),
   ];
 }

@@ -1,16 +1,16 @@
 /** Explains why a history of transactions, or a consistency model, was not checked. */
 import { formatValue, type Run, type UncheckableReason } from "@gossip-glomers/checkers";
-import { actorOf } from "../evidence/handling.ts";
-import { condense } from "../finding/condense.ts";
+import { nameHandler } from "../evidence/handling.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
 export function explainUncheckedModels(run: Run, models: readonly string[]): readonly Finding[] {
   if (models.length === 0) return [];
-  return condense(run, "unchecked-model", "warning", [
+  return buildFindings(run, "unchecked-model", "warning", [
     {
-      sentence: phrase("models-unchecked", { models }),
+      headline: phrase("models-unchecked", { models }),
       because: [phrase("models-without-anomalies", { models })],
     },
   ]);
@@ -20,15 +20,15 @@ export function explainUncheckable(run: Run, reason: UncheckableReason): readonl
   const { kind, operations } = reason;
   const { headline, because } = describeUncheckable(run, reason);
   const at = operations.at(-1)?.time;
-  const told = { sentence: headline, because, operations: operations.map(({ index }) => index) };
-  return condense(run, kind, "error", [{ ...told, ...(at === undefined ? {} : { at }) }]);
+  const told = { headline, because, operations: operations.map(({ index }) => index) };
+  return buildFindings(run, kind, "error", [{ ...told, ...(at === undefined ? {} : { at }) }]);
 }
 
 export function describeUncheckable(
   run: Run,
   reason: UncheckableReason,
 ): { readonly headline: Phrase; readonly because: readonly Phrase[] } {
-  const [actor = "A node"] = reason.operations.map((operation) => actorOf(run, operation));
+  const [actor = "A node"] = reason.operations.map((operation) => nameHandler(run, operation));
   switch (reason.kind) {
     case "unknown-consistency-model":
       return {

@@ -13,22 +13,22 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isBetweenNodes, type Moment } from "../evidence/journal.ts";
-import { Knowledge } from "../evidence/knowledge.ts";
-import { type StoreCall, storeCalls } from "../evidence/store-calls.ts";
+import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
+import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
 
 export interface Version {
-  readonly at: Moment;
+  readonly at: TracePosition;
   /** Who put it there. */
   readonly by: string;
   readonly elements: readonly Datum[];
   readonly message: SendEvent;
   /** If it was put into a service. */
-  readonly call?: StoreCall;
+  readonly call?: ServiceCall;
 }
 
 /** What a value says of where lists are: `"list-17"` for `{"4":"list-17"}` or `[[4,"list-17"]]`, `4 9` for `{"4":9}`. */
-export function namesIn({ value }: Pick<StoreCall, "value">): readonly string[] {
+export function namesIn({ value }: Pick<ServiceCall, "value">): readonly string[] {
   if (typeof value === "string") return [printExactJson(value)];
   if (isExactList(value))
     return value.filter((one) => typeof one !== "number").flatMap((value) => namesIn({ value }));
@@ -41,19 +41,21 @@ export function namesIn({ value }: Pick<StoreCall, "value">): readonly string[] 
 export const namesOf = (place: string): readonly string[] => [place, (place.match(/\d+/g) ?? []).join(" ")];
 
 /** What nodes asked of services, except for what only says where lists are: a version is no element. */
-export const dataCalls: (run: Run) => readonly StoreCall[] = perRun((run) => {
-  const places = new Set(storeCalls(run).flatMap(({ key }) => namesOf(key)));
-  return storeCalls(run).filter((call) => !namesIn(call).some((name) => places.has(name)));
+export const dataCalls: (run: Run) => readonly ServiceCall[] = perRun((run) => {
+  const places = new Set(listServiceCalls(run).flatMap(({ key }) => namesOf(key)));
+  return listServiceCalls(run).filter((call) => !namesIn(call).some((name) => places.has(name)));
 });
 
 /** What nodes put under a key of clients, at any service or where a call looked. */
-export function versionsAtServices(run: Run, key: Datum, where?: StoreCall): readonly Version[] {
+export function versionsAtServices(run: Run, key: Datum, where?: ServiceCall): readonly Version[] {
   const all = getOrAdd(atServices(run), String(key), () => {
-    const { journal } = Knowledge.of(run);
+    const { journal } = ValueFlow.of(run);
     return dataCalls(run).flatMap((call): readonly Version[] => {
-      const { node: by, request: message, answer, type, isDone } = call;
+      const { node: by, request: message, reply: answer, type, isOk: isDone } = call;
       const elements = type === "read" || !isDone ? undefined : elementsFor(call, key);
-      return elements === undefined ? [] : [{ at: journal.sent(answer), by, elements, message, call }];
+      return elements === undefined
+        ? []
+        : [{ at: journal.sendPosition(answer), by, elements, message, call }];
     });
   });
   return all.filter(
@@ -76,7 +78,7 @@ const versionsIn = perRun((): Map<string, ReadonlyMap<string, readonly Version[]
 
 function versionsByKey(run: Run, node: string): ReadonlyMap<string, readonly Version[]> {
   const versions = new Map<string, Version[]>();
-  for (const { message, at, facts } of Knowledge.of(run).heardBy(node)) {
+  for (const { message, position: at, values: facts } of ValueFlow.of(run).receiptsAt(node)) {
     if (!(isClient(message.src) || isBetweenNodes(message))) continue;
     for (const [key, ofKey] of groupBy(facts, ({ key = "" }) => key)) {
       const elements = ofKey.map(({ value }) => value);
@@ -88,7 +90,7 @@ function versionsByKey(run: Run, node: string): ReadonlyMap<string, readonly Ver
 
 /** What a call read or stored for a key of clients; undefined if it is about another one. */
 export function elementsFor(
-  { key: place, value }: Pick<StoreCall, "key" | "value">,
+  { key: place, value }: Pick<ServiceCall, "key" | "value">,
   key: Datum,
 ): readonly Datum[] | undefined {
   const name = String(key);
@@ -111,7 +113,7 @@ function rowsIn(value: ExactJson | undefined) {
 }
 
 /** Whether a call read a value of a key of clients, or was to store it. */
-export const hasFor = (call: StoreCall | undefined, key: Datum, value: Datum): boolean =>
+export const hasFor = (call: ServiceCall | undefined, key: Datum, value: Datum): boolean =>
   call !== undefined && elementsFor(call, key)?.includes(value) === true;
 
 /** Numbers beside a list, as its version, are no elements. */

@@ -18,12 +18,12 @@ import {
   WR,
 } from "@gossip-glomers/checkers";
 import { isVector } from "@gossip-glomers/history";
-import { tell as tellClaims } from "../causes/tell.ts";
-import { type Anomaly, condense } from "../finding/condense.ts";
-import { distinctSteps } from "../finding/steps.ts";
+import { buildCase as tellClaims } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { selectSteps } from "../steps/arrange.ts";
 import type { Step } from "../story.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Scene } from "./scene.ts";
 import { ofChanged, stepsOfOne, tell } from "./story.ts";
 
@@ -33,13 +33,13 @@ const MAX_PROOF_LINES = 40;
 
 export function explainViolation(scene: Scene, { model, violation }: ViolatedModel): readonly Finding[] {
   const name = anomalyName(violation);
-  const explain = (): Anomaly => {
+  const explain = (): FindingCase => {
     const anomaly =
       "read" in violation ? explainRead(scene, violation) : explainOrder(scene, violation, model);
     const proof = anomaly.quotes ?? [];
     return { ...anomaly, quotes: proof, details: [phrase("detail-anomaly-name", { name, model }), ...proof] };
   };
-  return condense(scene.run, name, "error", [explain]);
+  return buildFindings(scene.run, name, "error", [explain]);
 }
 
 export function explainUndecided(scene: Scene, undecided: readonly UndecidedModel[]): readonly Finding[] {
@@ -48,7 +48,7 @@ export function explainUndecided(scene: Scene, undecided: readonly UndecidedMode
     if (weakerModel !== null) because.push(phrase("weaker-model-holds", { model: weakerModel }));
     const operations = cause.reason === "repeated-values" ? [cause.read.transaction.completion.index] : [];
     const sentence = phrase("model-undecided", { model });
-    return condense(scene.run, cause.reason, "error", [{ sentence, because, operations }]);
+    return buildFindings(scene.run, cause.reason, "error", [{ headline: sentence, because, operations }]);
   });
 }
 
@@ -69,7 +69,7 @@ function whyUndecided(cause: UndecidedModel["cause"]): Phrase[] {
 }
 
 /** Most kinds of impossible reads are also Elle's, under stronger models, and share their explanations. */
-function explainRead(scene: Scene, violation: ReadViolation): Anomaly {
+function explainRead(scene: Scene, violation: ReadViolation): FindingCase {
   const { transaction: reader, step } = violation.read;
   switch (violation.kind) {
     case "G1a":
@@ -107,7 +107,7 @@ function explainRead(scene: Scene, violation: ReadViolation): Anomaly {
 function explainGarbageRead(
   scene: Scene,
   { read, value }: ReadViolation & { kind: "garbage-read" },
-): Anomaly {
+): FindingCase {
   const { transaction, step } = read;
   const at = transaction.completion.time;
   const steps = stepsOfOne(scene, transaction, new Set([step.keyIdentity]), true);
@@ -115,7 +115,7 @@ function explainGarbageRead(
   if (scene.isList && !isVector(step.value)) {
     const sentence = phrase("read-is-no-list", { node: entry.node, key: entry.key, got: entry.value });
     const operations = [transaction.completion.index];
-    return { sentence, because: [phrase("advice-read-returns-list")], at, steps, operations };
+    return { headline: sentence, because: [phrase("advice-read-returns-list")], at, steps, operations };
   }
   const listAdvice = typeof value === "number" ? "advice-keys-share-list" : "advice-clients-append-numbers";
   const advice = phrase(scene.isList ? listAdvice : "advice-read-returns-last-write");
@@ -125,19 +125,19 @@ function explainGarbageRead(
 function explainReorderedAppends(
   scene: Scene,
   { read, first, second }: ReadViolation & { kind: "reordered-appends" },
-): Anomaly {
+): FindingCase {
   const reader = read.transaction;
   const keys = new Set([read.step.keyIdentity]);
   const values = { first: formatValue(first.step.value), second: formatValue(second.step.value) };
   return {
-    sentence: phrase("reordered-appends", {
+    headline: phrase("reordered-appends", {
       node: scene.who(reader),
       key: formatValue(read.step.key),
       ...values,
     }),
     because: [phrase("appends-keep-their-order", values), phrase("advice-append-at-end")],
     at: reader.completion.time,
-    steps: distinctSteps([
+    steps: selectSteps([
       ...stepsOfOne(scene, reader, keys, true),
       ...stepsOfOne(scene, first.transaction, keys, false),
     ]),
@@ -145,7 +145,7 @@ function explainReorderedAppends(
   };
 }
 
-function explainOrder(scene: Scene, violation: OrderViolation, model: string): Anomaly {
+function explainOrder(scene: Scene, violation: OrderViolation, model: string): FindingCase {
   const { transactions } = violation;
   const cycle = violation.kind === "cycle" ? violation.cycle : [];
   const dependencies = dependenciesIn(cycle);
@@ -166,20 +166,20 @@ function explainOrder(scene: Scene, violation: OrderViolation, model: string): A
   const lead = missedWrite === null ? describeGenerally(violation, model) : tell(scene, missedWrite);
   return {
     ...lead,
-    steps: nameRequests(distinctSteps([...(lead.steps ?? []), ...allSteps]), transactions),
+    steps: nameRequests(selectSteps([...(lead.steps ?? []), ...allSteps]), transactions),
     operations: transactions.map(({ completion }) => completion.index),
     quotes: proofLines(scene, cycle, dependencies),
   };
 }
 
-function describeGenerally(violation: OrderViolation, model: string): Anomaly {
+function describeGenerally(violation: OrderViolation, model: string): FindingCase {
   const { transactions } = violation;
   const reason =
     violation.kind === "cycle"
       ? phrase("cycle-is-forbidden")
       : phrase("every-write-order-fails", { keys: violation.keys.map(formatValue) });
   return {
-    sentence: phrase("violates-model", { count: transactions.length, model }),
+    headline: phrase("violates-model", { count: transactions.length, model }),
     because: [reason],
     at: transactions.reduce((latest, { completion }) => Math.max(latest, completion.time), 0),
   };
@@ -240,8 +240,8 @@ function nameRequests(steps: readonly Step[], transactions: readonly Transaction
   return steps.map((step) => {
     const transaction = step.role === "request" ? byInvocation.get(step.operation ?? -1) : undefined;
     if (transaction === undefined) return step;
-    const sentence = phrase("step-of-transaction", { transaction: nameOf(transaction), step: step.sentence });
-    return { ...step, sentence };
+    const sentence = phrase("step-of-transaction", { transaction: nameOf(transaction), step: step.phrase });
+    return { ...step, phrase: sentence };
   });
 }
 

@@ -8,16 +8,16 @@ interface Models {
 /** The models that the challenges and most databases speak of. */
 const WELL_KNOWN = "read-uncommitted, read-committed, snapshot-isolation, serializable, strict-serializable";
 
-interface RequestedStep  {
-readonly key: string;
+interface RequestedStep {
+  readonly key: string;
   readonly f: "read" | "write" | "append";
   readonly value: string;
   /** Whether the step before it has the same key. */
   readonly isSameKey: boolean;
 }
 
-interface ReadResult  {
-readonly key: string;
+interface ReadResult {
+  readonly key: string;
   /** Null if the key was empty. */
   readonly value: string | null;
 }
@@ -28,7 +28,8 @@ function printStep({ f, key, value, isSameKey }: RequestedStep): string {
 }
 
 export const TRANSACTION_WORDING = {
-  "advice-key-is-string-in-json": (p: { key: string }): string => `JSON object keys are strings. Do you look for ${p.key}, or for "${p.key}"?`,
+  "advice-key-is-string-in-json": (p: { key: string }): string =>
+    `JSON object keys are strings. Do you look for ${p.key}, or for "${p.key}"?`,
   "advice-read-own-writes":
     "A read must see what its own transaction wrote before it, even if that is not committed yet.",
   "advice-answer-with-copy": ({ mayWriteFirst }: { readonly mayWriteFirst: boolean }): string =>
@@ -37,23 +38,27 @@ export const TRANSACTION_WORDING = {
   "advice-undo-all-writes": "Are all its writes undone, the last one first?",
   "detail-elle-names": ({ names }: { readonly names: readonly string[] }): string =>
     `Elle's names: ${names.join(", ")}`,
-  "step-sends-key": (
-    p: { from: string; to: string; key: string; values: readonly number[]; isList: boolean },
-  ): string =>
+  "step-sends-key": (p: {
+    from: string;
+    to: string;
+    key: string;
+    values: readonly number[];
+    isList: boolean;
+  }): string =>
     `${p.from} sends ${p.to} key ${p.key} with ${p.isList ? formatValue(p.values) : p.values.join(" and ")}`,
-  "step-transaction": ({
-    client,
-    steps,
-  }: { client: string; steps: readonly RequestedStep[] }): string =>
+  "step-transaction": ({ client, steps }: { client: string; steps: readonly RequestedStep[] }): string =>
     `${client} ${steps.map(printStep).join(", ")}`,
   // A history without a trace names no nodes, so there the node is the client's process itself.
   "step-refuses-transaction": ({ node, client }: { node: string; client: string }): string =>
     node === client ? `${client}'s transaction aborts` : `${node} refuses ${client}`,
   "step-confirms-transaction": ({ node, client }: { node: string; client: string }): string =>
     node === client ? `${client}'s transaction commits` : `${node} confirms ${client}'s transaction`,
-  "step-answers-transaction": (
-    p: { node: string; client: string; hasWrites: boolean; reads: readonly ReadResult[] },
-  ): string => {
+  "step-answers-transaction": (p: {
+    node: string;
+    client: string;
+    hasWrites: boolean;
+    reads: readonly ReadResult[];
+  }): string => {
     const reads = p.reads.map(({ key, value }) => `key ${key} is ${value ?? "empty"}`);
     const lead = p.node === p.client ? `${p.client} gets` : `${p.node} answers ${p.client}`;
     return `${lead}: ${p.hasWrites ? "ok, " : ""}${reads.join(", ")}`;
@@ -100,8 +105,8 @@ export const TRANSACTION_WORDING = {
   "advice-share-one-lock": "Does each node take a lock of its own? All nodes must use the same one.",
   "advice-lock-for-every-transaction":
     "Does every transaction, even one that only reads, hold the lock from start to end?",
-  "advice-key-lookup-or-earlier-try":
-    (p: { key: string }): string => `Does it look for ${p.key} instead of "${p.key}", or keep something from an earlier try?`,
+  "advice-key-lookup-or-earlier-try": (p: { key: string }): string =>
+    `Does it look for ${p.key} instead of "${p.key}", or keep something from an earlier try?`,
   "advice-unique-list-names": "Give each list a unique name.",
   "advice-both-in-one-message": "Send both in one message.",
   "advice-keep-newest-value": "Keep the newest value, not what comes last: give each a number.",
@@ -148,17 +153,27 @@ export const TRANSACTION_WORDING = {
   "advice-repeat-every-step":
     "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
   "advice-tell-all-or-ask": "Tell all nodes, or ask the one that has it.",
-  "phantom-element": (p: { node: string; got: string; key: string }): string => `${p.node} showed ${p.got} in key ${p.key}, which nobody had appended there.`,
-  "duplicate-append": (p: { content: string; key: string }): string => `Clients appended ${p.content} to key ${p.key} twice.`,
+  "phantom-element": (p: { node: string; got: string; key: string }): string =>
+    `${p.node} showed ${p.got} in key ${p.key}, which nobody had appended there.`,
+  "duplicate-append": (p: { content: string; key: string }): string =>
+    `Clients appended ${p.content} to key ${p.key} twice.`,
   "duplicate-append-stops-check":
     "Who appended what can be told only if each value is appended once, so nothing was checked.",
-  "duplicate-write": (p: { content: string; key: string }): string => `Clients wrote ${p.content} to key ${p.key} twice.`,
+  "duplicate-write": (p: { content: string; key: string }): string =>
+    `Clients wrote ${p.content} to key ${p.key} twice.`,
   "duplicate-write-stops-check":
     "Who wrote what can be told only if each value is written once, so nothing was checked.",
-  "read-is-no-list": (p: { node: string; key: string; got: string }): string => `${p.node} answered a read of key ${p.key} with ${p.got}, which is no list.`,
+  "read-is-no-list": (p: { node: string; key: string; got: string }): string =>
+    `${p.node} answered a read of key ${p.key} with ${p.got}, which is no list.`,
   "advice-read-returns-list":
     "Answer with the list of all that was appended to the key, or with null if nothing was.",
-  "mixed-keys": (p: { node: string }): string => `${p.node} answers with keys of another type than the request had.`,
-  "advice-keep-key-types":
-    (p: { keyType: string; key: string; otherKeyType: string; otherKey: string }): string => `Some keys are ${p.keyType}s, as ${p.key}, and others ${p.otherKeyType}s, as ${p.otherKey}. Answer with the keys of the request.`,
+  "mixed-keys": (p: { node: string }): string =>
+    `${p.node} answers with keys of another type than the request had.`,
+  "advice-keep-key-types": (p: {
+    keyType: string;
+    key: string;
+    otherKeyType: string;
+    otherKey: string;
+  }): string =>
+    `Some keys are ${p.keyType}s, as ${p.key}, and others ${p.otherKeyType}s, as ${p.otherKey}. Answer with the keys of the request.`,
 } as const;

@@ -2,7 +2,7 @@ import { checkEcho, runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { judgeRun } from "../../test/explained.ts";
+import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
 
 /** An echo that was answered after 19.7 s, by a machine whose timers were as late as said. */
 function told(lateness: number, isAnswered = true) {
@@ -17,7 +17,7 @@ function told(lateness: number, isAnswered = true) {
       reply: { type: "echo_ok", echo: "b", in_reply_to: 2 },
     });
   const options = { maelstromCompat: false, availability: "total", lateness } as const;
-  const { findings } = judgeRun(runOfEvents(script.events), checkEcho, options);
+  const { findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, options);
   return findings.map(({ severity, story }) => `${severity}: ${story.headline}`);
 }
 

@@ -7,11 +7,11 @@
 
 import { findLateRequest, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFaultEvent, Operation } from "@gossip-glomers/history";
+import { findInvocation } from "../evidence/operations.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
-import { condense } from "../finding/condense.ts";
-import { invocationOf } from "../finding/steps.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 
 /** A stall can explain a wait if it makes up this fraction of it. */
@@ -37,9 +37,9 @@ export function explainBusyMachine(
   const timeouts = lateness === 0 ? [] : run.history.filter((op) => timedOutInStall(run, op, lateness));
   const at = lateReplies[0]?.at ?? timeouts[0]?.time;
   if (at === undefined) return [];
-  return condense(run, "busy-machine", "warning", [
+  return buildFindings(run, "busy-machine", "warning", [
     {
-      sentence: phrase("machine-too-busy", { lateness }),
+      headline: phrase("machine-too-busy", { lateness }),
       because: [
         phrase("late-because-of-machine", { count: Math.max(lateReplies.length, timeouts.length) }),
         phrase("advice-close-other-programs"),
@@ -53,7 +53,7 @@ export function explainBusyMachine(
 }
 
 function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolean {
-  if (!isTimeout(run, op) || !mayBeDueToStall(op.time - invocationOf(run, op).time, lateness)) return false;
+  if (!isTimeout(run, op) || !mayBeDueToStall(op.time - findInvocation(run, op).time, lateness)) return false;
   const { node, request = -1 } = run.operationEvents.get(op.index) ?? {};
   const hasExited = run.faults.some(
     (event) => event.node === node && event.fault.fault === "exited" && event.at <= op.time,

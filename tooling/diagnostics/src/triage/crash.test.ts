@@ -1,9 +1,9 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { checkNodeFaults } from "../../test/explained.ts";
-import { falseAmongAll } from "../../test/proofs/held.ts";
-import { tell } from "../../test/tell.ts";
+import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
+import { formatStory } from "../../test/format-story.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 
 interface End {
   readonly code?: number | null;
@@ -17,7 +17,7 @@ function toldOf({ code = 1, signal = null, stderr = [] }: End, talk: (script: Sc
   talk(script);
   script.fault(100, "n0", { fault: "exited", code, signal, stdout: ["{}"], stderr });
   const { findings } = checkNodeFaults(runOfEvents(script.events), { maelstromCompat: false });
-  expect(falseAmongAll(findings, script.events)).toEqual([]);
+  expect(verifyClaimsOf(findings, script.events)).toEqual([]);
   const [finding] = findings;
   if (finding === undefined) throw new Error("an exit is a finding");
   return finding;
@@ -34,7 +34,7 @@ test("a crash is told with the error and the first request that was left open, n
     },
   );
   expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [1] });
-  expect(tell(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
+  expect(formatStory(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
 It had not answered an echo by c2 yet. Maelstrom gives no verdict if a node exits.
 0.020 request: c2 sends n0 "echo"
 0.100 killed: n0 exits ←`);

@@ -2,12 +2,12 @@
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFault, SendEvent } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import type { Told } from "../causes/tell.ts";
 import { Journal } from "../evidence/journal.ts";
-import { beginning, excerpt } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findLoggedError, type LoggedError } from "./stack-trace.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
@@ -20,7 +20,7 @@ const MAX_ERROR_WORDS = 11;
 /** A runtime prints its stack trace within this time before the process exits. */
 const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 
-export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds): Told {
+export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds): ClaimedCase {
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
   const trigger = findLikelyTrigger(run, node, at);
   const quotedLines = error?.excerpt ?? exit.stderr.slice(-MAX_QUOTED_STDERR_LINES);
@@ -30,7 +30,7 @@ export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds)
     advice: phrase("advice-exit-means-no-verdict"),
     steps: [
       ...(trigger === null ? [] : [messageStep(run, trigger.message)]),
-      { role: "killed", sentence: phrase("step-exits", { node }), at, node, isGuilty: true },
+      { role: "killed", phrase: phrase("step-exits", { node }), at, node, isGuilty: true },
     ],
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
@@ -60,11 +60,11 @@ function describeExit(node: string, { code, signal, stderr }: Exit, error: Logge
   const lastLine = stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
   const number = code ?? 0;
   if (lastLine === undefined) return { kind: "ended-without-a-word", node, number };
-  return { kind: "ended-by-itself", node, number, text: excerpt(lastLine, 7) };
+  return { kind: "ended-by-itself", node, number, text: quoteExcerpt(lastLine, 7) };
 }
 
 export function abbreviateError({ message }: LoggedError): string {
-  return beginning(message, MAX_ERROR_WORDS);
+  return firstWords(message, MAX_ERROR_WORDS);
 }
 
 /** Names the author's innermost frame, if the error has one. The quoted lines have the whole path. */
@@ -94,13 +94,13 @@ function describeTrigger(node: string, trigger: Trigger | null): Claim {
 function findLikelyTrigger(run: Run, node: string, exitAt: Nanoseconds): Trigger | null {
   const journal = Journal.of(run);
   let lastHandled = -1;
-  for (const reply of journal.from(node)) {
+  for (const reply of journal.sentBy(node)) {
     if (reply.at > exitAt || bodyField(reply, "in_reply_to") === undefined) continue;
     const request = journal.requestOf(reply);
-    if (request !== undefined) lastHandled = Math.max(lastHandled, journal.arrived(request));
+    if (request !== undefined) lastHandled = Math.max(lastHandled, journal.arrivalPosition(request));
   }
-  const received = journal.to(node).filter(({ at }) => journal.timeOf(at) <= exitAt);
-  const unhandled = received.filter(({ at }) => at > lastHandled).map(({ message }) => message);
+  const received = journal.deliveriesTo(node).filter(({ position: at }) => journal.timeAt(at) <= exitAt);
+  const unhandled = received.filter(({ position: at }) => at > lastHandled).map(({ message }) => message);
   const firstRequest = unhandled.findIndex((message) => bodyField(message, "msg_id") !== undefined);
   const [first] = unhandled;
   if (first !== undefined && firstRequest === 0) return { message: first, awaitsReply: true };

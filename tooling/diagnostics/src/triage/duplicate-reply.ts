@@ -16,13 +16,13 @@ import {
 } from "@gossip-glomers/checkers";
 import { isClient, type NodeFaultEvent, type SendEvent } from "@gossip-glomers/history";
 import { unheardAnswers } from "../answers/unheard-answers.ts";
-import { tell } from "../causes/tell.ts";
 import { Journal } from "../evidence/journal.ts";
-import { type Anomaly, condenseByNode } from "../finding/condense.ts";
-import { messageStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { phrase } from "../wording/ids.ts";
+import { phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";
 
@@ -39,7 +39,7 @@ export function explainDuplicateReplies(run: Run): readonly Finding[] {
     (a, b) => Number(isContradictory(b)) - Number(isContradictory(a)),
   );
   const nodeOf = ({ request }: DuplicateReply) => request.dest;
-  return condenseByNode(run, "duplicate-reply", "warning", duplicates, nodeOf, (duplicate) =>
+  return buildFindingsByNode(run, "duplicate-reply", "warning", duplicates, nodeOf, (duplicate) =>
     explainDuplicate(run, duplicate),
   );
 }
@@ -102,13 +102,13 @@ function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boole
 
 const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(hasTimedOut));
 
-function explainDuplicate(run: Run, duplicate: DuplicateReply): Anomaly {
+function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
   const { request, first, second } = duplicate;
   const node = request.dest;
   const messages = [request.id, first.id];
   const marks = { isWrong: true, isGuilty: true };
   const sentence = phrase("step-replies-again", { node });
-  let secondStep: Step = { role: "answer", sentence, at: second.at, node, ...marks };
+  let secondStep: Step = { role: "answer", phrase: sentence, at: second.at, node, ...marks };
   const details = [quoteReply(first)];
   if (second.kind === "send") {
     messages.push(second.id);
@@ -118,7 +118,7 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply): Anomaly {
     details.push(phrase("detail-output", { stream: "stdout", line: second.fault.line }));
   }
   const carriedOn = typeOf(first) === "error" && isContradictory(duplicate);
-  return tell({
+  return buildCase({
     headline: { kind: "replied-twice", node, type: typeOf(request), client: request.src, messages },
     claims: carriedOn ? [{ kind: "succeeded-after-error", node, messages }] : [],
     advice: [

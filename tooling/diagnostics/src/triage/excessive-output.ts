@@ -2,16 +2,16 @@
 
 import { clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
-import type { Told } from "../causes/tell.ts";
-import { messageStep } from "../finding/steps.ts";
-import { phrase } from "../wording/ids.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";
 
 type Flood = Extract<NodeFault, { fault: "flood" }>;
 
-export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at: Nanoseconds): Told {
+export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at: Nanoseconds): ClaimedCase {
   const { stream, reason, line } = flood;
-  const explanation: Told = {
+  const explanation: ClaimedCase = {
     headline: { kind: "printed-too-much", node, text: reason, name: stream },
     advice: phrase("advice-maelstrom-reads-all-output"),
     steps: [],
@@ -29,7 +29,10 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
     claims: [
       { kind: "open-request-unanswered", name: typeOf(request), client: request.src, messages: [request.id] },
     ],
-    steps: [messageStep(run, request), { role: "answer", sentence, at, node, isWrong: true, isGuilty: true }],
+    steps: [
+      messageStep(run, request),
+      { role: "answer", phrase: sentence, at, node, isWrong: true, isGuilty: true },
+    ],
     messages: unanswered.map(({ request: { id } }) => id),
   };
 }

@@ -3,14 +3,14 @@ import { createRequire } from "node:module";
 import { runOfEvents } from "@gossip-glomers/checkers";
 import type { ExactRecord } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { checkExceptions } from "../../test/explained.ts";
-import { Miniature } from "../../test/miniature.ts";
-import { falseAmongAll } from "../../test/proofs/held.ts";
+import { checkExceptions } from "../../test/checkers-with-findings.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 import { REPLY_SHAPES } from "./reply-shapes.ts";
 
-function explain({ events }: Miniature): string | undefined {
+function explain({ events }: RunBuilder): string | undefined {
   const { findings } = checkExceptions(runOfEvents(events));
-  expect(falseAmongAll(findings, events)).toEqual([]);
+  expect(verifyClaimsOf(findings, events)).toEqual([]);
   return findings[0]?.summary;
 }
 
@@ -33,13 +33,13 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
   [SEND, { type: "send_ok", offset: 3, key: "7" }, 'a send has a field that does not belong there, "key".'],
   [SEND, { type: "send", offset: 3 }, 'a send has the type "send", not "send_ok".'],
 ])("says what is wrong with the reply to %j: %j", (request, reply, expected) => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   run.replyMalformed(run.call("n0", request), reply);
   expect(explain(run)).toContain(expected);
 });
 
 test("finds a malformed reply to an operation's follow-up request", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   const poll = run.call("n0", POLL);
   run.replyMalformed(poll, { type: "poll_ok", msgs: {} });
   const completion = run.events.splice(-1);
@@ -67,7 +67,7 @@ test.each(Object.entries(REPLY_SHAPES))(
 );
 
 test("finds a malformed reply that a trace from Maelstrom's journal does not link to its operation", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   run.replyMalformed(run.call("n0", SEND), { type: "send_ok" });
   const completion = run.events.pop();
   if (completion?.kind !== "op") throw new Error("the completion must be the last event");

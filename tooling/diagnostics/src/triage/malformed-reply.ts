@@ -6,15 +6,15 @@
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isExactRecord, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import type { Claim } from "../causes/claims.ts";
-import { tell } from "../causes/tell.ts";
 import { findLastExchange, findReplier } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
-import { type Anomaly, condenseByNode } from "../finding/condense.ts";
-import { beginning, quoted } from "../finding/phrase.ts";
-import { answerStep, messageStep, requestStep } from "../finding/steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/ids.ts";
+import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { sketchReply } from "./reply-shapes.ts";
 import { type CheckedReply, findSchemaViolation } from "./schema-violation.ts";
 
@@ -24,7 +24,7 @@ const UNUSABLE = phrase("advice-maelstrom-cannot-use-reply");
 /** @param operations the operations that ended with a malformed reply */
 export function explainMalformedReplies(run: Run, operations: readonly Operation[]): readonly Finding[] {
   const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
-  return condenseByNode(run, "malformed-reply", "warning", operations, groupOf, (op) => {
+  return buildFindingsByNode(run, "malformed-reply", "warning", operations, groupOf, (op) => {
     const { request, reply } = findLastExchange(run, op);
     if (request === undefined || reply === undefined) return explainFromHistory(run, op);
     const checked = findSchemaViolation(run, request, reply);
@@ -40,9 +40,9 @@ function explainFromTrace(
   request: SendEvent,
   reply: SendEvent,
   checked: CheckedReply,
-): Anomaly {
+): FindingCase {
   const expected = sketchReply(`${typeOf(request)}_ok`, checked.shape);
-  return tell({
+  return buildCase({
     headline: describeViolation(request, reply, checked),
     advice: [...adviseOnViolation(checked), UNUSABLE],
     steps: [messageStep(run, request), messageStep(run, reply, { isWrong: true, isGuilty: true })],
@@ -58,7 +58,7 @@ function describeViolation(request: SendEvent, reply: SendEvent, { violation }: 
   if (violation.problem === "wrong-type") {
     return { kind: "reply-has-wrong-type", ...subject, found: bodyValue(bodyField(reply, "type")) };
   }
-  const name = beginning(violation.field, MAX_FIELD_NAME_WORDS);
+  const name = firstWords(violation.field, MAX_FIELD_NAME_WORDS);
   switch (violation.problem) {
     case "missing-field":
       return { kind: "reply-lacks-field", ...subject, name };
@@ -84,17 +84,17 @@ function adviseOnViolation({ violation, shape }: CheckedReply): readonly Phrase[
 }
 
 /** Without the messages, all that is known is the exception in the history. */
-function explainFromHistory(run: Run, op: Operation): Anomaly {
+function explainFromHistory(run: Run, op: Operation): FindingCase {
   const { reply } = findLastExchange(run, op);
   const node = findReplier(run, op);
   const text = op.exception?.message ?? "";
   const violation = parseMaelstromViolation(text);
   return {
-    sentence: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
+    headline: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
     because: [phrase("advice-reply-has-schema-fields"), UNUSABLE],
-    steps: [requestStep(run, op), answerStep(run, op, { isWrong: true, isGuilty: true })],
+    steps: [requestStep(run, op), replyStep(run, op, { isWrong: true, isGuilty: true })],
     details: [
-      reply === undefined ? phrase("detail-error-message", { text: quoted(text) }) : quoteReply(reply),
+      reply === undefined ? phrase("detail-error-message", { text: truncateLine(text) }) : quoteReply(reply),
     ],
     at: op.time,
     operations: [op.index],
@@ -102,5 +102,5 @@ function explainFromHistory(run: Run, op: Operation): Anomaly {
 }
 
 export function quoteReply({ id, body }: SendEvent): Phrase {
-  return phrase("detail-reply", { number: id, text: quoted(printExactJson(body)) });
+  return phrase("detail-reply", { number: id, text: truncateLine(printExactJson(body)) });
 }

@@ -2,7 +2,7 @@
 
 import type { Finding } from "../finding.ts";
 import type { StoryCase } from "../story.ts";
-import type { Phrase } from "../wording/ids.ts";
+import type { Phrase } from "../wording/phrase.ts";
 
 export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding[] {
   const merged = new Map<string | Finding, Finding>();

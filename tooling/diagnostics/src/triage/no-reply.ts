@@ -7,19 +7,20 @@
 
 import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type LogEvent, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { type Cause, cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { tell } from "../causes/tell.ts";
-import { fieldsOf } from "../evidence/content.ts";
+import { findUnansweredCall } from "../answers/failed-operation.ts";
 import { isBetweenNodes, Journal } from "../evidence/journal.ts";
-import { type Anomaly, condense, condenseByNode } from "../finding/condense.ts";
-import { contentStep } from "../finding/content-steps.ts";
-import { beginning, lastStderrLines, quoted } from "../finding/phrase.ts";
-import { messageStep } from "../finding/steps.ts";
-import { vainErrand } from "../finding/why-failed.ts";
+import { fingerprintFields } from "../evidence/message-body.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { quoteLastStderrLines } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import { abbreviateError, describeFrame } from "./crash.ts";
 import { findLoggedError } from "./stack-trace.ts";
@@ -58,9 +59,11 @@ export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): read
   const nodeOf = ({ node }: ClientRequest) => node;
   return [
     ...silences.flatMap((silence) =>
-      condense(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
+      buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
     ),
-    ...condenseByNode(run, "unanswered", "warning", skipped, nodeOf, (request) => explainSkip(run, request)),
+    ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
+      explainSkip(run, request),
+    ),
   ];
 }
 
@@ -68,7 +71,7 @@ interface Evidence extends Cause {
   readonly quotes?: readonly Phrase[];
 }
 
-function explainSilence(run: Run, silence: Silence, end: Nanoseconds): Anomaly {
+function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
   const { node, first, requests } = silence;
   const { request, at } = first;
   const pattern = findTypePattern(run, first);
@@ -78,15 +81,15 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): Anomaly {
     findStall(run, silence) ??
     describeActivity(run, first, end);
   const sentence = phrase("step-still-silent", { node });
-  return tell({
+  return buildCase({
     headline: pattern?.headline ?? describeSilence(silence),
     claims: evidence.claims,
     advice: evidence.advice,
     steps: [
       ...showMessages(run, request, evidence),
-      { role: "silence", sentence, at: end, node, isWrong: true, isGuilty: true },
+      { role: "silence", phrase: sentence, at: end, node, isWrong: true, isGuilty: true },
     ],
-    details: evidence.quotes ?? lastStderrLines(run, node, end),
+    details: evidence.quotes ?? quoteLastStderrLines(run, node, end),
     at,
     node,
     operations: [],
@@ -99,27 +102,27 @@ function describeSilence({ node, lastReply, requests }: Silence): Claim {
   return { kind: "stopped-answering", node, times: requests.length };
 }
 
-function explainSkip(run: Run, skipped: ClientRequest): Anomaly {
+function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;
   const pattern = findTypePattern(run, skipped);
   const evidence: Evidence =
     findError(run, skipped) ??
     pattern?.evidence ??
-    vainErrand(run, request, until) ??
+    findUnansweredCall(run, request, until) ??
     describeLogs(run, skipped);
   const skip: Claim = { kind: "left-one-out", node, type: typeOf(request), client, messages: [request.id] };
   const sentence = phrase("step-gives-up", { client });
-  return tell({
+  return buildCase({
     headline: pattern?.headline ?? skip,
     claims: evidence.claims,
     advice: evidence.advice,
     steps: [
       ...showMessages(run, request, evidence),
-      { role: "silence", sentence, at: until, node, isWrong: true, isGuilty: true },
+      { role: "silence", phrase: sentence, at: until, node, isWrong: true, isGuilty: true },
     ],
     details: evidence.quotes ?? quoteLogs(pickLinesAbout(findLogsAfter(run, skipped), client)),
-    brief: phrase("label-request", { client, at: request.at }),
+    label: phrase("label-request", { client, at: request.at }),
     at,
     node,
     operations: [],
@@ -131,7 +134,7 @@ function showMessages(run: Run, request: SendEvent, { claims }: Evidence): reado
   const messages = claims
     .flatMap((claim) => claim.messages ?? [])
     .flatMap((id) => run.messages.get(id) ?? []);
-  return [messageStep(run, request), ...messages.map((message) => contentStep(run, message))];
+  return [messageStep(run, request), ...messages.map((message) => quotedStep(run, message))];
 }
 
 interface TypePattern {
@@ -156,7 +159,7 @@ function findTypePattern(run: Run, { node, request }: ClientRequest): TypePatter
     };
   }
   const replies = Journal.of(run)
-    .from(node)
+    .sentBy(node)
     .filter(({ dest }) => isClient(dest));
   if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
   return {
@@ -202,16 +205,16 @@ function findError(run: Run, request: ClientRequest): Evidence | null {
  */
 function findStall(run: Run, { node, first }: Silence): Evidence | null {
   const journal = Journal.of(run);
-  const lastSent = journal.from(node).at(-1);
+  const lastSent = journal.sentBy(node).at(-1);
   const isLogging = (run.logs.get(node) ?? []).some(({ at }) => at >= first.at);
   if (lastSent === undefined || !isLogging) return null;
   const firstByFields = new Map<string, SendEvent>();
-  for (const { message, at } of journal.to(node)) {
-    if (at >= journal.arrived(first.request)) break;
-    const fields = fieldsOf(message);
+  for (const { message, position: at } of journal.deliveriesTo(node)) {
+    if (at >= journal.arrivalPosition(first.request)) break;
+    const fields = fingerprintFields(message);
     const original = firstByFields.get(fields);
     if (original === undefined) firstByFields.set(fields, message);
-    else if (journal.timeOf(at) >= lastSent.at - REACTION_NS && fields !== "{}" && isBetweenNodes(message)) {
+    else if (journal.timeAt(at) >= lastSent.at - REACTION_NS && fields !== "{}" && isBetweenNodes(message)) {
       const messages = [original.id, message.id];
       return cause({ kind: "silent-since-duplicate", node, messages }, phrase("advice-lock-still-held"));
     }
@@ -230,11 +233,11 @@ function describeActivity(run: Run, { node, request, at }: ClientRequest, end: N
     time: end - at,
     messages,
   };
-  const rpc = vainErrand(run, request, Number.POSITIVE_INFINITY);
+  const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
   if (rpc !== null) return { claims: [waited, ...rpc.claims] };
 
   const journal = Journal.of(run);
-  const sent = journal.sentBy(node, journal.arrived(request), Number.POSITIVE_INFINITY);
+  const sent = journal.sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY);
   const times = sent.filter(({ dest }) => dest !== node && !isClient(dest)).length;
   if (times > 0) return { claims: [waited, { kind: "still-told-others", node, times }] };
 
@@ -252,7 +255,7 @@ function describeLogs(run: Run, request: ClientRequest): Evidence {
   const log = findLogsAfter(run, request).at(-1);
   const advice = phrase("advice-answer-every-request");
   if (log === undefined) return cause({ kind: "wrote-nothing-then", node }, advice);
-  return cause({ kind: "logged-then", node, text: beginning(log.line, MAX_LOG_WORDS) }, advice);
+  return cause({ kind: "logged-then", node, text: firstWords(log.line, MAX_LOG_WORDS) }, advice);
 }
 
 /** Returns the burst of stderr that followed the request's arrival. */
@@ -271,5 +274,5 @@ function pickLinesAbout(logs: readonly LogEvent[], client: string): readonly Log
 }
 
 function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
-  return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: quoted(line) }));
+  return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
 }

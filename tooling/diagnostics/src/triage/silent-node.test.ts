@@ -2,12 +2,12 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { falseAmongAll } from "../../test/proofs/held.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { explainMissingReplies } from "./no-reply.ts";
 
 function check({ events }: Script) {
   const findings = explainMissingReplies(runOfEvents(events)).filter(({ kind }) => kind === "unresponsive");
-  expect(falseAmongAll(findings, events)).toEqual([]);
+  expect(verifyClaimsOf(findings, events)).toEqual([]);
   return findings;
 }
 

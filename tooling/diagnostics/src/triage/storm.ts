@@ -7,16 +7,16 @@
 
 import { bodyField, groupBy, perRun, type Run } from "@gossip-glomers/checkers";
 import { involvesClient, isClient, type SendEvent } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
-import type { Claim } from "../causes/claims.ts";
-import { tell } from "../causes/tell.ts";
-import { contentOf, payloadOf } from "../evidence/content.ts";
 import { Journal } from "../evidence/journal.ts";
+import { fingerprintMessage, fingerprintPayload } from "../evidence/message-body.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
-import { condense } from "../finding/condense.ts";
-import { contentStep } from "../finding/content-steps.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** A node that sends each peer its whole state ten times a second stays far below one of these limits. */
 const MAX_MESSAGES_PER_OPERATION = 100;
@@ -77,17 +77,17 @@ export function isCirculating({ received }: Repetition): boolean {
 
 function findRepetition(run: Run, traffic: readonly SendEvent[]): Repetition | null {
   const requests = traffic.filter((message) => bodyField(message, "in_reply_to") === undefined);
-  const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), contentOf).values();
+  const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
   const [sample] = [...groups].toSorted((a, b) => b.length - a.length)[0] ?? [];
   if (sample === undefined) return null;
 
   const journal = Journal.of(run);
-  const payload = payloadOf(sample);
-  const isCopy = (message: SendEvent) => payloadOf(message) === payload;
-  const copies = journal.between(sample.src, sample.dest).filter(isCopy);
+  const payload = fingerprintPayload(sample);
+  const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
+  const copies = journal.sentOnLink(sample.src, sample.dest).filter(isCopy);
   const [first] = copies;
   if (first === undefined || copies.length < MIN_REPEATS) return null;
-  const arrivals = journal.to(sample.src).map(({ message }) => message);
+  const arrivals = journal.deliveriesTo(sample.src).map(({ message }) => message);
   return {
     first,
     copies,
@@ -103,13 +103,13 @@ export function explainStorm(run: Run): readonly Finding[] {
   const cause = repetition === null ? { claims: [] } : explainRepetition(run, repetition);
   const harm: readonly Claim[] = timeouts === 0 ? [] : [{ kind: "operations-timed-out", count: timeouts }];
   const shown = repetition === null ? [] : pickMessagesToShow(repetition);
-  return condense(run, "flood", "warning", [
-    tell({
+  return buildFindings(run, "flood", "warning", [
+    buildCase({
       ...cause,
       headline: { kind: "message-storm", count: messagesPerOperation },
       claims: [...cause.claims, ...harm],
       steps: shown.map((message, index) => ({
-        ...contentStep(run, message),
+        ...quotedStep(run, message),
         ...(index === shown.length - 1 ? { isGuilty: true } : {}),
       })),
       node: null,

@@ -1,7 +1,7 @@
 import { checkCounter, checkLinearizableByKey, checkSetFull, checkUniqueIds } from "@gossip-glomers/checkers";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { Miniature, summarize } from "../../test/miniature.ts";
+import { RunBuilder, summarize } from "../../test/run-builder.ts";
 import type { Finding } from "../finding.ts";
 
 const EXIT = { fault: "exited", code: 1, signal: null, stdout: [], stderr: ["KeyError: 'x'"] } as const;
@@ -10,17 +10,17 @@ function listKinds(findings: readonly Finding[]): readonly string[] {
   return findings.map(({ severity, kind }) => `${severity} ${kind}`);
 }
 
-function broadcast(run: Miniature, node: string, message: number): void {
+function broadcast(run: RunBuilder, node: string, message: number): void {
   run.reply(run.call(node, { type: "broadcast", message }, message), { type: "broadcast_ok" });
 }
 
-function generate(run: Miniature, node: string, id: number): void {
+function generate(run: RunBuilder, node: string, id: number): void {
   run.reply(run.call(node, { type: "generate" }), { type: "generate_ok", id }, { type: "ok", value: id });
 }
 
 describe("a crash", () => {
   test("leads, and the requests that then went unanswered are not listed", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     const call = run.call("n0", { type: "generate" });
     run.fault("n0", EXIT);
     run.timeOut(call);
@@ -28,7 +28,7 @@ describe("a crash", () => {
   });
 
   test("is not put down to a busy machine", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     const call = run.call("n0", { type: "generate" });
     run.fault("n0", EXIT);
     run.timeOut(call);
@@ -36,7 +36,7 @@ describe("a crash", () => {
   });
 
   test("comes before earlier bad output, and does not hide a wrong answer", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     generate(run, "n0", 7);
     generate(run, "n0", 7);
     run.fault("n0", { fault: "not-json", line: "ready", reason: "" });
@@ -49,7 +49,7 @@ describe("a crash", () => {
   });
 
   test("does not explain failures on another node", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     run.fault("n1", EXIT);
     const refusal = { type: "fail", error: [keyword("not-supported"), null] } as const;
     run.reply(run.call("n0", { type: "generate" }), { type: "error", code: 10 }, refusal);
@@ -57,7 +57,7 @@ describe("a crash", () => {
   });
 
   test("on several nodes is one finding", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     generate(run, "n0", 1);
     for (const node of ["n1", "n0", "n2"]) run.wait(1).fault(node, EXIT);
     expect(run.diagnose(checkUniqueIds)).toMatchObject([
@@ -68,7 +68,7 @@ describe("a crash", () => {
 
 describe("a malformed reply", () => {
   test("takes the place and the severity of the failures that it caused", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     broadcast(run, "n0", 1);
     run.replyMalformed(run.call("n0", { type: "read" }), { type: "read_ok", messages: {} });
     const findings = run.diagnose(checkSetFull);
@@ -83,7 +83,7 @@ describe("a malformed reply", () => {
   });
 
   test("does not come before an anomaly that it cannot have caused", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     run.replyMalformed(run.call("n0", { type: "generate" }), { type: "generate_ok" });
     generate(run, "n0", 7);
     generate(run, "n0", 7);
@@ -96,7 +96,7 @@ describe("a malformed reply", () => {
 
 describe("a second reply", () => {
   test("after an error leads the anomaly that follows", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     run.reply(run.call("n0", { type: "write", key: 0, value: 1 }, [0, 1]), { type: "write_ok" });
     const cas = run.call("n0", { type: "cas", key: 0, from: 2, to: 3 }, [0, [2, 3]]);
     run.reply(
@@ -116,7 +116,7 @@ describe("a second reply", () => {
   });
 
   test("to a client that has left is blamed neither on slowness nor on the machine", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     generate(run, "n0", 1);
     run.send("c9", "n0", { type: "topology", msg_id: 1 });
     run.send("n0", "c9", { type: "topology_ok", in_reply_to: 1 });
@@ -127,7 +127,7 @@ describe("a second reply", () => {
 
 describe("an overlong message", () => {
   test("is named as the reason why its request had no answer", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     const call = run.call("n0", { type: "generate" });
     run.wait(100).fault("n0", { fault: "flood", stream: "stdout", line: "{", reason: "an overlong message" });
     run.timeOut(call);
@@ -140,7 +140,7 @@ describe("an overlong message", () => {
 
 describe("a storm", () => {
   /** n0 and n1 pass a client's add back and forth, once per `intervalMs` each. */
-  function circulate(run: Miniature, intervalMs: number): void {
+  function circulate(run: RunBuilder, intervalMs: number): void {
     run.reply(run.call("n0", { type: "add", delta: 2 }, 2), { type: "add_ok" });
     for (let round = 0; round < 300; round++) {
       run.send("n0", "n1", { type: "add", delta: 2, msg_id: round });
@@ -150,7 +150,7 @@ describe("a storm", () => {
   }
 
   test("shows the message that goes round, and takes the place of the timeouts", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     circulate(run, 1);
     run.timeOut(run.call("n0", { type: "read" }));
     const findings = run.diagnose(checkCounter);
@@ -167,7 +167,7 @@ describe("a storm", () => {
   });
 
   test("of a client's request is found even if slow nodes keep the rate low", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     circulate(run, 100);
     run.reply(
       run.call("n0", { type: "read" }),
@@ -177,7 +177,7 @@ describe("a storm", () => {
     expect(listKinds(run.diagnose(checkCounter))).toEqual(["error flood"]);
   });
 
-  function resend(run: Miniature, intervalMs: number): void {
+  function resend(run: RunBuilder, intervalMs: number): void {
     generate(run, "n0", 7);
     generate(run, "n0", 7);
     for (let round = 0; round < 300; round++) {
@@ -186,7 +186,7 @@ describe("a storm", () => {
   }
 
   test("of retries names the missing acknowledgement, and does not hide a wrong answer", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     resend(run, 1);
     const findings = run.diagnose(checkUniqueIds);
     expect(listKinds(findings)).toEqual(["error duplicate-id", "warning flood"]);
@@ -196,15 +196,15 @@ describe("a storm", () => {
   });
 
   test("is not seen in heartbeats", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     resend(run, 50);
     expect(listKinds(run.diagnose(checkUniqueIds))).toEqual(["error duplicate-id"]);
   });
 });
 
 describe("a missing reply", () => {
-  function ignoreReads(): Miniature {
-    const run = new Miniature();
+  function ignoreReads(): RunBuilder {
+    const run = new RunBuilder();
     for (const node of ["n0", "n1"])
       run.reply(run.call(node, { type: "add", delta: 1 }, 1), { type: "add_ok" });
     run.timeOut(run.call("n0", { type: "read" }), run.call("n1", { type: "read" }));
@@ -223,7 +223,7 @@ describe("a missing reply", () => {
   });
 
   test("from a node that hangs after a known value asks about a lock", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     broadcast(run, "n0", 1);
     run.send("n0", "n1", { type: "share", message: 1 });
     run.send("n1", "n0", { type: "share", message: 1 });
@@ -237,7 +237,7 @@ describe("a missing reply", () => {
   });
 
   test("after a handler's thread threw shows the frame in the author's code", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     const call = run.call("n0", { type: "generate" });
     run.log(
       "n0",
@@ -253,7 +253,7 @@ describe("a missing reply", () => {
   });
 
   test("is not confused with a leader's reply to a follower's client", () => {
-    const run = new Miniature();
+    const run = new RunBuilder();
     const dropped = run.call("n0", { type: "generate" });
     run.reply(
       run.call("n1", { type: "generate" }),
@@ -268,7 +268,7 @@ describe("a missing reply", () => {
 });
 
 test("a late reply does not come before an anomaly that was there already", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   generate(run, "n0", 7);
   generate(run, "n0", 7);
   const call = run.call("n0", { type: "generate" });
@@ -278,7 +278,7 @@ test("a late reply does not come before an anomaly that was there already", () =
 });
 
 test("in Maelstrom's mode, a line that mutes the node explains why nothing succeeded", () => {
-  const run = new Miniature();
+  const run = new RunBuilder();
   run.fault("n0", { fault: "not-json", line: "ready", reason: "" });
   run.timeOut(run.call("n0", { type: "generate" }));
   expect(listKinds(run.diagnose(checkUniqueIds, 0, true))).toEqual(["error not-json"]);

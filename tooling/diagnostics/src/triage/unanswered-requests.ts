@@ -14,10 +14,10 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../answers/failed-operation.ts";
 import { unheardAnswers } from "../answers/unheard-answers.ts";
-import { Journal, type Moment } from "../evidence/journal.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
-import { KILL_TIME, vainErrand } from "../finding/why-failed.ts";
+import { Journal, type TracePosition } from "../evidence/journal.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
 
 /** A handler may wait for a lost message for as long as a client waits for the handler. */
@@ -30,7 +30,7 @@ const SLOW_REPLY_NS: Nanoseconds = 1e9;
 export interface Silence {
   readonly node: string;
   /** The trace index of its last reply, or -1 if there was none. */
-  readonly lastReply: Moment;
+  readonly lastReply: TracePosition;
   /** The first of `requests`. */
   readonly first: ClientRequest;
   /** The requests that it received after its last reply. */
@@ -44,18 +44,18 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const lastReply = findLastReply(run, node, received);
     const requests = received.filter(
       ({ request }) =>
-        journal.arrived(request) > lastReply && typeof bodyField(request, "msg_id") === "number",
+        journal.arrivalPosition(request) > lastReply && typeof bodyField(request, "msg_id") === "number",
     );
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some(hasTimedOut)) continue;
-    if (isStop(faultsIn(run).findLast((step) => step.node === node))) continue;
+    if (isStop(allFaultSteps(run).findLast((step) => step.node === node))) continue;
     if (!isBlockedByNetwork(run, first)) silences.push({ node, lastReply, first, requests });
   }
   return silences;
 });
 
-function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): Moment {
+function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition {
   const requestKeys = new Set(
     received.map(({ request }) => `${request.src} ${bodyField(request, "msg_id")}`),
   );
@@ -70,7 +70,7 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 
 /** Whether the node's RPC for this request was lost, or it kept retrying after a later loss. */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
-  const rpc = vainErrand(run, request, Number.POSITIVE_INFINITY);
+  const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
   if (rpc !== null && rpc.claims[0].fate !== "had no answer") return true;
   const loss = [...run.drops.values()].find(({ id, at }) => {
     const message = run.messages.get(id);
@@ -78,7 +78,7 @@ function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean
     return message.src === node || message.dest === node;
   });
   if (loss === undefined) return false;
-  const sent = Journal.of(run).from(node);
+  const sent = Journal.of(run).sentBy(node);
   return sent.some(({ at, dest }) => at > loss.at && !isClient(dest));
 }
 
@@ -120,7 +120,7 @@ export function hasUnusableReply(run: Run, { node, request }: ClientRequest): bo
 
 /** Whether the node was killed or paused at or around the time of the request. */
 function wasStopped(run: Run, request: ClientRequest): boolean {
-  const faults = faultsIn(run).filter(({ node }) => node === request.node);
+  const faults = allFaultSteps(run).filter(({ node }) => node === request.node);
   if (faults.some(({ at }) => isAround(request, at))) return true;
   return isStop(faults.findLast(({ at }) => at <= request.at));
 }
@@ -128,7 +128,7 @@ function wasStopped(run: Run, request: ClientRequest): boolean {
 function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
   const journal = Journal.of(run);
   const { node, at, until } = request;
-  const sent = journal.sentWithin(node, at - MAX_PEER_WAIT_NS, until + KILL_TIME);
+  const sent = journal.sentDuring(node, at - MAX_PEER_WAIT_NS, until + MAX_KILL_DELAY_NS);
   const rpcs = sent.filter((message) => !involvesClient(message));
   if (rpcs.length === 0) return false;
 
@@ -136,7 +136,9 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
     const reply = journal.replyTo(rpc);
     return reply !== undefined && (run.deliveries.get(reply.id) ?? until) - rpc.at > SLOW_REPLY_NS;
   };
-  const wasPeerStopped = faultsIn(run).some((step) => step.node !== undefined && isAround(request, step.at));
+  const wasPeerStopped = allFaultSteps(run).some(
+    (step) => step.node !== undefined && isAround(request, step.at),
+  );
   if (wasPeerStopped || rpcs.some(isSlow)) return true;
   return [...run.drops.values()].some((drop) => {
     const message = run.messages.get(drop.id);
@@ -145,7 +147,7 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
 }
 
 function isAround({ at, until }: ClientRequest, time: Nanoseconds): boolean {
-  return time > at - MAX_PEER_WAIT_NS && time < until + KILL_TIME;
+  return time > at - MAX_PEER_WAIT_NS && time < until + MAX_KILL_DELAY_NS;
 }
 
 /** A pause has the role of a cut. */

@@ -2,11 +2,12 @@
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../exceptions/maelstrom-text.ts";
-import { a, count, seconds } from "../finding/phrase.ts";
+import { pluralize, withArticle } from "../wording/english.ts";
+import { formatTime } from "../wording/time.ts";
 
-interface MalformedInHistory  {
-readonly node: string;
-readonly type: string;
+interface MalformedInHistory {
+  readonly node: string;
+  readonly type: string;
   readonly violation: MaelstromViolation | null;
 }
 
@@ -27,7 +28,7 @@ export const TRIAGE_WORDING = {
   "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
 
   "malformed-reply-in-history": ({ node, type, violation }: MalformedInHistory): string =>
-    `${node}'s answer to ${a(type)} ${describeViolation(violation)}.`,
+    `${node}'s answer to ${withArticle(type)} ${describeViolation(violation)}.`,
   "advice-reply-has-schema-fields": "A reply has exactly the fields of its schema.",
   "advice-reply-type": 'Unless it is an error, a reply has the type of the request followed by "_ok".',
   "advice-field-shape": ({ text }: { text: string }): string =>
@@ -49,7 +50,7 @@ export const TRIAGE_WORDING = {
 
   "step-gives-up": (p: { client: string }): string => `${p.client} gives up: it had no answer`,
   "step-still-silent": (p: { node: string }): string => `${p.node} has still not answered when the run ends`,
-  "label-request": (p: { client: string; at: Nanoseconds }): string => `${p.client}'s at ${seconds(p.at)}`,
+  "label-request": (p: { client: string; at: Nanoseconds }): string => `${p.client}'s at ${formatTime(p.at)}`,
   "advice-handler-or-workload": "Does its handler send a reply? Is this the right workload?",
   "advice-handler-replies": (p: { name: string }): string => `Does the ${p.name} handler reply?`,
   "advice-handler-blocked": "Does the handler wait for something, such as a lock?",
@@ -57,8 +58,8 @@ export const TRIAGE_WORDING = {
   "advice-answer-every-request": "Every request needs an answer, if only an error.",
 
   "machine-too-busy": ({ lateness }: { readonly lateness: Nanoseconds }): string =>
-    `This machine was too busy for the test: its own timers were ${seconds(lateness)} late.`,
+    `This machine was too busy for the test: its own timers were ${formatTime(lateness)} late.`,
   "late-because-of-machine": (params: { count: number }): string =>
-    `That alone can explain why ${count(params.count, "answer")} did not reach a client in time.`,
+    `That alone can explain why ${pluralize(params.count, "answer")} did not reach a client in time.`,
   "advice-close-other-programs": "Close other programs and run it again.",
 } as const;

@@ -3,9 +3,9 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { randomFrom, Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { checkUniqueIds } from "../../test/explained.ts";
-import { falseAmong } from "../../test/proofs/proofs.ts";
-import { rawOf } from "../../test/proofs/raw.ts";
+import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
+import { verifyClaims } from "../../test/proofs/proofs.ts";
+import { readRawTrace } from "../../test/proofs/raw-trace.ts";
 
 /** Each node reads the next id and stores the one after it, by a write or by a cas of which it ignores the refusal. */
 function careless(how: "write" | "cas", seed: number) {
@@ -43,16 +43,16 @@ function careless(how: "write" | "cas", seed: number) {
 }
 
 test.each([
-  ["write", "wrote-over-newer"],
+  ["write", "overwrote-newer-value"],
   ["cas", "refused-and-used"],
 ] as const)("an id that was taken twice by a %s is told by what really happened", (how, kind) => {
   const kinds = Array.from({ length: 40 }, (_, seed) => {
     const run = careless(how, seed);
     const claims = checkUniqueIds(run, { maelstromCompat: false }).findings[0]?.claims?.() ?? [];
     expect(
-      falseAmong(
+      verifyClaims(
         claims,
-        rawOf(run.events, () => []),
+        readRawTrace(run.events, () => []),
       ),
     ).toEqual([]);
     return claims[1]?.kind;

@@ -2,8 +2,8 @@ import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
 import type { Datum } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkUniqueIds } from "../../test/explained.ts";
-import { tell } from "../../test/tell.ts";
+import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
+import { formatStory } from "../../test/format-story.ts";
 
 const STRICT = { maelstromCompat: false };
 
@@ -44,7 +44,7 @@ describe("checkUniqueIds", () => {
         details: [],
       },
     ]);
-    expect(findings.map(tell)).toEqual([
+    expect(findings.map(formatStory)).toEqual([
       `n0 and n1 both gave out the id "a".
 Around that id, n0 gave out a, and n1 gave out b, a. 1 id came from both n0 and n1, and none twice from one node. What keeps two nodes from making the same id?
 0.010 request: c0 asks n0 to generate an id

@@ -1,13 +1,13 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import { lazily, type Run, type UniqueIdsAnalysis, type Validity } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { stepsOf } from "../causes/steps.ts";
-import { tell } from "../causes/tell.ts";
-import { condense } from "../finding/condense.ts";
-import { messagesOf } from "../finding/phrase.ts";
-import { answerStep, requestStep } from "../finding/steps.ts";
+import { operationMessageIds } from "../evidence/operations.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { historyValue, phrase } from "../wording/ids.ts";
+import { claimSteps } from "../steps/claim-steps.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { givenBy } from "./given.ts";
 import { whyDuplicates } from "./why-duplicate.ts";
 
@@ -43,32 +43,32 @@ function duplicated(
     const value = historyValue(operations[0]?.value ?? null);
     const [first, second] = told.flatMap((operation) => ids().get(operation) ?? []);
     const { claims, advice } = why()(first, second);
-    const shown = stepsOf(run, claims);
+    const shown = claimSteps(run, claims);
     const answers = told.flatMap((operation, turn) => [
       requestStep(run, operation),
-      answerStep(run, operation, { isWrong: turn > 0, isGuilty: turn === 1 && shown.length === 0 }),
+      replyStep(run, operation, { isWrong: turn > 0, isGuilty: turn === 1 && shown.length === 0 }),
     ]);
     return {
-      ...tell({
+      ...buildCase({
         headline: { kind: "given-out-again", nodes, value, count: operations.length },
         ...{ claims, advice, steps: [...shown, ...answers], at: operations[1]?.time ?? 0 },
       }),
       // One node that repeats itself need not know of the others.
       node: nodes.length === 1 ? (nodes[0] ?? null) : null,
       operations: told.map(({ index }) => index),
-      messages: told.flatMap(({ index }) => messagesOf(run, index)),
+      messages: told.flatMap(({ index }) => operationMessageIds(run, index)),
     };
   });
-  return condense(run, "duplicate-id", "error", anomalies);
+  return buildFindings(run, "duplicate-id", "error", anomalies);
 }
 
 function explainIncomparable(run: Run, between: readonly [Operation, Operation]): readonly Finding[] {
   const values = between.map(({ value }) => historyValue(value));
-  return condense(run, "incomparable-ids", "warning", [
+  return buildFindings(run, "incomparable-ids", "warning", [
     {
-      sentence: phrase("ids-of-different-types", { values }),
+      headline: phrase("ids-of-different-types", { values }),
       because: [phrase("advice-ids-of-one-type")],
-      steps: between.flatMap((operation) => [requestStep(run, operation), answerStep(run, operation)]),
+      steps: between.flatMap((operation) => [requestStep(run, operation), replyStep(run, operation)]),
       at: between[1].time,
       operations: between.map(({ index }) => index),
     },

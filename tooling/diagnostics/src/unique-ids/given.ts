@@ -2,7 +2,7 @@
 
 import { lazily, type Run } from "@gossip-glomers/checkers";
 import { type Datum, isVector, type Nanoseconds, type Operation, printEdn } from "@gossip-glomers/history";
-import type { Cause } from "../causes/cause.ts";
+import type { Cause } from "../finding/cause.ts";
 
 export interface Given {
   /** Empty if there is no trace. */

@@ -1,6 +1,6 @@
 /** Ids that are the same because of what all of them are made of: rounded numbers, the time, or chance. */
-import { cause } from "../causes/cause.ts";
-import { type Phrase, phrase } from "../wording/ids.ts";
+import { cause } from "../finding/cause.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
 
 /** Above 2^53, about every second id of a node that does not round is no 64-bit float, nor what JavaScript prints for one. */

@@ -2,9 +2,9 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { type Datum, keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { checkUniqueIds } from "../../test/explained.ts";
-import { falseAmong } from "../../test/proofs/proofs.ts";
-import { rawOf } from "../../test/proofs/raw.ts";
+import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
+import { verifyClaims } from "../../test/proofs/proofs.ts";
+import { readRawTrace } from "../../test/proofs/raw-trace.ts";
 
 type Given = readonly [at: number, node: string, id: Datum];
 
@@ -19,9 +19,9 @@ function reason(...given: readonly Given[]): string | undefined {
 function reasonIn({ events }: Script): string | undefined {
   const [finding] = checkUniqueIds(runOfEvents(events), { maelstromCompat: false }).findings;
   expect(
-    falseAmong(
+    verifyClaims(
       finding?.claims?.() ?? [],
-      rawOf(events, () => []),
+      readRawTrace(events, () => []),
     ),
   ).toEqual([]);
   return finding?.story.because;

@@ -1,12 +1,12 @@
 /** Why an id was given twice: what all ids are made of, how the nodes came by them, or else what they gave out besides. */
 
 import { groupBy, type Run } from "@gossip-glomers/checkers";
-import { type Cause, cause } from "../causes/cause.ts";
 import { overwriting } from "../causes/service.ts";
-import { storeCalls } from "../evidence/store-calls.ts";
-import { faultsIn } from "../finding/fault-steps.ts";
-import { beginning } from "../finding/phrase.ts";
-import { type Operand, operand, phrase } from "../wording/ids.ts";
+import { listServiceCalls } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+import { firstWords } from "../wording/excerpts.ts";
+import { type Operand, operand, phrase } from "../wording/phrase.ts";
 import type { Duplicate, Given, Why } from "./given.ts";
 import { areDrawn, areFloats, holdTime } from "./made-of.ts";
 
@@ -38,11 +38,21 @@ export function whyDuplicates(run: Run, all: readonly Given[]): (first?: Given, 
 
 /** Nodes that take ids from a service, and take some twice: they write without cas, or ignore a refusal. */
 function takenTwice({ run, first, second }: Duplicate): Cause | undefined {
-  const changes = storeCalls(run).filter(({ type }) => type !== "read");
+  const changes = listServiceCalls(run).filter(({ type }) => type !== "read");
   for (const { node, number, time } of [first, second]) {
-    const taken = changes.findLast((call) => call.node === node && call.heardAt <= time);
+    const taken = changes.findLast((call) => call.node === node && call.receivedAt <= time);
     if (taken === undefined) continue;
-    const { service, type, isDone, previous, seen, request, answer, from, value } = taken;
+    const {
+      service,
+      type,
+      isOk: isDone,
+      previousUpdate: previous,
+      lastRead: seen,
+      request,
+      reply: answer,
+      from,
+      value,
+    } = taken;
     const ids = { before: String(from ?? "nothing"), text: String(value), messages: [request.id, answer.id] };
     // An older block may have had the id.
     const isWanted = Number(from ?? 0) <= number && number <= Number(value);
@@ -66,7 +76,7 @@ function lackName({ first: { id }, isOne }: Duplicate): Cause | undefined {
 }
 
 function killedBetween({ run, first: { node, time }, second, isOne }: Duplicate): Cause | false {
-  const kill = faultsIn(run).find(
+  const kill = allFaultSteps(run).find(
     (step) => step.role === "killed" && step.node === node && step.at > time && step.at < second.time,
   );
   return (
@@ -82,7 +92,7 @@ const LONGEST = 12;
 
 const operandsOf = (ids: readonly Given[]): readonly Operand[] => ids.map(({ id }) => operand(id));
 
-const textOf = (ids: readonly Given[]): string => ids.map(({ text }) => beginning(text, 2)).join(", ");
+const textOf = (ids: readonly Given[]): string => ids.map(({ text }) => firstWords(text, 2)).join(", ");
 
 /** What a node gave out around an id that it repeated shows how it makes them. */
 function gaveBefore({ ones, first, second }: Duplicate): Cause {

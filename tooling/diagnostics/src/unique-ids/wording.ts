@@ -1,7 +1,7 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import { beginning } from "../finding/phrase.ts";
-import type { HistoryValue, Renderer } from "../wording/ids.ts";
+import { firstWords } from "../wording/excerpts.ts";
+import type { HistoryValue, Renderer } from "../wording/phrase.ts";
 
 export const ID_WORDING = {
   "advice-ids-of-one-type":
@@ -14,14 +14,15 @@ export const ID_WORDING = {
     { values }: { readonly values: readonly HistoryValue[] },
     renderer: Renderer,
   ): string =>
-    `The ids are of different types: ${values.map((value) => beginning(renderer.value(value), 3)).join(" and ")}.`,
+    `The ids are of different types: ${values.map((value) => firstWords(renderer.value(value), 3)).join(" and ")}.`,
   "advice-add-to-id": ({ needsName, needsCounter }: Record<"needsName" | "needsCounter", boolean>): string =>
     `Add ${[needsName ? "the node's name" : [], needsCounter ? "a counter" : []].flat().join(" and ")} to the id.`,
   "advice-name-known-after-init": "The name is known only after init.",
   "advice-same-ids-reserved": "Did both reserve the same ids?",
   "advice-id-not-set": "Was it not set yet?",
   "advice-read-and-try-again": "After a refusal, read and try again.",
-  "advice-placeholder-for-name": (p: { text: string }): string => `Is "${p.text}" meant to be the node's name?`,
+  "advice-placeholder-for-name": (p: { text: string }): string =>
+    `Is "${p.text}" meant to be the node's name?`,
   "advice-name-is-empty": "Is the node's name empty?",
   "advice-add-incarnation-to-id": "Add something to the id that differs after each restart.",
   "advice-id-changes-once-a-second": "Does it change only once a second? Add a counter to the time.",

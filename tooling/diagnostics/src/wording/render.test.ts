@@ -2,12 +2,12 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { plainFinding } from "../finding.ts";
-import { bodyValue, historyValue, phrase } from "./ids.ts";
-import { atMost40Words } from "./length.ts";
+import { bodyValue, historyValue, phrase } from "./phrase.ts";
 import { render, renderFinding } from "./render.ts";
 import { WORDING } from "./table.ts";
+import { fitWordLimit } from "./word-limit.ts";
 
-const answersNil = phrase("step-answers", {
+const answersNil = phrase("step-replies", {
   node: "n0",
   reply: phrase("reply-value", { value: historyValue(null) }),
 });
@@ -41,9 +41,9 @@ test("an unknown id or wrong params do not compile", () => {
 });
 
 test("an override is a template or a function, and also applies to nested phrases", () => {
-  const lost = phrase("step-but-lost", { step: phrase("step-tells", { from: "n0", to: "n1" }) });
+  const lost = phrase("step-but-lost", { step: phrase("step-carries-value", { from: "n0", to: "n1" }) });
   expect(render(lost)).toBe("n0 tells n1, but the message is lost");
-  expect(render(lost, { overrides: { "step-tells": ({ from, to }) => `${from} → ${to}` } })).toBe(
+  expect(render(lost, { overrides: { "step-carries-value": ({ from, to }) => `${from} → ${to}` } })).toBe(
     "n0 → n1, but the message is lost",
   );
   expect(
@@ -89,8 +89,5 @@ test("integers beyond 2^53 survive a JSON copy", () => {
 
 test("a group of phrases that exceeds 40 words is skipped whole, and a later one is kept", () => {
   const words = (count: number) => phrase("detail-error-message", { text: "word ".repeat(count).trim() });
-  expect(atMost40Words(words(30), [words(6), words(5)], undefined, words(10))).toEqual([
-    words(30),
-    words(10),
-  ]);
+  expect(fitWordLimit(words(30), [words(6), words(5)], undefined, words(10))).toEqual([words(30), words(10)]);
 });

@@ -1,9 +1,16 @@
 /** Turns phrases into text. No other file reads the wording table. */
 import { type Datum, readEdn } from "@gossip-glomers/history";
-import { CLAIM_WORDING } from "../causes/claims.ts";
 import type { Finding } from "../finding.ts";
 import type { Story, StoryCase, StoryStep } from "../story.ts";
-import { listPhrases, type Params, type Phrase, type PhraseId, type PhraseOf, type Renderer } from "./ids.ts";
+import { CLAIM_WORDING } from "./claim.ts";
+import {
+  listPhrases,
+  type Params,
+  type Phrase,
+  type PhraseId,
+  type PhraseOf,
+  type Renderer,
+} from "./phrase.ts";
 import { WORDING } from "./table.ts";
 
 /** A fixed text, or a function of the params. */

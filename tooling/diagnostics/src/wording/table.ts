@@ -1,12 +1,10 @@
 /** The one table from ids to English, assembled from the files of each folder. */
 
 import { ANSWER_WORDING } from "../answers/wording.ts";
-import { CLAIM_WORDING, type ClaimWording } from "../causes/claims.ts";
 import { CAUSE_WORDING } from "../causes/wording.ts";
 import { COUNTER_WORDING } from "../counter/wording.ts";
 import { ECHO_WORDING } from "../echo/wording.ts";
 import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
-import { FINDING_WORDING } from "../finding/wording.ts";
 import { KAFKA_WORDING } from "../kafka/wording.ts";
 import { REGISTER_WORDING } from "../linearizability/wording.ts";
 import { FAULT_WORDING } from "../node-faults/wording.ts";
@@ -14,11 +12,13 @@ import { PERFORMANCE_WORDING } from "../performance/wording.ts";
 import { RESULT_WORDING } from "../results/wording.ts";
 import { SET_WORDING } from "../set-full/wording.ts";
 import { STATS_WORDING } from "../stats/wording.ts";
+import { STEP_WORDING } from "../steps/wording.ts";
 import { STORED_RUN_WORDING } from "../stored/wording.ts";
 import { VIOLATION_WORDING } from "../transactions/violation-wording.ts";
 import { TRANSACTION_WORDING } from "../transactions/wording.ts";
 import { TRIAGE_WORDING } from "../triage/wording.ts";
 import { ID_WORDING } from "../unique-ids/wording.ts";
+import { CLAIM_WORDING, type ClaimWording } from "./claim.ts";
 
 export type Wording = ClaimWording &
   typeof ANSWER_WORDING &
@@ -26,7 +26,7 @@ export type Wording = ClaimWording &
   typeof COUNTER_WORDING &
   typeof ECHO_WORDING &
   typeof EXCEPTION_WORDING &
-  typeof FINDING_WORDING &
+  typeof STEP_WORDING &
   typeof KAFKA_WORDING &
   typeof REGISTER_WORDING &
   typeof FAULT_WORDING &
@@ -47,7 +47,7 @@ export const WORDING: Wording = {
   ...COUNTER_WORDING,
   ...ECHO_WORDING,
   ...EXCEPTION_WORDING,
-  ...FINDING_WORDING,
+  ...STEP_WORDING,
   ...KAFKA_WORDING,
   ...REGISTER_WORDING,
   ...FAULT_WORDING,

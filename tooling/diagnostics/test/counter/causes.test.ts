@@ -3,8 +3,8 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { describe, expect, test } from "vitest";
-import { checkCounter } from "../explained.ts";
-import { tell } from "../tell.ts";
+import { checkCounter } from "../checkers-with-findings.ts";
+import { formatStory } from "../format-story.ts";
 
 /** Adds and reads take two milliseconds; the last read of each node counts. */
 class Counter extends Script {
@@ -26,7 +26,7 @@ class Counter extends Script {
         ? { ...event, op: { ...event.op, final: true as const } }
         : event,
     );
-    return checkCounter(runOfEvents(events)).findings.map(tell).join("\n");
+    return checkCounter(runOfEvents(events)).findings.map(formatStory).join("\n");
   }
 }
 

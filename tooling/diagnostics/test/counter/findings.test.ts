@@ -4,7 +4,7 @@ import { runOfHistory } from "@gossip-glomers/checkers";
 import { COUNTER_EDITS, historyOf, VALID_COUNTER } from "@gossip-glomers/checkers/testing";
 import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkCounter } from "../explained.ts";
+import { checkCounter } from "../checkers-with-findings.ts";
 
 test("too many different sums are an honest unknown", () => {
   const history = Array.from({ length: 40 }, (_, index): Operation => {

@@ -2,10 +2,10 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import { describe, expect, test } from "vitest";
-import { tooLong } from "../brevity.ts";
-import { checkCounter } from "../explained.ts";
-import { falseAmong } from "../proofs/proofs.ts";
-import { rawOf } from "../proofs/raw.ts";
+import { checkCounter } from "../checkers-with-findings.ts";
+import { verifyClaims } from "../proofs/proofs.ts";
+import { readRawTrace } from "../proofs/raw-trace.ts";
+import { findOverlongStories } from "../story-limits.ts";
 import { gatheringOf } from "./gathering-nodes.ts";
 import { gossipOf } from "./gossiping-nodes.ts";
 import { raceOf } from "./racing-nodes.ts";
@@ -14,8 +14,8 @@ const SEEDS = Array.from({ length: 40 }, (_, seed) => seed);
 
 describe.each<readonly [string, (seed: number) => Run, kinds: RegExp]>([
   ["tells each add once", gossipOf, /number-lost/],
-  ["writes what it has read and added", (seed) => raceOf("write", seed).run, /wrote-over-newer/],
-  ["ignores that a cas was refused", (seed) => raceOf("cas", seed).run, /ignored-a-refusal/],
+  ["writes what it has read and added", (seed) => raceOf("write", seed).run, /overwrote-newer-value/],
+  ["ignores that a cas was refused", (seed) => raceOf("cas", seed).run, /acknowledged-failed-update/],
   ["sets to 0 what waits", (seed) => gatheringOf("clears", seed).run, /forgot-meanwhile/],
 ])("a node that %s", (_, make, kinds) => {
   test("is accused of nothing false, and recognised", () => {
@@ -26,12 +26,12 @@ describe.each<readonly [string, (seed: number) => Run, kinds: RegExp]>([
       const claims = findings.flatMap((finding) => finding.claims?.() ?? []);
       expect({
         seed,
-        isFalse: falseAmong(
+        isFalse: verifyClaims(
           claims,
-          rawOf(run.events, () => []),
+          readRawTrace(run.events, () => []),
         ),
       }).toEqual({ seed, isFalse: [] });
-      expect(tooLong(findings)).toEqual([]);
+      expect(findOverlongStories(findings)).toEqual([]);
       if (findings.length > 0) wrong++;
       if (claims.some(({ kind }) => kinds.test(kind))) named++;
     }

@@ -12,7 +12,7 @@ import {
 } from "@gossip-glomers/checkers/testing";
 import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkKafka } from "../explained.ts";
+import { checkKafka } from "../checkers-with-findings.ts";
 
 function judged(history: readonly Operation[]) {
   return checkKafka(runOfHistory(history));

@@ -4,7 +4,7 @@ import { runOfHistory } from "@gossip-glomers/checkers";
 import { HOPELESS_SEARCH, historyOf, VALID_REGISTER } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkLinearizableByKey } from "../explained.ts";
+import { checkLinearizableByKey } from "../checkers-with-findings.ts";
 
 describe("a register", () => {
   test("may show a write before it is acknowledged", () => {

@@ -2,12 +2,13 @@ import { checkLinearizableByKey, runOfEvents, runOfHistory } from "@gossip-glome
 import { historyOf, Script, withError } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { judgeRun } from "../explained.ts";
+import { judgeAndDiagnose } from "../checkers-with-findings.ts";
 
 const OPTIONS = { availability: null, maelstromCompat: false, isBareHistory: true };
 
 function findingsOf(history: readonly Operation[], maelstromCompat = false) {
-  return judgeRun(runOfHistory(history), checkLinearizableByKey, { ...OPTIONS, maelstromCompat }).findings;
+  return judgeAndDiagnose(runOfHistory(history), checkLinearizableByKey, { ...OPTIONS, maelstromCompat })
+    .findings;
 }
 
 const LOST_KEY = withError(
@@ -56,7 +57,7 @@ test.each([
   const kill: Operation = { index: 4, time: 10e6, type: "info", process: "nemesis", f: "kill", value };
   const run = runOfEvents([...script.events, { kind: "op", at: kill.time, op: kill }]);
 
-  const story = judgeRun(run, checkLinearizableByKey, OPTIONS).findings[0]?.story;
+  const story = judgeAndDiagnose(run, checkLinearizableByKey, OPTIONS).findings[0]?.story;
   expect(story?.steps.map(({ role }) => role)).toEqual(["request", "answer", "killed", "request", "answer"]);
   expect(story?.phrases.because.some(({ id }) => id === "advice-survive-crash")).toBe(isBlamed);
 });
@@ -66,7 +67,7 @@ test("a read of null is shown with the write before it", () => {
     historyOf("0 invoke write 3\n0 ok write 3\n0 invoke read nil\n0 ok read nil"),
   );
   expect(violation?.story.headline).toBe("process 0 read null from key 0, although it had held 3.");
-  expect(violation?.story.steps.at(-1)?.phrase.id).toBe("step-answers");
+  expect(violation?.story.steps.at(-1)?.phrase.id).toBe("step-replies");
 });
 
 test("a rejected cas is shown with the write of its from", () => {

@@ -3,40 +3,47 @@ import type { OperationEvent } from "@gossip-glomers/history";
 import type { ANSWER_CLAIMS } from "../../src/answers/claims.ts";
 import { render } from "../../src/wording/render.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { endedIn, isClient, quotes, type Raw, type RawMessage, text as textOf } from "./raw.ts";
+import {
+  isClient,
+  isQuotationOf,
+  listCompletions,
+  type RawMessage,
+  type RawTrace,
+  toJson as textOf,
+} from "./raw-trace.ts";
 
-const byId = (raw: Raw, id: number | undefined): RawMessage | undefined =>
+const byId = (raw: RawTrace, id: number | undefined): RawMessage | undefined =>
   raw.messages.find((one) => one.id === id);
 /** Requests that reached a node and had no answer, of operations that are over. */
-const openAt = (raw: Raw, node: string): readonly RawMessage[] =>
-  endedIn(raw).flatMap(({ request, reply }) => {
+const openAt = (raw: RawTrace, node: string): readonly RawMessage[] =>
+  listCompletions(raw).flatMap(({ request, reply }) => {
     const message = reply === undefined ? byId(raw, request) : undefined;
     return message?.dest === node && Number.isFinite(message.arrived) ? message : [];
   });
 /** Whether an operation ended so, and who answered it or was asked. */
 const isEnded = (
-  raw: Raw,
+  raw: RawTrace,
   node: string | undefined,
   isSo: (event: OperationEvent, reply: RawMessage | undefined) => boolean,
 ): boolean =>
-  endedIn(raw).some((event) => {
+  listCompletions(raw).some((event) => {
     const reply = byId(raw, event.reply);
     return (reply?.src ?? event.node) === node && isSo(event, reply);
   });
 /** When a node last told a client anything. */
-const lastAnswer = (raw: Raw, node: string): number =>
+const lastAnswer = (raw: RawTrace, node: string): number =>
   Math.max(
     -1,
     ...raw.messages.flatMap(({ src, dest, sent }) => (src === node && isClient(dest) ? sent : [])),
   );
 /** When the first request reached a node after that. */
-const firstLeft = (raw: Raw, node: string): number =>
+const firstLeft = (raw: RawTrace, node: string): number =>
   Math.min(
     ...raw.messages.flatMap(({ src, dest, arrivals }) =>
       isClient(src) && dest === node ? arrivals.filter((place) => place > lastAnswer(raw, node)) : [],
     ),
   );
-const toOthersSince = (raw: Raw, node: string, place: number): number =>
+const toOthersSince = (raw: RawTrace, node: string, place: number): number =>
   raw.messages.filter(
     ({ src, dest, sent }) => src === node && dest !== node && !isClient(dest) && sent > place,
   ).length;
@@ -50,7 +57,7 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
       isFrom(request, claim.client, claim.node) &&
       request.body.type === claim.type &&
       openAt(raw, claim.node).includes(request) &&
-      endedIn(raw).some(
+      listCompletions(raw).some(
         (event) => event.reply !== undefined && (byId(raw, event.request)?.arrived ?? 0) > request.arrived,
       )
     );
@@ -72,7 +79,7 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     return (
       request.src === claim.client &&
       request.body.type === claim.type &&
-      end - raw.timeOf(request.arrived) === claim.time
+      end - raw.timeAt(request.arrived) === claim.time
     );
   },
   "sent-nothing-after": ({ node }, raw) =>
@@ -81,25 +88,27 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     times > 0 && toOthersSince(raw, node, firstLeft(raw, node)) === times,
   "wrote-nothing-then": ({ node }, raw) =>
     openAt(raw, node).some(({ arrived }) => {
-      const at = raw.timeOf(arrived);
+      const at = raw.timeAt(arrived);
       return raw.events.every(
         (event) => event.kind !== "log" || event.node !== node || event.at < at || event.at > at + 1e8,
       );
     }),
 
   "never-succeeded": ({ name, times }, raw) => {
-    const all = endedIn(raw).filter(({ op }) => op.f === name);
+    const all = listCompletions(raw).filter(({ op }) => op.f === name);
     return all.length === times && all.every(({ op }) => op.type !== "ok");
   },
   "too-few-succeeded": ({ times, of }, raw) => {
     const begun = raw.events.filter(
       (event) => event.kind === "op" && event.op.type === "invoke" && event.op.process !== "nemesis",
     );
-    return begun.length === of && endedIn(raw).filter(({ op }) => op.type === "ok").length === of - times;
+    return (
+      begun.length === of && listCompletions(raw).filter(({ op }) => op.type === "ok").length === of - times
+    );
   },
   "first-to-fail": ({ type, node }, raw) =>
-    endedIn(raw).find(({ op }) => op.type !== "ok" && op.f === type)?.node === node,
-  "asked-in-vain": (claim, raw) => {
+    listCompletions(raw).find(({ op }) => op.type !== "ok" && op.f === type)?.node === node,
+  "call-unanswered": (claim, raw) => {
     const { node, other, text, fate, reason } = claim;
     const [question, last] = [raw.message(claim, 0), raw.message(claim, -1)];
     const reply = raw.replyTo(question);
@@ -108,14 +117,14 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     );
     return (
       isFrom(question, node, other) &&
-      quotes(text, question.body.type ?? "a message") &&
+      isQuotationOf(text, question.body.type ?? "a message") &&
       (reason === null ? drops.length === 0 : drops.includes(reason)) &&
       {
         "was lost": question.arrived === Number.POSITIVE_INFINITY,
         "was answered in vain": last === reply,
         // It may come when the client has left.
-        "had no answer": endedIn(raw).some(
-          ({ op, reply: own }) => own === undefined && op.time <= raw.timeOf(reply?.arrived ?? -1),
+        "had no answer": listCompletions(raw).some(
+          ({ op, reply: own }) => own === undefined && op.time <= raw.timeAt(reply?.arrived ?? -1),
         ),
       }[fate]
     );
@@ -133,7 +142,7 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
         event.op.value instanceof Map &&
         event.op.value.has(node),
     ),
-  "answered-so": ({ node, refusal }, raw) =>
+  "replied-with-failure": ({ node, refusal }, raw) =>
     isEnded(raw, node, (event, reply) => {
       const text = render(refusal);
       const said = /"(.*?)(…|"$)/.exec(text)?.[1] ?? /\d+/.exec(text)?.[0] ?? "";
@@ -202,14 +211,14 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     const { code } = raw.message(claim, 0).body;
     // A number with a point is an object in a trace.
     const isSame = Number(claim.text) === Number(code?.value ?? code);
-    return isError(claim, raw) && (isSame || quotes(claim.text, String(code)));
+    return isError(claim, raw) && (isSame || isQuotationOf(claim.text, String(code)));
   },
 
   "listed-stale-commit": (claim, raw) => {
     const commit = raw.message(claim, 0);
     const acknowledgement = raw.message(claim, 1);
     const listing = raw.message(claim, 3);
-    const age = raw.timeOf(raw.message(claim, 2).sent) - raw.timeOf(acknowledgement.sent);
+    const age = raw.timeAt(raw.message(claim, 2).sent) - raw.timeAt(acknowledgement.sent);
     return (
       listing.src === claim.node &&
       commit.body.offsets[claim.key] === claim.number &&
@@ -224,7 +233,7 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
   "forgot-a-commit": (claim, raw) => {
     const [commit, listing] = [raw.message(claim, 0), raw.message(claim, 3)];
     const isForgotten = ([key, offset]: readonly [string, unknown]) =>
-      quotes(claim.key, key) &&
+      isQuotationOf(claim.key, key) &&
       offset === claim.number &&
       !((listing.body.offsets[key] ?? -1) >= claim.number);
     return listing.src === claim.node && Object.entries(commit.body.offsets).some(isForgotten);
@@ -234,13 +243,16 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
 /** Whether the second message of a claim went back to who had sent the first. */
 function isPair(
   claim: { readonly node: string; readonly type: string; readonly messages?: readonly number[] },
-  raw: Raw,
+  raw: RawTrace,
 ): boolean {
   const [request, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
   return isFrom(answer, claim.node, request.src) && request.body.type === claim.type;
 }
 
-function isError(claim: { readonly node: string; readonly messages?: readonly number[] }, raw: Raw): boolean {
+function isError(
+  claim: { readonly node: string; readonly messages?: readonly number[] },
+  raw: RawTrace,
+): boolean {
   const { src, body } = raw.message(claim, 0);
   return src === claim.node && body.type === "error";
 }
@@ -248,7 +260,7 @@ function isError(claim: { readonly node: string; readonly messages?: readonly nu
 /** What a service answered a node after the request that a claim is about. */
 function answersTo(
   claim: { readonly node: string; readonly service: string; readonly messages?: readonly number[] },
-  raw: Raw,
+  raw: RawTrace,
 ) {
   const request = raw.message(claim, 0);
   return raw.messages.filter(
@@ -256,7 +268,10 @@ function answersTo(
   );
 }
 
-function wasReported({ node, text }: { readonly node: string; readonly text: string }, raw: Raw): boolean {
+function wasReported(
+  { node, text }: { readonly node: string; readonly text: string },
+  raw: RawTrace,
+): boolean {
   // "must be an array" for "/value in the body must be array"
   const wordsOf = (some: string) => some.toLowerCase().replace(/^is |…$|\ban? /g, "");
   const words = wordsOf(text);

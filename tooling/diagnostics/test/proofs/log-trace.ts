@@ -1,6 +1,6 @@
 /** What clients did with logs, and what nodes told each other of them, read off the raw trace without a second thought. */
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
-import { type Body, isClient, isNode, type Raw, type RawMessage } from "./raw.ts";
+import { type Body, isClient, isNode, type RawMessage, type RawTrace } from "./raw-trace.ts";
 import { pair } from "./transaction-messages.ts";
 
 const pairs = (list: Body): readonly unknown[] =>
@@ -47,9 +47,9 @@ export interface RawLogs {
   readonly commits: readonly RawMessage[];
 }
 
-const known = new WeakMap<Raw, RawLogs>();
+const known = new WeakMap<RawTrace, RawLogs>();
 
-export function logsOf(raw: Raw): RawLogs {
+export function logsOf(raw: RawTrace): RawLogs {
   const before = known.get(raw);
   if (before !== undefined) return before;
   const replies = new Map(

@@ -3,13 +3,13 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { type Datum, keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import type { Claim } from "../../src/causes/claims.ts";
+import type { Claim } from "../../src/wording/claim.ts";
 import { entriesIn } from "./log-trace.ts";
-import { falseAmong } from "./proofs.ts";
-import { rawOf } from "./raw.ts";
+import { verifyClaims } from "./proofs.ts";
+import { readRawTrace } from "./raw-trace.ts";
 
 function holds({ events }: Script, ...claims: readonly Claim[]): void {
-  expect(falseAmong(claims, rawOf(events, entriesIn(events)))).toEqual([]);
+  expect(verifyClaims(claims, readRawTrace(events, entriesIn(events)))).toEqual([]);
 }
 
 const node = "n0";

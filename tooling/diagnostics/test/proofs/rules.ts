@@ -1,10 +1,10 @@
 /** What the words of each rule say, checked word by word: which values came out, and by which messages they had come in. */
 import type { Terms } from "../../src/causes/rule.ts";
 import type { RuleName } from "../../src/causes/rules.ts";
-import { broughtTo, isClient, lastRead, type Raw, type RawMessage, toldBy } from "./raw.ts";
+import { carriersFrom, carriersTo, isClient, lastRead, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 interface Kept {
-  readonly raw: Raw;
+  readonly raw: RawTrace;
   readonly node: string;
   readonly to: string | null;
   readonly terms: Terms;
@@ -16,14 +16,20 @@ interface Kept {
   readonly end: number;
 }
 
-export function doesKeep(raw: Raw, node: string, to: string | null, rule: RuleName, terms: Terms): boolean {
+export function doesKeep(
+  raw: RawTrace,
+  node: string,
+  to: string | null,
+  rule: RuleName,
+  terms: Terms,
+): boolean {
   const read = lastRead(raw, node);
-  const told = to === null ? [] : toldBy(raw, node, to);
+  const told = to === null ? [] : carriersFrom(raw, node, to);
   const end = to === null ? (read?.answered ?? 0) : (told.at(-1)?.sent ?? 0);
   const out = new Set<unknown>(to === null ? read?.values : told.flatMap(({ values }) => values));
   return (
     raw.nodes.includes(node) &&
-    PROOFS[rule]({ raw, node, to, terms, came: broughtTo(raw, node, end), out, end })
+    PROOFS[rule]({ raw, node, to, terms, came: carriersTo(raw, node, end), out, end })
   );
 }
 
@@ -46,7 +52,7 @@ const timeOf = ({ raw }: Kept, place: number): number => raw.events[place]?.at ?
 
 /** When the node next told the other anything. */
 const nextTold = ({ raw, node, to }: Kept, after: number): number =>
-  toldBy(raw, node, to ?? "").find(({ sent }) => sent > after)?.sent ?? Number.POSITIVE_INFINITY;
+  carriersFrom(raw, node, to ?? "").find(({ sent }) => sent > after)?.sent ?? Number.POSITIVE_INFINITY;
 
 /** When values came in first, and not from whom they were to be told. */
 const firsts = ({ came, to }: Kept): ReadonlyMap<number, RawMessage> => {
@@ -96,7 +102,7 @@ const PROOFS: { readonly [rule in RuleName]: (kept: Kept) => boolean } = {
   "after a place in order": (kept) =>
     [...firsts(kept)].every(([value, { arrived }]) => {
       const next = nextTold(kept, arrived);
-      const before = toldBy(kept.raw, kept.node, kept.to ?? "").filter(({ sent }) => sent <= next);
+      const before = carriersFrom(kept.raw, kept.node, kept.to ?? "").filter(({ sent }) => sent <= next);
       return kept.out.has(value) || before.some(({ values }) => values.some((other) => other > value));
     }),
 };

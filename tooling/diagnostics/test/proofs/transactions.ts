@@ -1,18 +1,26 @@
 /** Checks of what is claimed of transactions. A raw trace has pairs of keys and values here; see transaction-messages.ts. */
 import type { TRANSACTION_CLAIMS } from "../../src/transactions/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { broughtTo, holds, isClient, isNode, type Raw, type RawMessage, text } from "./raw.ts";
+import {
+  carriersTo,
+  containsNumber,
+  isClient,
+  isNode,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "./raw-trace.ts";
 import { pair } from "./transaction-messages.ts";
 import { type RawTxn, textOf, txnsIn } from "./txns.ts";
 
 const END = Number.POSITIVE_INFINITY;
 
 /** Whether some transaction at a node does something. */
-const some = (raw: Raw, node: string, isMeant: (txn: RawTxn) => boolean): boolean =>
+const some = (raw: RawTrace, node: string, isMeant: (txn: RawTxn) => boolean): boolean =>
   txnsIn(raw).some((txn) => txn.nodes.includes(node) && isMeant(txn));
 /** Whether something is so of a transaction of each of two clients. */
 const between = (
-  raw: Raw,
+  raw: RawTrace,
   client: string,
   other: string,
   areMeant: (one: RawTxn, two: RawTxn) => boolean,
@@ -62,7 +70,7 @@ function partOf(part: unknown, key: unknown): unknown {
 }
 const stored = ({ body }: RawMessage): unknown => (body.type === "cas" ? body.to : body.value);
 const isUpdate = ({ body }: RawMessage): boolean => /^(cas|write)$/.test(body.type);
-const didStore = (raw: Raw, message: RawMessage): boolean =>
+const didStore = (raw: RawTrace, message: RawMessage): boolean =>
   isUpdate(message) && /_ok$/.test(raw.replyTo(message)?.body.type);
 
 export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
@@ -180,7 +188,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     times > 1 &&
     // The append may never have been answered.
     raw.messages.filter(
-      ({ src, body }) => isClient(src) && text(body.txn ?? []).includes(`["append",${key},${value}]`),
+      ({ src, body }) => isClient(src) && toJson(body.txn ?? []).includes(`["append",${key},${value}]`),
     ).length === 1 &&
     some(raw, node, (txn) => reads(txn, key).some((got) => timesIn(got, value) === times)),
   "added-again": (claim, raw) => {
@@ -273,10 +281,10 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
   "stored-without": (claim, raw) => {
     const { node, by, key, value } = claim;
     const change = raw.message(claim, -1);
-    const has = (one: RawMessage | undefined) => holds(one && partOf(stored(one), key), value);
+    const has = (one: RawMessage | undefined) => containsNumber(one && partOf(stored(one), key), value);
     const before = raw.messages
       .filter(
-        (one) => one.dest === node && text(one.body.key) === text(change.body.key) && didStore(raw, one),
+        (one) => one.dest === node && toJson(one.body.key) === toJson(change.body.key) && didStore(raw, one),
       )
       .filter(({ arrived }) => arrived < change.arrived)
       .toSorted((one, other) => one.arrived - other.arrived);
@@ -307,18 +315,18 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     if (isNode(node))
       return (
         first.dest === node &&
-        raw.timeOf(first.arrived) === at &&
+        raw.timeAt(first.arrived) === at &&
         tells(first, key, value) &&
         some(raw, node, (txn) => txn.answered > first.arrived && lacks(txn, key, value))
       );
     return (
       first.dest === node &&
-      raw.timeOf(raw.replyTo(first)?.sent ?? 0) === at &&
-      holds(stored(first), value) &&
+      raw.timeAt(raw.replyTo(first)?.sent ?? 0) === at &&
+      containsNumber(stored(first), value) &&
       last.src === node &&
       last.dest === other &&
       last.sent > first.arrived &&
-      !holds(partOf(last.body.value, key), value)
+      !containsNumber(partOf(last.body.value, key), value)
     );
   },
   "one-by-one": (claim, raw) => {
@@ -328,7 +336,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     return (
       first !== last &&
       [first, last].every(({ src, dest }) => src === by && dest === last.dest) &&
-      holds(first.body, otherValue) &&
+      containsNumber(first.body, otherValue) &&
       tells(last, key, value) &&
       raw.messages.some(
         ({ src, dest, arrived }) =>
@@ -385,13 +393,13 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
   "name-taken": (claim, raw) => {
     const [first, last] = [raw.message(claim, 0), raw.message(claim, 1)];
     const isMeant = (one: RawMessage, node: string) =>
-      [one.src, one.dest, text(one.body.key)].join() === [node, claim.service, claim.name].join();
+      [one.src, one.dest, toJson(one.body.key)].join() === [node, claim.service, claim.name].join();
     return (
       isMeant(first, claim.by) &&
       isMeant(last, claim.node) &&
       first.arrived < last.arrived &&
       [first, last].every((one) => didStore(raw, one)) &&
-      text(stored(first)) !== text(stored(last))
+      toJson(stored(first)) !== toJson(stored(last))
     );
   },
   "never-found": ({ count }, raw) => {
@@ -409,7 +417,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       steps.flatMap(([f, key, got], place) => {
         const isFirst = steps.findIndex(([g, name]) => g === "r" && name === key) === place;
         const isWritten = steps.slice(place).some(([g, name]) => g !== "r" && name === key);
-        return type === "ok" && f === "r" && isFirst && isWritten ? [text([key, got])] : [];
+        return type === "ok" && f === "r" && isFirst && isWritten ? [toJson([key, got])] : [];
       }),
     );
     return begun.length === count && new Set(begun).size === count;
@@ -443,7 +451,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
             !changesOf(raw, reader).some(
               (change) =>
                 isDone(raw, change) &&
-                holds(partOf(change.body.from, about(claim).key), value) &&
+                containsNumber(partOf(change.body.from, about(claim).key), value) &&
                 reader.steps.some(
                   ([f, name, own], place) =>
                     f !== "r" &&
@@ -481,7 +489,10 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     told(raw, from, null, pair(key, value)).length === 0 &&
     raw.messages.some(
       ({ src, dest, body }) =>
-        isClient(src) && dest === from && holds(body.txn ?? [body.key, body.msg], value) && holds(body, key),
+        isClient(src) &&
+        dest === from &&
+        containsNumber(body.txn ?? [body.key, body.msg], value) &&
+        containsNumber(body, key),
     ),
 };
 
@@ -495,21 +506,21 @@ const about = (
   readonly client: string;
   readonly other: string;
 } => Object(claim);
-const told = (raw: Raw, from: string, to: string | null, value: number): readonly RawMessage[] =>
+const told = (raw: RawTrace, from: string, to: string | null, value: number): readonly RawMessage[] =>
   raw.messages.filter(
     ({ src, dest, values }) =>
       src === from && isNode(dest) && dest === (to ?? dest) && values.includes(value),
   );
-const writerOf = (raw: Raw, { key, value }: { readonly key: string; readonly value: unknown }) =>
+const writerOf = (raw: RawTrace, { key, value }: { readonly key: string; readonly value: unknown }) =>
   txnsIn(raw).find((txn) => wrote(txn, key, value));
 const isShownBy = (
-  raw: Raw,
+  raw: RawTrace,
   { node, key, value }: { readonly node: string; readonly key: string; readonly value: unknown },
 ): boolean => some(raw, node, (txn) => shows(txn, key, value));
 
 /** A read without what was written before it began. */
 const isOld = (
-  raw: Raw,
+  raw: RawTrace,
   claim: { readonly node: string; readonly by: string; readonly key: string; readonly value: unknown },
   got?: string,
 ): boolean =>
@@ -529,7 +540,7 @@ const isOld = (
 
 /** Whether a value came to a node or a service only after that had been asked for the key. */
 function isLate(
-  raw: Raw,
+  raw: RawTrace,
   claim: {
     readonly node: string;
     readonly by: string;
@@ -552,11 +563,11 @@ function isLate(
           one.body.key === message.body.key &&
           didStore(raw, one) &&
           one.arrived < message.arrived &&
-          holds(partOf(stored(one), key), value),
+          containsNumber(partOf(stored(one), key), value),
       );
   return (
     [message.src, message.dest].join() === [by, node].join() &&
-    raw.timeOf(at) === claim.at &&
+    raw.timeAt(at) === claim.at &&
     !isKnown &&
     tells(message, key, value) &&
     txnsIn(raw).some(
@@ -576,7 +587,7 @@ function isLate(
 
 /** Whether a node answered a client though what it had asked for it was still open. */
 function didNotWait(
-  raw: Raw,
+  raw: RawTrace,
   txn: Pick<RawTxn, "asked" | "answered">,
   claim: { readonly other: string; readonly time: number; readonly messages?: readonly number[] },
 ): boolean {
@@ -584,13 +595,13 @@ function didNotWait(
   return (
     question.dest === claim.other &&
     question.sent > txn.asked &&
-    raw.timeOf(txn.answered) - raw.timeOf(question.sent) === claim.time &&
+    raw.timeAt(txn.answered) - raw.timeAt(question.sent) === claim.time &&
     (raw.replyTo(question)?.arrived ?? END) > txn.answered
   );
 }
 
 /** Each cas for a transaction that was to store what it wrote. */
-const changesOf = (raw: Raw, txn: RawTxn): readonly RawMessage[] =>
+const changesOf = (raw: RawTrace, txn: RawTxn): readonly RawMessage[] =>
   raw.messages.filter(
     ({ src, dest, sent, body }) =>
       src === txn.handler &&
@@ -600,10 +611,12 @@ const changesOf = (raw: Raw, txn: RawTxn): readonly RawMessage[] =>
       sent < txn.answered &&
       txn.steps.some(
         ([f, key, value]) =>
-          f !== "r" && holds(partOf(body.to, key), value) && !holds(partOf(body.from, key), value),
+          f !== "r" &&
+          containsNumber(partOf(body.to, key), value) &&
+          !containsNumber(partOf(body.from, key), value),
       ),
   );
-const isDone = (raw: Raw, change: RawMessage): boolean => raw.replyTo(change)?.body.type === "cas_ok";
+const isDone = (raw: RawTrace, change: RawMessage): boolean => raw.replyTo(change)?.body.type === "cas_ok";
 /** Whether a cas expected what its transaction had read, but for what that wrote itself. */
 function isFoundBy({ body }: RawMessage, txn: RawTxn, key: unknown, got: unknown): boolean {
   const others = (part: unknown) =>
@@ -623,13 +636,13 @@ const didRead = ({ steps }: RawTxn, key: unknown, got: unknown): boolean =>
   steps.some(([f, name, one]) => f === "r" && String(name) === String(key) && textOf(one) === String(got));
 const tells = (message: RawMessage, key: unknown, value: unknown): boolean =>
   isNode(message.dest)
-    ? message.values.includes(pair(key, value)) || holds(message.body, value)
-    : holds(stored(message), value);
+    ? message.values.includes(pair(key, value)) || containsNumber(message.body, value)
+    : containsNumber(stored(message), value);
 const isBuiltOn = (one: RawTxn, other: RawTxn): boolean =>
   other.steps.some(
     ([f, key, value]) =>
       f !== "r" &&
       (shows(one, key, value) || one.steps.some(([g, name]) => g !== "r" && String(name) === String(key))),
   );
-const toldBefore = (raw: Raw, node: string, value: number, until: number): boolean =>
-  broughtTo(raw, node, until).some(({ src, values }) => isNode(src) && values.includes(value));
+const toldBefore = (raw: RawTrace, node: string, value: number, until: number): boolean =>
+  carriersTo(raw, node, until).some(({ src, values }) => isNode(src) && values.includes(value));

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { keyword, printExactJson } from "@gossip-glomers/history";
 import type { TRIAGE_CLAIMS } from "../../src/triage/claims.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { type Body, endedIn, isClient, type Raw, type RawMessage } from "./raw.ts";
+import { type Body, isClient, listCompletions, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 interface ReplyClaim {
   readonly node: string;
@@ -56,7 +56,10 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
   "open-request-unanswered": (claim, raw) => {
     const request = raw.message(claim, 0);
     const isNamed = request.src === claim.client && request.body.type === claim.name;
-    return isNamed && endedIn(raw).some((event) => event.request === request.id && event.reply === undefined);
+    return (
+      isNamed &&
+      listCompletions(raw).some((event) => event.request === request.id && event.reply === undefined)
+    );
   },
 
   "message-storm": ({ count }, raw) => {
@@ -69,7 +72,7 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
   "sent-repeatedly": (claim, raw) => {
     const first = raw.message(claim, 0);
     const copies = raw.to(claim.to).filter((m) => m.src === claim.from && haveSamePayload(m, first));
-    const span = raw.timeOf(copies.at(-1)?.sent ?? -1) - raw.timeOf(first.sent);
+    const span = raw.timeAt(copies.at(-1)?.sent ?? -1) - raw.timeAt(first.sent);
     return copies[0] === first && copies.length === claim.count && span === claim.time;
   },
   "received-repeatedly": (claim, raw) => {
@@ -78,7 +81,7 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
     return copies.flatMap(({ arrivals }) => arrivals).length === claim.count;
   },
   "operations-timed-out": ({ count }, raw) =>
-    endedIn(raw).filter(
+    listCompletions(raw).filter(
       ({ op }) =>
         isDeepStrictEqual(op.error, keyword("net-timeout")) || op.exception?.message.includes("read timeout"),
     ).length === count,
@@ -105,14 +108,14 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
       original.arrived < lastArrival &&
       haveSamePayload(original, duplicate, ["type", "in_reply_to"]) &&
       sent.some(({ dest }) => isClient(dest)) &&
-      sent.every((message) => raw.timeOf(message.sent) <= raw.timeOf(lastArrival) + 1e8) &&
+      sent.every((message) => raw.timeAt(message.sent) <= raw.timeAt(lastArrival) + 1e8) &&
       hasLoggedAfter(raw, claim.node, lastArrival)
     );
   },
 };
 
 /** Whether the claim's second message is the node's reply to its first. */
-function isReply(claim: ReplyClaim, raw: Raw): boolean {
+function isReply(claim: ReplyClaim, raw: RawTrace): boolean {
   const request = raw.message(claim, 0);
   const reply = raw.message(claim, 1);
   const isAddressed = reply.src === claim.node && reply.dest === request.src;
@@ -124,7 +127,7 @@ function haveSamePayload(a: RawMessage, b: RawMessage, ignored: readonly string[
   return isDeepStrictEqual({ ...a.body, ...blanks }, { ...b.body, ...blanks });
 }
 
-function readStderr(raw: Raw, node: string): readonly string[] {
+function readStderr(raw: RawTrace, node: string): readonly string[] {
   return raw.events.flatMap((event) => {
     if (event.kind === "log" && event.node === node) return [event.line];
     const hasExited = event.kind === "fault" && event.node === node;
@@ -132,7 +135,7 @@ function readStderr(raw: Raw, node: string): readonly string[] {
   });
 }
 
-function hasLoggedAfter(raw: Raw, node: string, traceIndex: number): boolean {
+function hasLoggedAfter(raw: RawTrace, node: string, traceIndex: number): boolean {
   return raw.events.slice(traceIndex).some((event) => event.kind === "log" && event.node === node);
 }
 

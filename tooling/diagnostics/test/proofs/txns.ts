@@ -1,6 +1,6 @@
 /** The transactions of a raw trace, as plain lists. */
 import { isVector, Keyword } from "@gossip-glomers/history";
-import { isNode, type Raw, type RawMessage, text } from "./raw.ts";
+import { isNode, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
 export interface RawTxn {
   readonly client: string;
@@ -21,15 +21,15 @@ export interface RawTxn {
   readonly steps: readonly (readonly [f: string, key: unknown, value: unknown])[];
 }
 
-const known = new WeakMap<Raw, readonly RawTxn[]>();
+const known = new WeakMap<RawTrace, readonly RawTxn[]>();
 
-export function txnsIn(raw: Raw): readonly RawTxn[] {
+export function txnsIn(raw: RawTrace): readonly RawTxn[] {
   const found = known.get(raw) ?? find(raw);
   known.set(raw, found);
   return found;
 }
 
-function find(raw: Raw): readonly RawTxn[] {
+function find(raw: RawTrace): readonly RawTxn[] {
   const byId = new Map(raw.messages.map((message) => [message.id, message]));
   const open = new Map<unknown, number>();
   return raw.events.flatMap((event, ended): readonly RawTxn[] => {
@@ -49,7 +49,8 @@ function find(raw: Raw): readonly RawTxn[] {
     // Who passes a transaction on sends all of it, and waits for an answer.
     const passed = sent.findLast(
       (one) =>
-        text(one.body).includes(text(request?.body.txn)) && back.some((reply) => raw.replyTo(one) === reply),
+        toJson(one.body).includes(toJson(request?.body.txn)) &&
+        back.some((reply) => raw.replyTo(one) === reply),
     );
     const steps = event.op.value.map((step) => {
       const [f = null, key = null, value = null] = isVector(step) ? step : [];
@@ -74,6 +75,6 @@ function find(raw: Raw): readonly RawTxn[] {
 /** A value as a sentence has it: of a long list the last three elements. */
 export function textOf(value: unknown): string {
   if (value === null || (Array.isArray(value) && value.length === 0)) return "nothing";
-  if (!Array.isArray(value)) return text(value);
+  if (!Array.isArray(value)) return toJson(value);
   return `[${value.length > 3 ? "…," : ""}${value.slice(-3).join()}]`;
 }

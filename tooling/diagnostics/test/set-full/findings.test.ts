@@ -3,7 +3,7 @@
 import { runOfHistory } from "@gossip-glomers/checkers";
 import { historyOf, SET_EDITS, VALID_SET } from "@gossip-glomers/checkers/testing";
 import { describe, expect, test } from "vitest";
-import { checkSetFull } from "../explained.ts";
+import { checkSetFull } from "../checkers-with-findings.ts";
 
 describe("a run of a set", () => {
   const judged = (from: string, to: string) => {

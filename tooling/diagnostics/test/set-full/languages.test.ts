@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StoryCase } from "../../src/story.ts";
-import { checkSetFull } from "../explained.ts";
+import { checkSetFull } from "../checkers-with-findings.ts";
 import { type Gossip, gossipIn, type Language } from "./gossip.ts";
 
 const LANGUAGES: readonly (readonly [name: string, language: Language])[] = [

@@ -2,13 +2,13 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import { describe, expect, test } from "vitest";
-import type { Claim } from "../../src/causes/claims.ts";
-import { tooLong } from "../brevity.ts";
-import { checkSetFull } from "../explained.ts";
-import { valuesIn } from "../proofs/languages.ts";
-import { falseAmong } from "../proofs/proofs.ts";
-import { rawOf } from "../proofs/raw.ts";
-import { falseSteps } from "../proofs/steps.ts";
+import type { Claim } from "../../src/wording/claim.ts";
+import { checkSetFull } from "../checkers-with-findings.ts";
+import { verifyClaims } from "../proofs/proofs.ts";
+import { readRawTrace } from "../proofs/raw-trace.ts";
+import { verifySteps } from "../proofs/steps.ts";
+import { decodeSetValues } from "../proofs/value-decoders.ts";
+import { findOverlongStories } from "../story-limits.ts";
 import { asking } from "./asking.ts";
 import { numberingWith } from "./numbering.ts";
 import { gossiping } from "./replacing.ts";
@@ -29,7 +29,7 @@ test.each<readonly [string, Make]>([
 
 /** What names the mistake: a rule, the kind of a claim, or what a number means. */
 const nameOf = (claim: Claim): string =>
-  claim.kind === "dropped"
+  claim.kind === "value-dropped-by-rule"
     ? claim.rule
     : claim.kind === "asked-by-number"
       ? `asked by ${claim.meaning}`
@@ -39,21 +39,29 @@ describe.each<readonly [string, Make, name: string]>([
   [
     "takes older messages for repeated ones",
     (seed) => numberingWith("greatest-by-sender", seed),
-    "not-shown",
+    "value-not-in-next-read",
   ],
-  ["replaces its set by what it hears", (seed) => gossiping("replaces", seed), "replaced"],
+  ["replaces its set by what it hears", (seed) => gossiping("replaces", seed), "value-replaced-by-list"],
   ["adds a list as one value", (seed) => gossiping("adds-the-list", seed), "shows-as-one"],
-  ["takes longer lists", (seed) => gossiping("keeps-the-longer", seed), "replaced"],
+  ["takes longer lists", (seed) => gossiping("keeps-the-longer", seed), "value-replaced-by-list"],
   ["asks for what is greater", (seed) => asking("greatest", seed), "asked by greatest"],
   ["tells news, and asks for what is greater", (seed) => asking("greatest", seed, true), "asked by greatest"],
   ["asks for what comes after so many", (seed) => asking("count", seed), "asked by count"],
-  ["asks for what comes after its newest", (seed) => asking("newest", seed), "not-in-the-answer"],
-  ["takes one answer for all values", (seed) => retryingWith("one-for-all-values", seed), "told-in-vain"],
-  ["takes one answer for all nodes", (seed) => retryingWith("one-for-all-nodes", seed), "then-answered"],
-  ["gives up after three tries", (seed) => retryingWith("three-tries", seed), "told-in-vain"],
-  ["repeats only the newest", (seed) => retryingWith("only-the-newest", seed), "told-in-vain"],
+  ["asks for what comes after its newest", (seed) => asking("newest", seed), "value-not-in-peer-reply"],
+  [
+    "takes one answer for all values",
+    (seed) => retryingWith("one-for-all-values", seed),
+    "value-messages-lost",
+  ],
+  [
+    "takes one answer for all nodes",
+    (seed) => retryingWith("one-for-all-nodes", seed),
+    "stopped-sending-after-ack",
+  ],
+  ["gives up after three tries", (seed) => retryingWith("three-tries", seed), "value-messages-lost"],
+  ["repeats only the newest", (seed) => retryingWith("only-the-newest", seed), "value-messages-lost"],
   ["clears what came in meanwhile", (seed) => leavingOut("clears-all", seed), "cleared by an answer"],
-  ["skips the first", (seed) => leavingOut("skips-the-first", seed), "never-told"],
+  ["skips the first", (seed) => leavingOut("skips-the-first", seed), "value-not-sent-to-peer"],
 ])("a node that %s", (_, make, name) => {
   const runs = SEEDS.map((seed) => {
     const run = make(seed);
@@ -63,19 +71,19 @@ describe.each<readonly [string, Make, name: string]>([
 
   test("is told, and nothing that is false", () => {
     for (const { run, findings, claims } of runs) {
-      expect(falseAmong(claims, rawOf(run.events, valuesIn))).toEqual([]);
-      expect(tooLong(findings)).toEqual([]);
+      expect(verifyClaims(claims, readRawTrace(run.events, decodeSetValues))).toEqual([]);
+      expect(findOverlongStories(findings)).toEqual([]);
     }
   });
 
   test("is drawn as told of the value from when it was", () => {
     for (const { run, findings } of runs)
-      expect(falseSteps(findings, rawOf(run.events, valuesIn))).toEqual([]);
+      expect(verifySteps(findings, readRawTrace(run.events, decodeSetValues))).toEqual([]);
   });
 
   test("is recognised", () => {
     const claims = runs.flatMap((run) => run.claims);
-    const stories = claims.filter(({ kind }) => kind === "missing");
+    const stories = claims.filter(({ kind }) => kind === "value-missing");
     const named = claims.filter((claim) => nameOf(claim) === name);
     expect(named.length / stories.length).toBeGreaterThan(0.5);
   });

@@ -13,7 +13,7 @@ import {
 } from "@gossip-glomers/checkers/testing";
 import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { checkListAppend, checkRwRegister, judgeRun } from "../explained.ts";
+import { checkListAppend, checkRwRegister, judgeAndDiagnose } from "../checkers-with-findings.ts";
 
 describe.each(listAppendMutations)("list-append: $kind", (mutation) =>
   mutationTests(checkListAppend, "append", mutation),
@@ -67,7 +67,7 @@ describe("histories that Maelstrom cannot judge", () => {
       [],
     ],
   ])("%s", (_, kind, check, history) => {
-    const { valid, findings, datum } = judgeRun(runOfHistory(history), check, {
+    const { valid, findings, datum } = judgeAndDiagnose(runOfHistory(history), check, {
       maelstromCompat: true,
       availability: null,
     });

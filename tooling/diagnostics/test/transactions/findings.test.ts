@@ -3,7 +3,7 @@
 import { runOfHistory } from "@gossip-glomers/checkers";
 import { concurrent, info, ok, serial, timed } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { checkListAppend, checkRwRegister } from "../explained.ts";
+import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
 
 test("a read that shows a value does not lack it, whoever wrote that again", () => {
   const again = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));

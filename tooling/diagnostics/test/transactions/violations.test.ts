@@ -9,8 +9,8 @@ import {
   VIOLATIONS_THAT_ELLE_MISSES,
 } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { checkListAppend, checkRwRegister } from "../explained.ts";
-import { tell } from "../tell.ts";
+import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
+import { formatStory } from "../format-story.ts";
 
 test("each kind of violation is explained with its operations and its proof", async () => {
   const explanations = VIOLATIONS_THAT_ELLE_MISSES.map(({ title, write, model, anomaly, history }) => {
@@ -19,7 +19,7 @@ test("each kind of violation is explained with its operations and its proof", as
     expect(findings).toMatchObject([{ kind: anomaly, severity: "error" }]);
     return [
       `# ${title} (${model})`,
-      ...findings.flatMap((finding) => [tell(finding), ...finding.details]),
+      ...findings.flatMap((finding) => [formatStory(finding), ...finding.details]),
     ].join("\n");
   });
   await expect(`${explanations.join("\n\n")}\n`).toMatchFileSnapshot("violations.txt");

@@ -1,6 +1,6 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
 import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, waysOf } from "@gossip-glomers/diagnostics";
+import { type Finding, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import { deriveMetrics, findPartitions, type RunResult } from "@gossip-glomers/engine";
 import { isClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
@@ -55,13 +55,13 @@ const RESEND_GRACE_NS: Nanoseconds = 1e9;
 function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {
   // A partition can drop an acknowledgement, and the sender is then right to resend.
   if (findPartitions(run, nodes).length > 0) return "not-applicable";
-  const ways = waysOf(run);
+  const ways = traceValueRoutes(run);
   const firstDeliveries = new Map<string, Nanoseconds>();
   for (const message of run.messages.values()) {
     const { id, src, dest, at } = message;
     const deliveredAt = run.deliveries.get(id);
     if (isClient(dest) || deliveredAt === undefined) continue;
-    for (const value of ways.toldIn(message)) {
+    for (const value of ways.carriedBy(message)) {
       const key = `${src} ${dest} ${value}`;
       const firstDeliveredAt = firstDeliveries.get(key);
       if (firstDeliveredAt === undefined) {

@@ -29,11 +29,13 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-ids-differ-between-nodes": PUT_NODE_ID,
 
   // Broadcast
-  missing: (params) => {
+  "value-missing": (params) => {
     // "n0 never showed 0" would read as if n0 had shown nothing.
     const isMissingEverywhere = params.of > 1 && params.nodes.length === params.of;
     const needsNoun = params.fate === "never showed" && !isMissingEverywhere;
-    return render(phrase("missing", needsNoun ? { ...params, value: `the number ${params.value}` } : params));
+    return render(
+      phrase("value-missing", needsNoun ? { ...params, value: `the number ${params.value}` } : params),
+    );
   },
   "advice-add-each-value": "Did a node send a list inside a list, or add a whole list as one value?",
   "advice-resend": ({ hasSync }) =>
@@ -64,7 +66,8 @@ const SLIPS: readonly Slip[] = [
     overrides: {
       "advice-resend": RETRY_SENDS_EMPTIED_LIST,
       "advice-retry-for-each-node": RETRY_SENDS_EMPTIED_LIST,
-      "advice-gives-up-retrying": ({ count }) => `Does it give up after ${count} tries? ${RETRY_SENDS_EMPTIED_LIST}`,
+      "advice-gives-up-retrying": ({ count }) =>
+        `Does it give up after ${count} tries? ${RETRY_SENDS_EMPTIED_LIST}`,
     },
   },
   {

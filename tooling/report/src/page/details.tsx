@@ -1,6 +1,6 @@
 /** Panels with the details of one message or operation: its endpoints, its times, and its JSON. */
 import type { Run } from "@gossip-glomers/checkers";
-import { formatDuration, type StoryStep, seconds } from "@gossip-glomers/diagnostics";
+import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { SendEvent } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
 import { formatBody } from "./format.ts";
@@ -19,7 +19,7 @@ export function StepDetails({ step, run }: RunProps & { readonly step: StoryStep
   if (operation !== undefined && isClientOperation) return <OperationDetails index={operation} run={run} />;
   return (
     <Panel title={sentence}>
-      <p>at {seconds(at)}</p>
+      <p>at {formatTime(at)}</p>
     </Panel>
   );
 }
@@ -31,7 +31,7 @@ export function MessageDetails({ id, run }: RunProps & { readonly id: number }):
       {run !== null && message !== undefined && (
         <>
           <p>
-            {message.src} → {message.dest}, sent at {seconds(message.at)}
+            {message.src} → {message.dest}, sent at {formatTime(message.at)}
           </p>
           <Delivery message={message} run={run} />
           <pre>{formatBody(message.body)}</pre>
@@ -55,7 +55,7 @@ function Delivery({ message, run }: { readonly message: SendEvent; readonly run:
   if (drop === undefined) return <p>never arrived</p>;
   return (
     <p class="bad">
-      {DROP_REASONS[drop.reason]} at {seconds(drop.at)}
+      {DROP_REASONS[drop.reason]} at {formatTime(drop.at)}
     </p>
   );
 }
@@ -74,7 +74,7 @@ export function OperationDetails({ index, run }: OperationProps): JSX.Element {
     <Panel title={`Operation ${index}`}>
       {event !== undefined && (
         <p>
-          {event.client} at {event.node}, {seconds(start)}
+          {event.client} at {event.node}, {formatTime(start)}
           {reply !== undefined && `, took ${formatDuration(event.at - start)}`}
         </p>
       )}

@@ -1,6 +1,6 @@
 /** Follows a value through a run: which messages carried it, and when each node received it. */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Ways } from "@gossip-glomers/diagnostics";
+import type { ValueRoutes } from "@gossip-glomers/diagnostics";
 import {
   type ExactJson,
   type ExactRecord,
@@ -27,15 +27,15 @@ const PROTOCOL_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_repl
  *
  * @param ways - null unless the workload is a broadcast or set. Then message bodies are searched instead.
  */
-export function followValue(run: Run, ways: Ways | null, input: string): FollowedValue | null {
+export function followValue(run: Run, ways: ValueRoutes | null, input: string): FollowedValue | null {
   const query = input.trim();
   if (query === "") return null;
   const value = Number(query);
   if (ways?.values.includes(value)) {
     return {
       query,
-      messageIds: new Set(ways.telling(value).map(({ id }) => id)),
-      receivedAt: new Map(ways.of(value).map(({ node, at }) => [node, at])),
+      messageIds: new Set(ways.carriersOf(value).map(({ id }) => id)),
+      receivedAt: new Map(ways.arrivalsOf(value).map(({ node, at }) => [node, at])),
     };
   }
   const messageIds = new Set<number>();
@@ -46,8 +46,8 @@ export function followValue(run: Run, ways: Ways | null, input: string): Followe
 }
 
 /** Returns the query to follow when a message is clicked: its newest value, or its key and first value. */
-export function suggestQuery(message: SendEvent, ways: Ways | null): string | null {
-  if (ways !== null) return ways.toldIn(message).at(-1)?.toString() ?? null;
+export function suggestQuery(message: SendEvent, ways: ValueRoutes | null): string | null {
+  if (ways !== null) return ways.carriedBy(message).at(-1)?.toString() ?? null;
   const { body } = message;
   if (!isExactRecord(body) || !isScalar(body.key)) return null;
   const field = listPayload(body).find(([name, value]) => name !== "key" && isScalar(value));

@@ -21,8 +21,8 @@ import {
   type SampleValue,
   type StoryStep,
   tracePropagation,
-  type Ways,
-  waysOf,
+  traceValueRoutes,
+  type ValueRoutes,
 } from "@gossip-glomers/diagnostics";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
@@ -136,7 +136,7 @@ const SET_WORKLOADS: ReadonlySet<string> = new Set(["broadcast", "g-set"]);
 interface Analysis {
   readonly cases: readonly Case[];
   /** For each value, the messages that carried it from node to node. */
-  readonly ways: Ways | null;
+  readonly ways: ValueRoutes | null;
   readonly coverage: Coverage | null;
   readonly samples: readonly SampleValue[];
 }
@@ -148,7 +148,7 @@ function useAnalysis(data: PageData, trace: LoadedTrace | null): Analysis {
   // An embedding page may pass a new `trace` object on each render, so this depends only on the run.
   const values = useMemo(() => {
     if (run === null || !SET_WORKLOADS.has(workload)) return { ways: null, coverage: null, samples: [] };
-    const ways = waysOf(run);
+    const ways = traceValueRoutes(run);
     return {
       ways,
       coverage: computeCoverage(run, ways, nodes),

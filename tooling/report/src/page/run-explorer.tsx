@@ -1,6 +1,6 @@
 /** The part of the page below the first screen: the timeline, metrics, logs, commands and all findings. */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Propagation, Ways } from "@gossip-glomers/diagnostics";
+import type { Propagation, ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
@@ -40,7 +40,7 @@ const LOG_LINE_PADDING_NS = 5 * NS_PER_MS;
 interface Props {
   readonly data: PageData;
   readonly run: Run;
-  readonly ways: Ways | null;
+  readonly ways: ValueRoutes | null;
   /** The value that the first screen is about. It is followed until the reader types another. */
   readonly defaultQuery: string;
   readonly propagation: Propagation | null;

@@ -1,7 +1,7 @@
 /** The sections below the timeline: metrics, logs, commands and the list of all findings. */
 
 import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, seconds } from "@gossip-glomers/diagnostics";
+import { type Finding, formatTime } from "@gossip-glomers/diagnostics";
 import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
 import { Fragment, type JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -81,7 +81,7 @@ export function LogSection({ run, span, onShowTime }: LogsProps): JSX.Element | 
         {lines.slice(0, MAX_LOG_LINES).map(({ at, node, line }, index) => (
           <li key={index}>
             <button type="button" onClick={() => onShowTime(at)}>
-              <time>{seconds(at)}</time>
+              <time>{formatTime(at)}</time>
               <b>{node}</b>
               <span>{line}</span>
             </button>

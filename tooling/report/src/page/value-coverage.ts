@@ -1,6 +1,6 @@
 /** Computes which nodes have which values of a broadcast or set, according to their final reads. */
 import type { Run } from "@gossip-glomers/checkers";
-import { lastReads, type Ways } from "@gossip-glomers/diagnostics";
+import { findLastReads, type ValueRoutes } from "@gossip-glomers/diagnostics";
 
 export interface Coverage {
   /** The nodes that answered at least one read. */
@@ -21,8 +21,8 @@ export function isMissingSomewhere({ missingOn }: ValueCoverage): boolean {
 }
 
 /** Returns null if every node has every value. */
-export function computeCoverage(run: Run, ways: Ways, allNodes: readonly string[]): Coverage | null {
-  const reads = lastReads(run);
+export function computeCoverage(run: Run, ways: ValueRoutes, allNodes: readonly string[]): Coverage | null {
+  const reads = findLastReads(run);
   const nodes = allNodes.filter((node) => reads.has(node));
   const acknowledgedWrites = run.history.filter(({ type, f }) => type === "ok" && f !== "read");
   const acknowledged = new Set(acknowledgedWrites.map(({ value }) => value));
@@ -30,7 +30,7 @@ export function computeCoverage(run: Run, ways: Ways, allNodes: readonly string[
     const lacking = nodes.filter((node) => reads.get(node)?.has(value) !== true);
     // An unacknowledged write that no node shows may never have happened, so nothing is missing.
     const mayNotExist = lacking.length === nodes.length && !acknowledged.has(value);
-    return { value, origin: ways.of(value)[0]?.node ?? null, missingOn: mayNotExist ? [] : lacking };
+    return { value, origin: ways.arrivalsOf(value)[0]?.node ?? null, missingOn: mayNotExist ? [] : lacking };
   });
   return values.some(isMissingSomewhere) ? { nodes, values } : null;
 }

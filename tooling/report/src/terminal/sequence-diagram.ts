@@ -6,7 +6,7 @@
  *     9.120  │     ✗     n1 answers a read without 7  (operation 91, message 320)
  */
 
-import { byName, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
+import { compareNodeNames, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
 import { services } from "@gossip-glomers/engine/data";
 import { NS_PER_SECOND } from "../format.ts";
 import { escapeControls, quoteSentence } from "./escape.ts";
@@ -92,7 +92,7 @@ function orderNodes(steps: readonly StoryStep[]): readonly string[] {
     const side = sides.findIndex((members) => members.includes(name));
     return side < 0 ? sides.length : side;
   };
-  return [...names].sort((a, b) => rank(a) - rank(b) || byName(a, b));
+  return [...names].sort((a, b) => rank(a) - rank(b) || compareNodeNames(a, b));
 }
 
 /** Returns the widest lanes that fit, or none. The widest have room for the long names of services. */

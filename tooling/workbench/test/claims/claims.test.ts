@@ -14,9 +14,9 @@ import { createChecker, judgeRun, workloadNames } from "@gossip-glomers/engine/d
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
-import { heldFindings } from "../../../diagnostics/test/proofs/held.ts";
-import { languageOf } from "../../../diagnostics/test/proofs/languages.ts";
-import type { ValuesIn } from "../../../diagnostics/test/proofs/raw.ts";
+import type { ValueDecoder } from "../../../diagnostics/test/proofs/raw-trace.ts";
+import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
+import { verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";
 import { disguiseMessages, runUnderRandomFaults } from "./runs.ts";
 
@@ -45,9 +45,9 @@ function listSeeds(caseIndex: number): number[] {
  * Records which values each message really carries. That takes the original field names, so the lookup goes
  * by message id, which a disguised trace keeps.
  */
-function indexCarriedValues(workload: WorkloadName, events: readonly TraceEvent[]): ValuesIn {
-  const extractValues = languageOf(workload, events);
-  const valuesById = new Map<number, ReturnType<ValuesIn>>();
+function indexCarriedValues(workload: WorkloadName, events: readonly TraceEvent[]): ValueDecoder {
+  const extractValues = chooseDecoder(workload, events);
+  const valuesById = new Map<number, ReturnType<ValueDecoder>>();
   for (const event of events) {
     if (event.kind === "send") valuesById.set(event.id, extractValues(event));
   }
@@ -76,7 +76,7 @@ describe.each(CASES)("$workload: a node that $bug", (testCase) => {
           availability: null,
           maelstromCompat: false,
         });
-        const { claims, problems } = heldFindings(findings, trace, carriedValues);
+        const { claims, problems } = verifyFindings(findings, trace, carriedValues);
         // The seed is in the comparison so that a failure prints it.
         expect({ seed, problems }).toEqual({ seed, problems: [] });
         verifiedClaimCount += claims.length;

@@ -1,6 +1,6 @@
 /** Flattens the findings into cases. A finding has one case per occurrence of its cause. */
 import type { Run } from "@gossip-glomers/checkers";
-import { countsItsCases, type StoryStep, type Ways } from "@gossip-glomers/diagnostics";
+import { headlineIncludesCount, type StoryStep, type ValueRoutes } from "@gossip-glomers/diagnostics";
 import { type Datum, isVector, printEdn } from "@gossip-glomers/history";
 import { joinWithAnd, pluralize } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
@@ -32,7 +32,7 @@ export function listCases(data: PageData, trace: LoadedTrace | null): readonly C
       index,
       hasNext: index < others.length,
       headline,
-      headlineCountsCases: phrases.headline !== null && countsItsCases(phrases.headline),
+      headlineCountsCases: phrases.headline !== null && headlineIncludesCount(phrases.headline),
       because,
       steps: steps.map((step) => nameAllKilledNodes(step, steps, data)),
       subject: trace === null ? null : findSubject(trace.run, steps),
@@ -97,7 +97,7 @@ function toQuery(value: Datum): string | null {
 
 /** Counts the nodes, and the messages with the case's value, that its diagram does not show. */
 export function describeOmissions(
-  ways: Ways,
+  ways: ValueRoutes,
   nodes: readonly string[],
   { steps, subject }: Case,
 ): string | null {
@@ -105,7 +105,7 @@ export function describeOmissions(
   const shownNodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const shownMessages = new Set(steps.map(({ message }) => message));
   const nodeCount = nodes.filter((node) => !shownNodes.has(node)).length;
-  const messageCount = ways.telling(Number(subject)).filter(({ id }) => !shownMessages.has(id)).length;
+  const messageCount = ways.carriersOf(Number(subject)).filter(({ id }) => !shownMessages.has(id)).length;
   const parts: string[] = [];
   if (nodeCount > 0) parts.push(pluralize(nodeCount, "node"));
   if (messageCount > 0) parts.push(pluralize(messageCount, "message"));

@@ -4,7 +4,7 @@
  * Nodes are columns, time runs down, and each step has its own row with its sentence. So the diagram is not
  * to scale: a long pause between two steps breaks the lifelines, and is labelled with its duration.
  */
-import { formatDuration, type StoryStep, seconds } from "@gossip-glomers/diagnostics";
+import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { NS_PER_MS } from "../../format.ts";
 import type { Kill, PageData, Partition } from "../../page-data.ts";
@@ -143,8 +143,8 @@ function layOutRows(
     // On a wide screen, the first line shares the height of the mark.
     const bottom = top + rowHeight + (isNarrow ? lineCount : lineCount - 1) * LINE_HEIGHT;
     const y = isNarrow ? bottom - rowHeight / 2 : top + rowHeight / 2;
-    const repeatsTime = previous !== undefined && seconds(previous.at) === seconds(step.at);
-    rows.push({ step, sentence, top, bottom, y, timeLabel: repeatsTime ? "" : seconds(step.at) });
+    const repeatsTime = previous !== undefined && formatTime(previous.at) === formatTime(step.at);
+    rows.push({ step, sentence, top, bottom, y, timeLabel: repeatsTime ? "" : formatTime(step.at) });
     top = bottom;
   }
   return { rows, pauses, height: top };

@@ -1,6 +1,6 @@
 /** The timeline: all messages and operations of a run, to scale, with zooming and tooltips. */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Ways } from "@gossip-glomers/diagnostics";
+import type { ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { JSX, RefObject } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Partition } from "../../page-data.ts";
@@ -27,7 +27,7 @@ import type { Tracks } from "./tracks.ts";
 
 interface Props {
   readonly run: Run;
-  readonly ways: Ways | null;
+  readonly ways: ValueRoutes | null;
   readonly tracks: Tracks;
   readonly partitions: readonly Partition[];
   readonly span: Span;

@@ -1,0 +1,100 @@
+import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
+import { Script } from "@gossip-glomers/checkers/testing";
+import { keyword, type Operation } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { render } from "../wording/render.ts";
+import { sortSteps } from "./arrange.ts";
+import { faultSteps } from "./fault-steps.ts";
+import { messageStep, replyStep, requestStep } from "./steps.ts";
+
+function scripted(write: (script: Script) => void) {
+  const script = new Script();
+  write(script);
+  return runOfEvents(script.events);
+}
+
+describe("an operation", () => {
+  const run = scripted((script) => {
+    script.operation(0, 4, "n0", "read", null, { at: 5, type: "ok", value: 7, reply: { type: "read_ok" } });
+    script.operation(10, 4, "n0", "write", 8, { at: 15, type: "ok", reply: { type: "write_ok" } });
+    script.operation(20, 4, "n0", "write", 9, { at: 5020, type: "info", error: keyword("net-timeout") });
+  });
+  const sentences = (one: typeof run) =>
+    one.history.map((op) =>
+      render((op.type === "invoke" ? requestStep(one, op) : replyStep(one, op)).phrase),
+    );
+
+  test("is a request and what came of it", () => {
+    expect(sentences(run)).toEqual([
+      "c4 asks n0 to read",
+      "n0 answers 7",
+      "c4 asks n0 to write 8",
+      "n0 confirms it",
+      "c4 asks n0 to write 9",
+      "n0 gives no answer",
+    ]);
+  });
+
+  test("has its time, node and ids, whichever half of it is given", () => {
+    const [invocation, completion] = run.history as [Operation, Operation];
+    const request = { role: "request", at: 0, node: "n0", operation: 0, message: 0 };
+    expect(requestStep(run, invocation)).toMatchObject(request);
+    expect(requestStep(run, completion)).toMatchObject(request);
+    expect(replyStep(run, completion, { isWrong: true })).toMatchObject({
+      role: "answer",
+      // When the node sent it, not when the client had it.
+      at: 4e6,
+      operation: 1,
+      message: 1,
+      isWrong: true,
+    });
+  });
+
+  test("is its process's where there is no trace", () => {
+    expect(sentences(runOfHistory(run.history)).slice(0, 2)).toEqual([
+      "process 4 reads",
+      "process 4 answers 7",
+    ]);
+  });
+});
+
+test("a message was told or lost", () => {
+  const run = scripted((script) => {
+    script.message(0, "n0", "n1", { type: "gossip" });
+    script.drop(2, script.lost(1, "n0", "n2", { type: "gossip" }));
+    script.lost(2, "n0", "n2", "?");
+  });
+  const steps = [0, 1, 2].map((id) => messageStep(run, id));
+  expect(steps.map((step) => ({ ...step, sentence: render(step.phrase) }))).toMatchObject([
+    { role: "told", sentence: 'n0 sends n1 "gossip"', at: 0, arrives: 1e6, node: "n0", to: "n1", message: 0 },
+    { role: "lost", sentence: 'n0 sends n2 "gossip", but the network is cut between them' },
+    { role: "lost", sentence: "n0 sends n2 a message, but the run ends before it arrives" },
+  ]);
+});
+
+test("faults are steps of the network or of a node, and what changed nothing is none", () => {
+  const grudge = (cut: { [node: string]: string[] }) => [
+    keyword("isolated"),
+    new Map(Object.entries(cut).map(([node, dropped]) => [node, new Set(dropped)])),
+  ];
+  const nemesis = (f: string, value: Operation["value"], index: number): Operation => {
+    return { index, time: index, type: "info", process: "nemesis", f, value };
+  };
+  const history = [
+    nemesis("stop-partition", keyword("network-healed"), 0),
+    nemesis("start-partition", keyword("one"), 1),
+    nemesis("start-partition", grudge({ n0: ["n1"], n1: ["n0", "n2"], n2: ["n1"] }), 2),
+    nemesis("kill", new Map([["n1", keyword("killed")]]), 3),
+    nemesis("stop-partition", null, 4),
+    nemesis("stop-partition", keyword("network-healed"), 5),
+    nemesis("start-partition", grudge({ n0: [], n1: [] }), 6),
+    nemesis("stop-partition", keyword("network-healed"), 7),
+  ];
+  const steps = faultSteps(runOfHistory(history), 0, 9);
+  expect(steps.map(({ role, phrase: sentence, at }) => `${at} ${role}: ${render(sentence)}`)).toEqual([
+    "2 cut: the network is cut: n0 n2 | n1",
+    "3 killed: n1 is killed",
+    "5 healed: the network is whole again",
+  ]);
+  expect(sortSteps(steps.toReversed())).toEqual(steps);
+});

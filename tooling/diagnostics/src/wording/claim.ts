@@ -1,0 +1,65 @@
+/**
+ * All that explanations claim. A claim is data, so that tests can hold each against the raw trace; its kind is an id in the wording table.
+ *
+ * Each workload has a table of its own, from the kind of a claim to its words. What is in none of them cannot be said, and what has
+ * no check in test/proofs does not compile there.
+ */
+import { ANSWER_CLAIMS } from "../answers/claims.ts";
+import { MISSING_VALUE_CLAIMS } from "../causes/claims.ts";
+import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
+import { COUNTER_CLAIMS } from "../counter/claims.ts";
+import { ECHO_CLAIMS } from "../echo/claims.ts";
+import { KAFKA_CLAIMS } from "../kafka/claims.ts";
+import { REGISTER_CLAIMS } from "../linearizability/claims.ts";
+import { FAULT_CLAIMS } from "../node-faults/claims.ts";
+import { SET_CLAIMS } from "../set-full/claims.ts";
+import { TRANSACTION_CLAIMS } from "../transactions/claims.ts";
+import { TRIAGE_CLAIMS } from "../triage/claims.ts";
+import { ID_CLAIMS } from "../unique-ids/claims.ts";
+import type { Params, Phrase, PhraseId } from "./phrase.ts";
+
+export type ClaimWording = typeof MISSING_VALUE_CLAIMS &
+  typeof SERVICE_CLAIMS &
+  typeof ANSWER_CLAIMS &
+  typeof FAULT_CLAIMS &
+  typeof TRIAGE_CLAIMS &
+  typeof SET_CLAIMS &
+  typeof COUNTER_CLAIMS &
+  typeof ID_CLAIMS &
+  typeof ECHO_CLAIMS &
+  typeof KAFKA_CLAIMS &
+  typeof REGISTER_CLAIMS &
+  typeof TRANSACTION_CLAIMS;
+
+export const CLAIM_WORDING: ClaimWording = {
+  ...MISSING_VALUE_CLAIMS,
+  ...SERVICE_CLAIMS,
+  ...ANSWER_CLAIMS,
+  ...FAULT_CLAIMS,
+  ...TRIAGE_CLAIMS,
+  ...SET_CLAIMS,
+  ...COUNTER_CLAIMS,
+  ...ID_CLAIMS,
+  ...ECHO_CLAIMS,
+  ...KAFKA_CLAIMS,
+  ...REGISTER_CLAIMS,
+  ...TRANSACTION_CLAIMS,
+};
+
+export type ClaimKind = keyof ClaimWording;
+
+/** A claim of one of these kinds, with the messages that show it: the last is the one that went wrong. */
+export type ClaimOf<K extends ClaimKind> = {
+  readonly [One in K]: {
+    readonly kind: One;
+    readonly messages?: readonly number[];
+  } & Params[One];
+}[K];
+
+export type Claim = ClaimOf<ClaimKind>;
+
+/** The claim without its evidence. Its kind is the phrase's id. */
+export function claimToPhrase(claim: Claim): Phrase;
+export function claimToPhrase({ kind, messages: _, ...params }: Claim): { id: PhraseId; params: unknown } {
+  return { id: kind, params };
+}

@@ -1,0 +1,10 @@
+/** A finding's story as a test compares it: headline, reason, and a line for each step. */
+import type { Finding } from "../src/finding.ts";
+
+export function formatStory({ story: { headline, because, steps } }: Finding): string {
+  const lines = steps.map(({ at, role, sentence, isWrong, isGuilty }) => {
+    const marks = `${isWrong === true ? " ✗" : ""}${isGuilty === true ? " ←" : ""}`;
+    return `${(at / 1e9).toFixed(3)} ${role}: ${sentence}${marks}`;
+  });
+  return [headline, ...(because === "" ? [] : [because]), ...lines].join("\n");
+}

@@ -1,0 +1,119 @@
+/** Builds small runs in virtual time, message by message, and diagnoses them with every statement verified. */
+import { type Checker, runOfEvents } from "@gossip-glomers/checkers";
+import {
+  type Datum,
+  type ExactRecord,
+  keyword,
+  type Operation,
+  type TraceEvent,
+} from "@gossip-glomers/history";
+import { expect } from "vitest";
+import type { Finding } from "../src/finding.ts";
+import { judgeAndDiagnose } from "./checkers-with-findings.ts";
+import { verifyClaimsOf } from "./proofs/verify-findings.ts";
+import { findOverlongStories } from "./story-limits.ts";
+
+const NS_PER_MS = 1e6;
+const CLIENT_TIMEOUT_MS = 5_000;
+
+type Fault = Extract<TraceEvent, { kind: "fault" }>["fault"];
+type Outcome = Pick<Operation, "type"> & Partial<Pick<Operation, "value" | "error" | "exception" | "final">>;
+
+/** A client's request that is waiting for its outcome. */
+export interface Call {
+  readonly invocation: Operation;
+  readonly client: string;
+  readonly node: string;
+  readonly request: number;
+  readonly msgId: number;
+}
+
+/** Messages arrive at once. Only `wait` advances the clock. */
+export class RunBuilder {
+  readonly events: TraceEvent[] = [];
+  #now = 0;
+  #messageCount = 0;
+  #operationCount = 0;
+
+  wait(ms: number): this {
+    this.#now += ms * NS_PER_MS;
+    return this;
+  }
+
+  send(src: string, dest: string, body: ExactRecord): number {
+    const id = this.#messageCount++;
+    this.events.push(
+      { kind: "send", at: this.#now, id, src, dest, body },
+      { kind: "recv", at: this.#now, id },
+    );
+    return id;
+  }
+
+  log(node: string, ...lines: readonly string[]): void {
+    for (const line of lines) this.events.push({ kind: "log", at: this.#now, node, line });
+  }
+
+  fault(node: string, fault: Fault): void {
+    this.events.push({ kind: "fault", at: this.#now, node, fault });
+  }
+
+  /** A new client sends a request. */
+  call(node: string, body: ExactRecord & { readonly type: string }, value: Datum = null): Call {
+    this.wait(1);
+    const index = this.#operationCount++;
+    const client = `c${index}`;
+    const invocation: Operation = {
+      index,
+      time: this.#now,
+      type: "invoke",
+      process: index,
+      f: body.type,
+      value,
+    };
+    const request = this.#messageCount;
+    this.events.push({ kind: "op", at: this.#now, op: invocation, client, node, request });
+    this.send(client, node, { ...body, msg_id: 1 });
+    return { invocation, client, node, request, msgId: 1 };
+  }
+
+  /** Sends a reply without completing the operation. */
+  sendReply({ node, client, msgId }: Call, body: ExactRecord, from: string = node): number {
+    return this.send(from, client, { ...body, in_reply_to: msgId });
+  }
+
+  reply(call: Call, body: ExactRecord, outcome: Outcome = { type: "ok" }, from: string = call.node): void {
+    this.#complete(call, outcome, this.sendReply(call, body, from));
+  }
+
+  /** The exception's text says nothing, so that an explanation can only come from the messages. */
+  replyMalformed(call: Call, body: ExactRecord): void {
+    this.reply(call, body, { type: "info", exception: { class: "Error", message: "no details" } });
+  }
+
+  timeOut(...calls: readonly Call[]): void {
+    for (const call of calls) {
+      this.#now = Math.max(this.#now, call.invocation.time + CLIENT_TIMEOUT_MS * NS_PER_MS);
+      this.#complete(call, { type: "info", error: keyword("net-timeout") });
+    }
+  }
+
+  #complete({ invocation, client, node, request }: Call, outcome: Outcome, reply?: number): void {
+    const op = { ...invocation, ...outcome, index: this.#operationCount++, time: this.#now };
+    const ids = reply === undefined ? { request } : { request, reply };
+    this.events.push({ kind: "op", at: this.#now, op, client, node, ...ids });
+  }
+
+  diagnose(checker: Checker, latenessMs = 0, maelstromCompat = false): readonly Finding[] {
+    const options = { availability: null, maelstromCompat, lateness: latenessMs * NS_PER_MS };
+    const { findings } = judgeAndDiagnose(runOfEvents(this.events), checker, options);
+    expect([...verifyClaimsOf(findings, this.events), ...findOverlongStories(findings)]).toEqual([]);
+    return findings;
+  }
+}
+
+/** `error flood: Message storm: …` for each finding. */
+export function summarize(findings: readonly Finding[]): readonly string[] {
+  return findings.map(({ severity, kind, story }) =>
+    `${severity} ${kind}: ${story.headline} ${story.because}`.trim(),
+  );
+}
