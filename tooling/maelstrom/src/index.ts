@@ -10,6 +10,7 @@ export { type Machine, realMachine } from "./doctor/machine.ts";
 export type { InstallOutcome, InstallRequest } from "./install/install.ts";
 export { InstallError, type Progress as InstallProgress } from "./install/install-error.ts";
 export {
+  cacheFolder,
   type HostEnvironment,
   homeFolder,
   type Installation,

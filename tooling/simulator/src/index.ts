@@ -27,6 +27,9 @@ export {
   independentKeys,
   reserve,
 } from "./generator/threads.ts";
+export { type GoProgram, loadGoProgram } from "./host/guest/go/go-guest.ts";
+export { HOST_CALLS, HOST_EVENTS } from "./host/guest/go/host-calls.ts";
+export { compileWasm, type WasmModule } from "./host/guest/go/webassembly.ts";
 export { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./host/guest/guest.ts";
 export { GuestHost } from "./host/guest/guest-host.ts";
 export type { Host, HostedNode } from "./host/host.ts";

@@ -1,0 +1,32 @@
+/** Passes arguments and environment variables to a Go program, in the layout of C's `argv`. */
+import { type GoMemory, WORD_BYTES } from "./go-memory.ts";
+
+/** Go's linker leaves the memory from 4 KiB to 12 KiB free for this. */
+const START_ADDRESS = 4_096;
+const AVAILABLE_BYTES = 8_192;
+
+const encoder = new TextEncoder();
+
+/**
+ * Writes both lists of pointers, each ending with a null pointer, and then the texts.
+ *
+ * @returns the address of the first list, or null if there is not enough space
+ */
+export function writeCommandLine(
+  memory: GoMemory,
+  args: readonly string[],
+  environment: Readonly<Record<string, string>>,
+): number | null {
+  const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+  const entries = [...args, null, ...variables, null];
+  let textAddress = START_ADDRESS + entries.length * WORD_BYTES;
+  for (const [index, entry] of entries.entries()) {
+    if (entry === null) continue;
+    const bytes = encoder.encode(`${entry}\0`);
+    if (textAddress + bytes.length > START_ADDRESS + AVAILABLE_BYTES) return null;
+    memory.bytes.set(bytes, textAddress);
+    memory.writeInt64(START_ADDRESS + index * WORD_BYTES, textAddress);
+    textAddress += bytes.length;
+  }
+  return START_ADDRESS;
+}

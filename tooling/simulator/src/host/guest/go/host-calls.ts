@@ -1,0 +1,27 @@
+/**
+ * The calls that the build adds to a Go program, as `js.CallHost(call, buffer)`.
+ *
+ * They bypass the values and callbacks of `syscall/js`, which cost dozens of imports and a switch of
+ * goroutines per call. The build generates Go's constants from these tables.
+ */
+
+export const HOST_CALLS = {
+  /** Fills the buffer and returns the number of bytes. After 0, the caller waits for the `input` event. */
+  readStdin: 0,
+  writeStdout: 1,
+  writeStderr: 2,
+  /** Returns the event for which the program was resumed. */
+  getEvent: 3,
+  /** The program tries to connect to the address in the buffer. Does not return. */
+  dial: 4,
+} as const;
+
+/** Calls with this number or a higher one go to the `Instrumentation`. */
+export const FIRST_INSTRUMENTATION_CALL = 16;
+
+export const HOST_EVENTS = {
+  timer: 0,
+  input: 1,
+  /** A callback of `syscall/js` is due. */
+  callback: 2,
+} as const;

@@ -1,0 +1,169 @@
+/**
+ * The imports behind Go's package `syscall/js`, through which the standard library uses files.
+ *
+ * Go sees only the own properties of the objects that it is given. It cannot follow a prototype to
+ * `Function`, and from there to the real globals.
+ */
+import { type GoMemory, WORD_BYTES, wordAt } from "./go-memory.ts";
+import type { GoImports } from "./webassembly.ts";
+
+/** Go passes a value as a float. A NaN with this upper half holds a type, and an id in its lower half. */
+const NAN_BITS = 0x7ff8_0000;
+const TYPE_MASK = 0b111;
+const TYPE_BITS = { none: 0, object: 1, string: 2, function: 4 };
+
+/** The values whose ids Go has built in. The global object and the runtime's object come next. */
+const CONSTANTS: readonly unknown[] = [Number.NaN, 0, null, true, false];
+
+const encoder = new TextEncoder();
+
+/** Translates between JavaScript's values and the references that Go holds. */
+class ValueTable {
+  readonly #memory: GoMemory;
+  readonly #values: unknown[];
+  readonly #freeIds: number[] = [];
+
+  constructor(memory: GoMemory, globals: object, runtime: object) {
+    this.#memory = memory;
+    this.#values = [...CONSTANTS, globals, runtime];
+  }
+
+  load(address: number): unknown {
+    const id = this.#memory.readUint32(address);
+    const upperHalf = this.#memory.readUint32(address + 4);
+    if ((upperHalf & ~TYPE_MASK) === NAN_BITS) return this.#values[id];
+    return id === 0 && upperHalf === 0 ? undefined : this.#memory.view.getFloat64(address, true);
+  }
+
+  /** Loads the elements of a `[]js.Value`. */
+  loadList(address: number): unknown[] {
+    const start = this.#memory.readUint32(address);
+    const length = this.#memory.readUint32(address + WORD_BYTES);
+    return Array.from({ length }, (_, index) => this.load(start + index * WORD_BYTES));
+  }
+
+  /** Each reference gets an id of its own, which Go's garbage collector releases. */
+  store(address: number, value: unknown): void {
+    const constantId = Number.isNaN(value) ? 0 : CONSTANTS.indexOf(value);
+    if (constantId >= 0) {
+      this.#storeReference(address, constantId, TYPE_BITS.none);
+    } else if (value === undefined || typeof value === "number") {
+      this.#memory.view.setFloat64(address, value ?? 0, true);
+    } else {
+      const id = this.#freeIds.pop() ?? this.#values.length;
+      this.#values[id] = value;
+      this.#storeReference(address, id, getTypeBits(value));
+    }
+  }
+
+  release(id: number): void {
+    this.#values[id] = undefined;
+    this.#freeIds.push(id);
+  }
+
+  #storeReference(address: number, id: number, typeBits: number): void {
+    this.#memory.writeUint32(address, id);
+    this.#memory.writeUint32(address + 4, NAN_BITS | typeBits);
+  }
+}
+
+function getTypeBits(value: unknown): number {
+  if (typeof value === "string") return TYPE_BITS.string;
+  return typeof value === "function" ? TYPE_BITS.function : TYPE_BITS.object;
+}
+
+function getOwnProperty(target: unknown, key: string | number): unknown {
+  const isObject = typeof target === "object" && target !== null;
+  return isObject && Object.hasOwn(target, key) ? Reflect.get(target, key) : undefined;
+}
+
+function setOwnProperty(target: unknown, key: string | number, value: unknown): void {
+  if (typeof target !== "object" || target === null) return;
+  Reflect.defineProperty(target, key, { value, writable: true, enumerable: true, configurable: true });
+}
+
+/**
+ * The comment on each import gives the words of its frame. No import calls back into Go, so the stack does
+ * not move during one.
+ *
+ * @param globals - the result of `js.Global()`. Its constructors are plain functions.
+ * @param runtime - the object through which Go creates and receives callbacks
+ */
+export function createJsImports(memory: GoMemory, globals: object, runtime: object): GoImports {
+  const values = new ValueTable(memory, globals, runtime);
+  const load = (sp: number, word: number): unknown => values.load(wordAt(sp, word));
+  const loadString = (sp: number, word: number): string => memory.readString(wordAt(sp, word));
+  const loadInteger = (sp: number, word: number): number => memory.readInt64(wordAt(sp, word));
+
+  /** The words from `address` on: arguments (3), result or exception, ok. */
+  const call = (callee: unknown, address: number): void => {
+    let result: unknown;
+    let isOk = false;
+    try {
+      if (typeof callee !== "function") throw new TypeError("not a function");
+      result = callee(...values.loadList(address));
+      isOk = true;
+    } catch (error) {
+      result = error;
+    }
+    values.store(address + 3 * WORD_BYTES, result);
+    memory.bytes[address + 4 * WORD_BYTES] = Number(isOk);
+  };
+
+  const copyBytes = (sp: number, source: unknown, target: unknown): void => {
+    const isOk = source instanceof Uint8Array && target instanceof Uint8Array;
+    memory.bytes[wordAt(sp, 5)] = Number(isOk);
+    if (!isOk) return;
+    const copied = source.subarray(0, target.length);
+    target.set(copied);
+    memory.writeInt64(wordAt(sp, 4), copied.length);
+  };
+
+  return {
+    // reference
+    "syscall/js.finalizeRef": (sp) => values.release(memory.readUint32(wordAt(sp, 0))),
+    // text (2), result
+    "syscall/js.stringVal": (sp) => values.store(wordAt(sp, 2), loadString(sp, 0)),
+    // object, key (2), result
+    "syscall/js.valueGet": (sp) =>
+      values.store(wordAt(sp, 3), getOwnProperty(load(sp, 0), loadString(sp, 1))),
+    // object, key (2), value
+    "syscall/js.valueSet": (sp) => setOwnProperty(load(sp, 0), loadString(sp, 1), load(sp, 3)),
+    // object, key (2)
+    "syscall/js.valueDelete": (sp) => setOwnProperty(load(sp, 0), loadString(sp, 1), undefined),
+    // array, index, result
+    "syscall/js.valueIndex": (sp) =>
+      values.store(wordAt(sp, 2), getOwnProperty(load(sp, 0), loadInteger(sp, 1))),
+    // array, index, value
+    "syscall/js.valueSetIndex": (sp) => setOwnProperty(load(sp, 0), loadInteger(sp, 1), load(sp, 2)),
+    // array, result
+    "syscall/js.valueLength": (sp) => {
+      const list = load(sp, 0);
+      memory.writeInt64(wordAt(sp, 1), Array.isArray(list) || list instanceof Uint8Array ? list.length : 0);
+    },
+    // object, method (2), then as in `call`
+    "syscall/js.valueCall": (sp) => call(getOwnProperty(load(sp, 0), loadString(sp, 1)), wordAt(sp, 3)),
+    // function, then as in `call`
+    "syscall/js.valueInvoke": (sp) => call(load(sp, 0), wordAt(sp, 1)),
+    "syscall/js.valueNew": (sp) => call(load(sp, 0), wordAt(sp, 1)),
+    // value, constructor, result
+    "syscall/js.valueInstanceOf": (sp) => {
+      memory.bytes[wordAt(sp, 2)] = 0;
+    },
+    // value, its text in UTF-8, length
+    "syscall/js.valuePrepareString": (sp) => {
+      const bytes = encoder.encode(String(load(sp, 0)));
+      values.store(wordAt(sp, 1), bytes);
+      memory.writeInt64(wordAt(sp, 2), bytes.length);
+    },
+    // text in UTF-8, target (3)
+    "syscall/js.valueLoadString": (sp) => {
+      const bytes = load(sp, 0);
+      if (bytes instanceof Uint8Array) memory.readSlice(wordAt(sp, 1)).set(bytes);
+    },
+    // target (3), source, count, ok
+    "syscall/js.copyBytesToGo": (sp) => copyBytes(sp, load(sp, 3), memory.readSlice(wordAt(sp, 0))),
+    // target, source (3), count, ok
+    "syscall/js.copyBytesToJS": (sp) => copyBytes(sp, memory.readSlice(wordAt(sp, 1)), load(sp, 0)),
+  };
+}

@@ -1,0 +1,148 @@
+/**
+ * Walks a goroutine's stack from outside, with the table of functions and lines that Go's linker puts into
+ * every program (the "pclntab"; see https://go.dev/s/go12symtab and Go's package debug/gosym).
+ *
+ * The program runs no code for this, so a walk cannot change the run. Inlined calls have no frame of their
+ * own, which is why the build turns inlining off in the author's packages.
+ */
+import { type GoMemory, WORD_BYTES } from "./go-memory.ts";
+
+/** The table begins with one of these: the first in Go 1.18 and 1.19, the second since 1.20. */
+const MAGIC_NUMBERS = [0xffff_fff0, 0xffff_fff1];
+
+/** The word after the magic number: two bytes of padding, instructions of 1 byte, and pointers of 8. */
+const WASM_ARCHITECTURE = 0x0801_0000;
+
+/** Offsets in the table's header. All but the count hold the offset of a section. */
+const HEADER = { functionCount: 8, names: 32, units: 40, files: 48, values: 56, functions: 64 };
+
+/** Offsets in the record of a function. */
+const RECORD = { name: 4, frameSizes: 16, fileIndexes: 20, lines: 24, unit: 32 };
+
+/** An address in the code is the index of a function times this, plus the index of a block in it. */
+const BLOCKS_PER_FUNCTION = 2 ** 16;
+
+/** The bottom frame of every goroutine. */
+const GOROUTINE_EXIT = "runtime.goexit";
+
+/** Bounds the cost of a walk in a deep recursion. */
+const MAX_FRAMES = 128;
+
+export interface StackFrame {
+  /** With its import path, such as `main.(*server).broadcast`. */
+  readonly functionName: string;
+  /** As the compiler recorded it, such as `example.com/node/main.go`. */
+  readonly file: string;
+  readonly line: number;
+  readonly sizeBytes: number;
+}
+
+/** All instances of a program have the table at the same address, so they can share one of these. */
+export class SymbolTable {
+  readonly #header: number;
+  /** The address of each function's record, by the function's index. */
+  readonly #records = new Map<number, number>();
+  /** The same return address always yields the same object. Null ends a walk. */
+  readonly #frames = new Map<number, StackFrame | null>();
+
+  constructor(memory: GoMemory) {
+    this.#header = findHeader(memory);
+    if (this.#header < 0) return;
+    const functions = this.#findSection(memory, HEADER.functions);
+    const count = memory.readUint32(this.#header + HEADER.functionCount);
+    // The entries are offsets from the first function: in blocks up to Go 1.24, and in functions since.
+    const scale = memory.readUint32(functions + 8) >= BLOCKS_PER_FUNCTION ? BLOCKS_PER_FUNCTION : 1;
+    for (let entry = functions; entry < functions + 8 * count; entry += 8) {
+      this.#records.set(memory.readUint32(entry) / scale, functions + memory.readUint32(entry + 4));
+    }
+  }
+
+  /**
+   * Returns the frames of the running goroutine, innermost first. There are none if the table's format is
+   * unknown.
+   *
+   * @param stackPointer - points at a return address, as it does in an import
+   */
+  walkStack(memory: GoMemory, stackPointer: number): StackFrame[] {
+    const frames: StackFrame[] = [];
+    let address = stackPointer >>> 0;
+    while (frames.length < MAX_FRAMES) {
+      const frame = this.findFrame(memory, memory.readInt64(address));
+      if (frame === null) break;
+      frames.push(frame);
+      address += WORD_BYTES + frame.sizeBytes;
+    }
+    return frames;
+  }
+
+  /** Describes the call that returns to `returnAddress`. */
+  findFrame(memory: GoMemory, returnAddress: number): StackFrame | null {
+    let frame = this.#frames.get(returnAddress);
+    if (frame === undefined) {
+      frame = this.#decodeFrame(memory, returnAddress);
+      this.#frames.set(returnAddress, frame);
+    }
+    return frame;
+  }
+
+  #decodeFrame(memory: GoMemory, returnAddress: number): StackFrame | null {
+    const functionIndex = Math.floor(returnAddress / BLOCKS_PER_FUNCTION);
+    const record = this.#records.get(functionIndex);
+    if (record === undefined) return null;
+    const names = this.#findSection(memory, HEADER.names);
+    const functionName = memory.readCString(names + memory.readUint32(record + RECORD.name));
+    if (functionName === GOROUTINE_EXIT) return null;
+
+    // The call is in the block before the one to which it returns.
+    const block = (returnAddress % BLOCKS_PER_FUNCTION) - 1;
+    const values = this.#findSection(memory, HEADER.values);
+    const lookUp = (field: number): number =>
+      readValueTable(memory.bytes, values + memory.readUint32(record + field), block);
+
+    const fileIndex = memory.readUint32(record + RECORD.unit) + lookUp(RECORD.fileIndexes);
+    const fileOffset = memory.readUint32(this.#findSection(memory, HEADER.units) + 4 * fileIndex);
+    const file = memory.readCString(this.#findSection(memory, HEADER.files) + fileOffset);
+    return { functionName, file, line: lookUp(RECORD.lines), sizeBytes: lookUp(RECORD.frameSizes) };
+  }
+
+  #findSection(memory: GoMemory, field: number): number {
+    return this.#header + memory.readUint32(this.#header + field);
+  }
+}
+
+/** Returns the table's address, or -1. */
+function findHeader(memory: GoMemory): number {
+  for (let address = 0; address < memory.bytes.length; address += WORD_BYTES) {
+    const isHeader =
+      memory.readUint32(address + 4) === WASM_ARCHITECTURE &&
+      MAGIC_NUMBERS.includes(memory.readUint32(address));
+    if (isHeader) return address;
+  }
+  return -1;
+}
+
+/**
+ * Returns a table's value for a block. The table is a list of pairs of varints: the change of the value in
+ * zigzag encoding, starting from -1, and the number of blocks for which the new value holds.
+ */
+function readValueTable(bytes: Uint8Array, start: number, block: number): number {
+  let position = start;
+  const readVarint = (): number => {
+    let result = 0;
+    for (let shift = 0; ; shift += 7) {
+      const byte = bytes[position++] ?? 0;
+      result |= (byte & 0x7f) << shift;
+      if (byte < 0x80) return result;
+    }
+  };
+  let value = -1;
+  let blocksCovered = 0;
+  do {
+    const isFirstPair = position === start;
+    const zigzag = readVarint();
+    if (zigzag === 0 && !isFirstPair) break;
+    value += (zigzag >>> 1) ^ -(zigzag & 1);
+    blocksCovered += readVarint();
+  } while (blocksCovered <= block);
+  return value;
+}

@@ -1,0 +1,74 @@
+/**
+ * Keeps built programs by the hash of their inputs. Go caches compiled packages itself, but links every time.
+ *
+ * An entry appears atomically and never changes, so concurrent commands need no lock. The cache only saves
+ * time: if it cannot be read or written, the program is built again.
+ */
+import { randomUUID } from "node:crypto";
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
+
+/** Enough for about 50 builds. */
+const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
+
+/** Returns the folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
+export function findGoCacheFolder(): string {
+  const maelstromFolder = cacheFolder({ env: process.env, platform: process.platform, home: homeFolder() });
+  return join(dirname(maelstromFolder), "go");
+}
+
+export class BuildCache {
+  readonly #folder: string;
+  readonly #capacityBytes: number;
+
+  constructor(folder: string, capacityBytes: number = DEFAULT_CAPACITY_BYTES) {
+    this.#folder = folder;
+    this.#capacityBytes = capacityBytes;
+  }
+
+  read(key: string): Uint8Array | null {
+    const path = join(this.#folder, key);
+    try {
+      // Eviction goes by the time of the last use.
+      utimesSync(path, new Date(), new Date());
+      return readFileSync(path);
+    } catch {
+      return null;
+    }
+  }
+
+  write(key: string, content: Uint8Array): void {
+    try {
+      mkdirSync(this.#folder, { recursive: true });
+      const temporary = join(this.#folder, `${randomUUID()}.partial`);
+      writeFileSync(temporary, content);
+      renameSync(temporary, join(this.#folder, key));
+      this.#evictLeastRecentlyUsed();
+    } catch {
+      // The disk is full or read-only. A partial file is evicted like any other.
+    }
+  }
+
+  #evictLeastRecentlyUsed(): void {
+    const entries = readdirSync(this.#folder).flatMap((name) => {
+      const path = join(this.#folder, name);
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return stats?.isFile() ? [{ path, size: stats.size, usedAtMs: stats.mtimeMs }] : [];
+    });
+    let totalBytes = 0;
+    for (const { path, size } of entries.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
+      totalBytes += size;
+      if (totalBytes > this.#capacityBytes) rmSync(path, { force: true });
+    }
+  }
+}

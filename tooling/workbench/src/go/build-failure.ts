@@ -1,0 +1,98 @@
+/** Explains why a Go program cannot be built for virtual time. */
+import { readdirSync, readFileSync } from "node:fs";
+import { devNull } from "node:os";
+import { join, relative } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import type { GoPackage, GoProject } from "./project.ts";
+import { listPackageFiles } from "./target.ts";
+import { GO_DOWNLOAD_URL, GoCommandError, runGo } from "./toolchain.ts";
+
+const BIN_ADVICE = "Build it with go build, and pass the result to --bin.";
+
+const CGO_IMPORT = /^\s*(import\s+)?"C"\s*$/m;
+
+/** Signs that a build failed because of its target: calls to the system, or files for other systems only. */
+const SIGNS_OF_PORTABILITY = /syscall\.|x\/sys|unix\.|build constraints|missing function body/;
+
+const MAX_SUGGESTED_PROGRAMS = 12;
+
+/** @throws {InvalidValue} unless the folder has Go files */
+export function requireGoFiles(directory: string): void {
+  if (listPackageFiles(directory).length > 0) return;
+  throw new InvalidValue(`There are no Go files in this folder itself.${suggestPrograms(directory)}`);
+}
+
+/** @throws {InvalidValue} unless the package is `main`. Go would build any other into an archive. */
+export function requireMainPackage(project: GoProject, packages: readonly GoPackage[]): void {
+  const name = packages.find(({ DepOnly }) => !DepOnly)?.Name ?? "main";
+  if (name === "main") return;
+  const suggestion = suggestPrograms(project.invocation.directory);
+  throw new InvalidValue(`It is the Go package ${name}, but a program must be package main.${suggestion}`);
+}
+
+/** Names the folders with a program in them, at the depths of `echo` and of `cmd/echo`. */
+function suggestPrograms(directory: string): string {
+  const children = listSubfolders(directory);
+  const programs = [...children, ...children.flatMap(listSubfolders)].filter(hasMainPackage).sort();
+  if (programs.length === 0) return "";
+  const paths = programs.slice(0, MAX_SUGGESTED_PROGRAMS).map((folder) => relative(directory, folder));
+  return ` Pass one of its folders: ${paths.join(", ")}${programs.length > paths.length ? ", …" : ""}`;
+}
+
+function listSubfolders(directory: string): string[] {
+  return readdirSync(directory, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !/^([._]|vendor$|store$)/.test(entry.name))
+    .map(({ name }) => join(directory, name));
+}
+
+function hasMainPackage(folder: string): boolean {
+  return listPackageFiles(folder).some((name) =>
+    /^package main\b/m.test(readFileSync(join(folder, name), "utf8")),
+  );
+}
+
+/** @param output - what `go build` printed for the WebAssembly target */
+export async function explainBuildFailure(
+  project: GoProject,
+  packages: readonly GoPackage[],
+  output: string,
+): Promise<string> {
+  const skipsFiles = packages.some(({ IgnoredGoFiles = [] }) => IgnoredGoFiles.length > 0);
+  const cgoPackage = packages.find(
+    (goPackage) => usesCgo(goPackage) && output.includes(goPackage.ImportPath),
+  );
+  const cgoCause = cgoPackage ?? (/build constraints/.test(output) ? packages.find(usesCgo) : undefined);
+  if (cgoCause !== undefined) {
+    return `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go. ${BIN_ADVICE}\n${output}`;
+  }
+  if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
+    return `It compiles for this machine, but not for WebAssembly, which virtual time needs. ${BIN_ADVICE}\n${output}`;
+  }
+  return describeGoFailure(project, output);
+}
+
+/** Quotes Go's output, and points out if go.mod asks for a newer Go, which old releases hardly do. */
+export function describeGoFailure({ toolchain }: GoProject, output: string): string {
+  const failure = `It does not compile with ${toolchain.version}:\n${output}`;
+  const { GOMOD = "" } = toolchain.settings;
+  if (!GOMOD.endsWith("go.mod")) return failure;
+  const requiredMinor = Number(/^go\s+1\.(\d+)/m.exec(readFileSync(GOMOD, "utf8"))?.[1] ?? 0);
+  if (requiredMinor <= toolchain.minorVersion) return failure;
+  return `${failure}\nIts go.mod asks for Go 1.${requiredMinor}. Install that from ${GO_DOWNLOAD_URL}`;
+}
+
+/** With cgo turned off, Go lists the files that need it as ignored. */
+function usesCgo({ Dir = "", IgnoredGoFiles = [] }: GoPackage): boolean {
+  return IgnoredGoFiles.some((name) => CGO_IMPORT.test(readFileSync(join(Dir, name), "utf8")));
+}
+
+async function buildsNatively({ invocation, flags, patterns }: GoProject): Promise<boolean> {
+  const env = { ...invocation.env, GOOS: "", GOARCH: "" };
+  try {
+    await runGo(["build", "-o", devNull, ...flags, ...patterns], { ...invocation, env });
+    return true;
+  } catch (error) {
+    if (error instanceof GoCommandError) return false;
+    throw error;
+  }
+}

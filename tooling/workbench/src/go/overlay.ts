@@ -1,0 +1,19 @@
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+
+/** Files that `go build` reads instead of, or besides, those on disk: from an absolute path to its text. */
+export type Overlay = ReadonlyMap<string, string>;
+
+/** Writes an overlay into a new folder inside `parentFolder`, and returns the flag for `go`. */
+export function writeOverlay(overlay: Overlay, parentFolder: string): string {
+  const folder = mkdtempSync(join(parentFolder, "overlay-"));
+  const replacements: Record<string, string> = {};
+  for (const [index, [path, text]] of [...overlay].entries()) {
+    const replacement = join(folder, `${index}-${basename(path)}`);
+    writeFileSync(replacement, text);
+    replacements[path] = replacement;
+  }
+  const manifest = join(folder, "overlay.json");
+  writeFileSync(manifest, JSON.stringify({ Replace: replacements }));
+  return `-overlay=${manifest}`;
+}

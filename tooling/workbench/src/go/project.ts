@@ -1,0 +1,173 @@
+/** A Go program as `go` sees it when it compiles for WebAssembly: the toolchain, the flags and the packages. */
+import { copyFileSync, existsSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
+import { type GoTarget, listPackageFiles } from "./target.ts";
+import { findToolchain, type GoInvocation, type GoToolchain, runGo } from "./toolchain.ts";
+
+/** Every engine that we support has the two optional features, which Go otherwise emulates. */
+const WASM_TARGET = { GOOS: "js", GOARCH: "wasm", GOWASM: "satconv,signext", CGO_ENABLED: "0" };
+
+/** The import path of a package whose files are named on the command line. */
+export const COMMAND_LINE_PACKAGE = "command-line-arguments";
+
+export interface GoProject {
+  readonly toolchain: GoToolchain;
+  /** Where the standard library is for this build. Use this for overlays, not the toolchain's setting. */
+  readonly goroot: string;
+  /** Runs `go` in the program's folder, for the WebAssembly target. */
+  readonly invocation: GoInvocation;
+  /** For every `go build` and `go list`. With the environment, they keep Go from writing to the user's files. */
+  readonly flags: readonly string[];
+  /** The last arguments of `go build`: "." or the names of files. */
+  readonly patterns: readonly string[];
+  /** An empty folder that is deleted after the build. */
+  readonly scratchFolder: string;
+}
+
+/** The fields of `go list -json` that we use. Go omits the empty ones. */
+export interface GoPackage {
+  readonly ImportPath: string;
+  readonly Name?: string;
+  readonly Dir?: string;
+  readonly Standard?: boolean;
+  readonly DepOnly?: boolean;
+  readonly GoFiles?: readonly string[];
+  readonly IgnoredGoFiles?: readonly string[];
+  readonly SFiles?: readonly string[];
+  readonly HFiles?: readonly string[];
+  readonly EmbedFiles?: readonly string[];
+  readonly DefaultGODEBUG?: string;
+  readonly Module?: GoModule;
+}
+
+interface GoModule {
+  readonly Path: string;
+  readonly Version?: string;
+  readonly Main?: boolean;
+  readonly GoMod?: string;
+  readonly GoVersion?: string;
+}
+
+const PACKAGE_FIELDS: readonly (keyof GoPackage)[] = [
+  "ImportPath",
+  "Name",
+  "Dir",
+  "Standard",
+  "DepOnly",
+  "GoFiles",
+  "IgnoredGoFiles",
+  "SFiles",
+  "HFiles",
+  "EmbedFiles",
+  "DefaultGODEBUG",
+  "Module",
+];
+
+export async function openProject(target: GoTarget, scratchFolder: string): Promise<GoProject> {
+  const { directory } = target;
+  const env: NodeJS.ProcessEnv = { ...process.env, ...WASM_TARGET };
+  const toolchain = await findToolchain({ directory, env });
+  const { GOMOD = "", GOWORK = "", GOFLAGS = "", GOROOT = "", GOMODCACHE = "" } = toolchain.settings;
+  // Outside of a module, GOMOD is the null device.
+  const isInModule = GOMOD.endsWith("go.mod");
+
+  // These override GOFLAGS. Without paths and commit hashes, the same source gives the same binary anywhere.
+  const flags = ["-trimpath", "-buildvcs=false", "-race=false"];
+  if (GOWORK !== "" && GOWORK !== "off") {
+    env.GOWORK = await copyWorkspace(GOWORK, { directory, env }, scratchFolder);
+  } else if (isInModule && /-mod=mod\b/.test(GOFLAGS)) {
+    flags.push(`-modfile=${copyModuleFiles(GOMOD, scratchFolder)}`);
+  }
+
+  let goroot = GOROOT;
+  let command = "go";
+  if (GOMODCACHE !== "" && GOROOT.startsWith(GOMODCACHE + sep)) {
+    // Go keeps the toolchains that it downloads in the module cache, and refuses overlays for paths there.
+    goroot = join(scratchFolder, "goroot");
+    symlinkSync(GOROOT, goroot, "junction");
+    command = join(GOROOT, "bin", "go");
+    Object.assign(env, { GOROOT: goroot, GOTOOLCHAIN: "local" });
+  }
+
+  const patterns = target.files ?? (isInModule ? ["."] : listPackageFiles(directory));
+  return { toolchain, goroot, invocation: { directory, env, command }, flags, patterns, scratchFolder };
+}
+
+/** With `-mod=mod`, Go updates go.mod and go.sum. It gets copies to update. */
+function copyModuleFiles(goMod: string, scratchFolder: string): string {
+  copyFileSync(goMod, join(scratchFolder, "copy.mod"));
+  const goSum = join(dirname(goMod), "go.sum");
+  if (existsSync(goSum)) copyFileSync(goSum, join(scratchFolder, "copy.sum"));
+  return join(scratchFolder, "copy.mod");
+}
+
+/** The result of `go work edit -json`. */
+interface Workspace {
+  readonly Use: readonly { readonly DiskPath: string }[] | null;
+  readonly Replace: readonly { readonly Old: ModuleVersion; readonly New: ModuleVersion }[] | null;
+}
+
+interface ModuleVersion {
+  readonly Path: string;
+  readonly Version?: string;
+}
+
+/**
+ * Go adds checksums to go.work.sum even in its read-only mode. So it gets a copy of the workspace's files in
+ * which all paths are absolute. A vendored workspace needs no checksums, and must stay beside its folder.
+ */
+async function copyWorkspace(
+  goWork: string,
+  invocation: GoInvocation,
+  scratchFolder: string,
+): Promise<string> {
+  const root = dirname(goWork);
+  if (existsSync(join(root, "vendor", "modules.txt"))) return goWork;
+  const workspace: Workspace = JSON.parse(await runGo(["work", "edit", "-json", goWork], invocation));
+  const edits = (workspace.Use ?? []).flatMap(({ DiskPath }) => [
+    `-dropuse=${DiskPath}`,
+    `-use=${resolve(root, DiskPath)}`,
+  ]);
+  for (const { Old, New } of workspace.Replace ?? []) {
+    const replaced = Old.Version === undefined ? Old.Path : `${Old.Path}@${Old.Version}`;
+    if (New.Version === undefined) edits.push(`-replace=${replaced}=${resolve(root, New.Path)}`);
+  }
+  const copy = join(scratchFolder, "go.work");
+  writeFileSync(copy, await runGo(["work", "edit", "-print", ...edits, goWork], invocation));
+  if (existsSync(`${goWork}.sum`)) copyFileSync(`${goWork}.sum`, `${copy}.sum`);
+  return copy;
+}
+
+/** Lists the program's package and its dependencies, without the standard library, even if some have errors. */
+export async function listPackages(project: GoProject): Promise<GoPackage[]> {
+  const { flags, patterns, invocation } = project;
+  const args = ["list", "-e", "-deps", `-json=${PACKAGE_FIELDS.join(",")}`, ...flags, ...patterns];
+  const output = await runGo(args, invocation);
+  // The output is a sequence of indented objects.
+  const packages: GoPackage[] = JSON.parse(`[${output.replaceAll("\n}\n{", "},{")}]`);
+  return packages.filter((goPackage) => !goPackage.Standard);
+}
+
+/** A package is the author's if it is in their module or workspace. */
+export function isOwnPackage({ ImportPath, Module }: GoPackage): boolean {
+  return ImportPath === COMMAND_LINE_PACKAGE || Module?.Main === true;
+}
+
+/** Returns the absolute paths of the files that are compiled or embedded. */
+export function listInputFiles(goPackage: GoPackage): string[] {
+  const { Dir = "", GoFiles = [], SFiles = [], HFiles = [], EmbedFiles = [] } = goPackage;
+  return [...GoFiles, ...SFiles, ...HFiles, ...EmbedFiles].map((name) => join(Dir, name));
+}
+
+/** Maps the names that `-trimpath` gives to the author's files to their paths from the program's folder. */
+export function mapOwnFiles(project: GoProject, packages: readonly GoPackage[]): Map<string, string> {
+  const ownFiles = new Map<string, string>();
+  for (const { ImportPath, Dir = "", GoFiles = [] } of packages.filter(isOwnPackage)) {
+    const prefix = ImportPath === COMMAND_LINE_PACKAGE ? "." : ImportPath;
+    for (const name of GoFiles) {
+      const path = relative(project.invocation.directory, join(Dir, name));
+      ownFiles.set(`${prefix}/${name}`, path.replaceAll(sep, "/"));
+    }
+  }
+  return ownFiles;
+}

@@ -1,0 +1,58 @@
+/** Decides whether a path is a Go program, and what to pass to `go build` for it. */
+import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+
+const MAIN_FUNCTION = /^func\s+main\s*\(/m;
+
+/** The tag that keeps a file, usually a script, out of its folder's package. */
+const IGNORE_CONSTRAINT = /^\/\/go:build\s+ignore\s*$/m;
+
+/** Files for one system. Go skips them in a package, but not when they are named on its command line. */
+const FOR_ANOTHER_SYSTEM = /_(linux|darwin|windows|freebsd|amd64|arm64)\.go$/;
+
+export interface GoTarget {
+  /** The program's folder, without symbolic links, where `go` runs. */
+  readonly directory: string;
+  /** The names of the program's files. Null if it is the whole package in the folder. */
+  readonly files: readonly string[] | null;
+}
+
+/** A folder that also has a package.json is Go only if it has Go files itself. */
+export function isGoProgram(path: string): boolean {
+  if (!statSync(path).isDirectory()) return path.endsWith(".go") || basename(path) === "go.mod";
+  const names = readdirSync(path);
+  if (names.some(isSourceFile)) return true;
+  return !names.includes("package.json") && (names.includes("go.mod") || names.includes("go.work"));
+}
+
+/**
+ * A file stands for its whole program, which is usually its package. Some authors keep one program per file in
+ * a single folder, and there it stands for itself and the files without a `main` function.
+ */
+export function resolveTarget(path: string): GoTarget {
+  const isFolder = statSync(path).isDirectory();
+  const directory = realpathSync(isFolder ? path : dirname(path));
+  if (isFolder || !path.endsWith(".go")) return { directory, files: null };
+
+  const file = basename(path);
+  if (!isSourceFile(file)) throw new InvalidValue(`go build skips ${file}. Pass the program's folder.`);
+  const read = (name: string): string => readFileSync(join(directory, name), "utf8");
+  if (IGNORE_CONSTRAINT.test(read(file))) return { directory, files: [file] };
+
+  const siblings = listPackageFiles(directory).filter((name) => name !== file);
+  const helpers = siblings.filter((name) => !MAIN_FUNCTION.test(read(name)));
+  const isOneOfSeveral = MAIN_FUNCTION.test(read(file)) && helpers.length < siblings.length;
+  return { directory, files: isOneOfSeveral ? [file, ...helpers] : null };
+}
+
+/** Approximates Go's choice of files, for the cases in which they must be named. */
+export function listPackageFiles(directory: string): string[] {
+  const isIncluded = (name: string): boolean =>
+    !FOR_ANOTHER_SYSTEM.test(name) && !IGNORE_CONSTRAINT.test(readFileSync(join(directory, name), "utf8"));
+  return readdirSync(directory).filter(isSourceFile).filter(isIncluded).sort();
+}
+
+function isSourceFile(name: string): boolean {
+  return name.endsWith(".go") && !name.endsWith("_test.go") && !/^[._]/.test(name);
+}

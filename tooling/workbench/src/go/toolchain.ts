@@ -1,0 +1,72 @@
+/** Finds and runs the user's `go` command. */
+import { execFile } from "node:child_process";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+
+/** The oldest supported release is 1.19. */
+export const MIN_GO_MINOR_VERSION = 19;
+
+export const GO_DOWNLOAD_URL = "https://go.dev/dl/";
+
+const MAX_OUTPUT_BYTES = 256 * 2 ** 20;
+
+export interface GoInvocation {
+  readonly directory: string;
+  readonly env: NodeJS.ProcessEnv;
+  /** The executable. By default it is `go`, on the PATH. */
+  readonly command?: string;
+}
+
+/** The command ran and failed. The message is its output. */
+export class GoCommandError extends Error {
+  override readonly name: string = "GoCommandError";
+}
+
+/**
+ * Returns the command's stdout.
+ *
+ * @throws {GoCommandError} if the command fails
+ * @throws {InvalidValue} if Go is not installed
+ */
+export function runGo(args: readonly string[], invocation: GoInvocation): Promise<string> {
+  const { directory, env, command = "go" } = invocation;
+  // Go takes its working directory from PWD if that is the same folder, so PWD decides how paths are spelled.
+  const options = { cwd: directory, env: { ...env, PWD: directory }, maxBuffer: MAX_OUTPUT_BYTES };
+  return new Promise((resolve, reject) => {
+    execFile(command, args, options, (error, stdout, stderr) => {
+      if (error === null) resolve(stdout);
+      else if (error.code === "ENOENT") reject(createMissingGoError());
+      else reject(new GoCommandError(stderr.trim() || error.message));
+    });
+  });
+}
+
+function createMissingGoError(): InvalidValue {
+  return new InvalidValue(
+    `It is a Go program, but there is no go command on the PATH. Install Go 1.${MIN_GO_MINOR_VERSION} or ` +
+      `newer from ${GO_DOWNLOAD_URL}, or pass a compiled program to --bin.`,
+  );
+}
+
+/** The toolchain that `go` selects in a folder, and its settings there. */
+export interface GoToolchain {
+  /** Such as `go1.22.3`. */
+  readonly version: string;
+  readonly minorVersion: number;
+  /** The result of `go env`. */
+  readonly settings: Readonly<Record<string, string | undefined>>;
+}
+
+/** @throws {InvalidValue} if Go is missing or too old */
+export async function findToolchain(invocation: GoInvocation): Promise<GoToolchain> {
+  const settings: Record<string, string> = JSON.parse(await runGo(["env", "-json"], invocation));
+  // Releases before 1.16 have no GOVERSION.
+  const version = settings.GOVERSION ?? "older than go1.16";
+  const minorVersion = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
+  if (minorVersion < MIN_GO_MINOR_VERSION) {
+    throw new InvalidValue(
+      `Virtual time needs Go 1.${MIN_GO_MINOR_VERSION} or newer, but yours is ${version}. Install a newer ` +
+        `one from ${GO_DOWNLOAD_URL}, or build the program with go build and pass it to --bin.`,
+    );
+  }
+  return { version, minorVersion, settings };
+}
