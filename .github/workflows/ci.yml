@@ -62,6 +62,22 @@ jobs:
           include-hidden-files: true
           retention-days: 1
 
+  browsers:
+    name: The playground in Chromium, Firefox and WebKit
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - name: WebKit; the runner has the other two
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq webkit2gtk-driver xvfb xauth
+      - run: npx -y pnpm@12 run test:browsers
+
   workflows:
     name: Workflows and shell
     runs-on: ubuntu-latest

@@ -7,10 +7,17 @@ import { type Browser, chromium } from "playwright-core";
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"];
 const MACOS_CHROME = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 
-function findChromium({ GLOMERS_CHROMIUM, PATH = "" }: NodeJS.ProcessEnv): string | undefined {
+/** Returns the path of the first program on the PATH that has one of `names`. */
+export function findOnPath(names: readonly string[]): string | undefined {
+  const folders = (process.env.PATH ?? "").split(delimiter);
+  return folders
+    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .find((path) => existsSync(path));
+}
+
+function findChromium({ GLOMERS_CHROMIUM }: NodeJS.ProcessEnv): string | undefined {
   if (GLOMERS_CHROMIUM !== undefined && GLOMERS_CHROMIUM !== "") return GLOMERS_CHROMIUM;
-  const onPath = PATH.split(delimiter).flatMap((folder) => NAMES.map((name) => join(folder, name)));
-  return [...onPath, MACOS_CHROME].find((path) => existsSync(path));
+  return findOnPath(NAMES) ?? (existsSync(MACOS_CHROME) ? MACOS_CHROME : undefined);
 }
 
 const executablePath: string | undefined = findChromium(process.env);

@@ -64,9 +64,8 @@ browserTest("the page recovers from a storm, an unhandled rejection and a mispla
   await page.goto(`${PAGE_URL}${await createLinkWith('Promise.reject(new Error("lost"));')}`);
   await findNote("rejected promise").waitFor();
   expect(await markedLine.textContent()).toContain("Promise.reject");
-  // The exception for this syntax error has no line.
   await page.goto(`${PAGE_URL}${await createLinkWith("await null;")}`);
-  await findNote("await is only valid").waitFor();
+  await findNote("works only in a function").waitFor();
   expect(await markedLine.textContent()).toContain("await null;");
   await page.getByRole("button", { name: "Show a solution" }).click();
   await waitForStatus(page, /valid|Solved/);

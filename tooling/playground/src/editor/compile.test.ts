@@ -64,3 +64,22 @@ test.each([
   ['import type { A } from "b";', true],
   ["const a = (;", false],
 ])("%j uses type syntax: %s", (source, expected) => expect(usesTypeSyntax(source)).toBe(expected));
+
+test.each([
+  "function f() {\n await a;\n}",
+  "async function f() {\n list.map((a) => await a);\n}",
+  "const handlers = { add() {\n await a;\n} };",
+  "class A { add() {\n await a;\n} }",
+  "const a = 1;\nawait a;",
+])("the misplaced await in %j is an error with its line", (source) => {
+  expect(compile(source)).toEqual({ ok: false, error: expect.stringContaining("`async`"), line: 2 });
+});
+
+test.each([
+  "export async function f() { await a; }",
+  "const f = async function* () { await a; };",
+  "const f = async (a: number): Promise<void> => { if (a) await a; };",
+  "const f = async a => await a;",
+  "const handlers = { async add() { return { sum: await a }; } };",
+  "class A { private static async add() { await a; } }",
+])("the await in %j is accepted", (source) => expect(compile(source).ok).toBe(true));

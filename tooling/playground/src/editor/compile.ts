@@ -12,9 +12,10 @@
  *
  * `$at` wraps a call's last argument, so it runs after any nested call and immediately before the call itself.
  */
-import type { SyntaxNode } from "@lezer/common";
+import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
+import { findMisplacedAwait, MISPLACED_AWAIT_ERROR } from "./misplaced-await.ts";
 
 const typescriptParser = parser.configure({ dialect: "ts" });
 
@@ -27,8 +28,11 @@ const SUCRASE_ERROR = /^(?:Error transforming [^:]*: )?(.*) \((\d+):\d+\)$/;
 
 export function compile(source: string): CompileResult {
   try {
-    const { code } = transform(instrument(source), { transforms: ["typescript", "imports"] });
-    return { ok: true, code };
+    const tree = typescriptParser.parse(source);
+    const { code } = transform(instrument(source, tree), { transforms: ["typescript", "imports"] });
+    const misplacedAwait = findMisplacedAwait(tree);
+    if (misplacedAwait === null) return { ok: true, code };
+    return { ok: false, error: MISPLACED_AWAIT_ERROR, line: getLine(misplacedAwait, source) };
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     const [, description = message, line = "1"] = SUCRASE_ERROR.exec(message) ?? [];
@@ -46,7 +50,7 @@ export function usesTypeSyntax(source: string): boolean {
   }
 }
 
-function instrument(source: string): string {
+function instrument(source: string, tree: Tree): string {
   let output = "";
   let copiedUpTo = 0;
   // The tree is walked in source order, so the offsets never decrease.
@@ -55,7 +59,7 @@ function instrument(source: string): string {
     output += source.slice(copiedUpTo, offset) + text;
     copiedUpTo = offset;
   };
-  typescriptParser.parse(source).iterate({
+  tree.iterate({
     enter: ({ node }) => insert(node.from, getPrefix(node, source)),
     leave: ({ node }) => insert(node.to, getSuffix(node, source)),
   });

@@ -1,28 +1,11 @@
 /** Every step must begin with the mistake that its lesson is about. `grading.test.ts` tests the solutions. */
 import { expect, test } from "vitest";
+import { STARTER_FAILURES } from "../../test/expected-failures.ts";
 import { editSolution, runStep } from "../../test/run-in-node.ts";
 import type { RunResponse } from "../worker/messages.ts";
 import { describeFailure, explainViolatedLimit } from "./grading.ts";
 import { getStarterCode } from "./sources.ts";
 import { STEPS } from "./steps.ts";
-
-/** The explanation of each step's starter code. */
-const STARTER_FAILURES: Readonly<Record<string, RegExp>> = {
-  "1": /echoed .* as "hello"/,
-  "2": /gave out the same id/,
-  "3a": /never showed the number \d+, although it was acknowledged/,
-  "3b": /never heard of \d+/,
-  "3c": /never heard of \d+/,
-  "3d": /messages per operation; the limit is 30\. 80 of the 178 operations added a value/,
-  "3e": /messages per operation; the limit is 20.* Each message carried one value/,
-  "4": /but the adds sum to/,
-  "5a": /offset/,
-  "5b": /offset/,
-  "5c": /messages per operation; (the limit is|you need less than) the [\d.]+ of step 5b/,
-  "6a": /has no value/,
-  "6b": /failed, though every one must succeed/,
-  "6c": /half a transaction/,
-};
 
 /** Returns why a run fails, with the cause of a violated limit, or null if it passes. */
 function explainFailure(response: RunResponse): string | null {

@@ -1,0 +1,3 @@
+import { describeLessons } from "./lessons.ts";
+
+describeLessons("Chromium");

@@ -1,0 +1,150 @@
+/** What a learner must see in every browser: each step's verdicts, and the message and line of usual slips. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { getStep, STEPS } from "../../src/lessons/steps.ts";
+import { encodeLink } from "../../src/workspace/share-link.ts";
+import { createWorkspace } from "../../src/workspace/workspace.ts";
+import { STARTER_FAILURES, WRONG_SOLUTIONS } from "../expected-failures.ts";
+import { type PageServer, servePage } from "../page.ts";
+import { type Edit, editSolution, editStarter } from "../run-in-node.ts";
+import { ENGINES, type Tab } from "./tab.ts";
+
+interface Slip {
+  readonly slip: string;
+  readonly step: string;
+  /** Applied to the step's solution. */
+  readonly edit: Edit;
+  readonly message: string;
+  /** A part of the line that must be marked. */
+  readonly line: string;
+}
+
+const SLIPS: readonly Slip[] = [
+  {
+    slip: "a missing import",
+    step: "4",
+    edit: [/import \{ seqKv \}.*/, ""],
+    message: 'seqKv is not defined: import it from "@gossip-glomers/kv-client"',
+    line: "seqKv(node)",
+  },
+  {
+    slip: "a misspelt variable",
+    step: "3c",
+    edit: ["seen.add(message)", "seen.add(mesage)"],
+    message: "mesage is not defined",
+    line: "mesage",
+  },
+  {
+    slip: "a misspelt method",
+    step: "3a",
+    edit: ["seen.add(", "seen.push("],
+    message: "seen.push is not a function",
+    line: "seen.push",
+  },
+  {
+    slip: "an await outside an async function",
+    step: "4",
+    edit: ["async add(", "add("],
+    message: "`await` works only in a function that is marked `async`",
+    line: "await store.update",
+  },
+  {
+    slip: "a name that is declared twice",
+    step: "3a",
+    edit: ["seen.add(", "const message = 1;\nseen.add("],
+    message: "message",
+    line: "const message",
+  },
+  {
+    slip: "a list as the destination",
+    step: "3b",
+    edit: ["send(other", "send(neighbours"],
+    message: "The destination must be one name",
+    line: "send(neighbours",
+  },
+  {
+    slip: "an endless loop",
+    step: "2",
+    edit: ["return {", "while (count > 0) count++;\nreturn {"],
+    message: "This loop does not seem to end",
+    line: "while",
+  },
+  {
+    slip: "a rejected promise that nothing catches",
+    step: "1",
+    edit: ["return {", 'Promise.reject(new Error("lost"));\nreturn {'],
+    message: "Unhandled rejected promise: lost",
+    line: "Promise.reject",
+  },
+  {
+    slip: "an rpc whose timeout nothing catches",
+    step: "3c",
+    edit: [
+      /try \{[\s\S]*?tell\(other, message\);\s*\}/,
+      "await node.rpc(other, broadcast.broadcast, { message });",
+    ],
+    message: "nothing caught the error",
+    line: "node.rpc(",
+  },
+];
+
+/** The timeout only catches hangs: grading makes two official runs, on a machine that may be busy. */
+const POLLING = { timeout: 170_000, interval: 100 };
+
+/** "Valid" alone is not final, because grading follows it. */
+const FINAL_VERDICT = /Solved|Not good enough|Invalid|Stopped|Valid, but|Unknown/;
+
+export function describeLessons(name: keyof typeof ENGINES): void {
+  const engine = ENGINES[name];
+  // In CI, a missing browser is a failure.
+  const isSkipped = !engine.isInstalled && process.env.CI === undefined;
+  if (isSkipped) process.emitWarning(`The tests in ${name} are skipped: apt-get install ${engine.packages}`);
+
+  describe.skipIf(isSkipped)(`in ${name}`, () => {
+    let server: PageServer;
+    let tab: Tab;
+    beforeAll(async () => {
+      server = await servePage();
+      tab = await engine.openTab();
+    });
+    afterAll(async () => {
+      server.close();
+      await tab?.close();
+    });
+
+    const readText = (selector: string): Promise<string> =>
+      tab.evaluate(
+        `[...document.querySelectorAll(${JSON.stringify(selector)})].map((e) => e.textContent).join(" ")`,
+      );
+
+    /** Opens code through a link, and returns what the page says when it has run and graded it. */
+    async function judge(stepId: string, code: string): Promise<string> {
+      // Navigating to another fragment would not reload the page.
+      await tab.goto(`${server.baseUrl}blank`);
+      await tab.evaluate("localStorage.clear()");
+      await tab.goto(`${server.baseUrl}${await encodeLink({ ...createWorkspace(getStep(stepId)), code })}`);
+      await expect.poll(() => readText(".grade b, .explanation .verdict"), POLLING).toMatch(FINAL_VERDICT);
+      return readText(".grade, .explanation h1, .explanation .because");
+    }
+
+    test.each(STEPS)("step $id begins with its mistake", async ({ id }) => {
+      // The comment makes the browser run the code, instead of showing the precomputed result.
+      expect(await judge(id, `${editStarter(id)}// Edited\n`)).toMatch(STARTER_FAILURES[id] ?? /^$/);
+    });
+
+    test.each(STEPS)("step $id accepts its solution", async ({ id }) => {
+      expect(await judge(id, editSolution(id))).toContain("Solved.");
+    });
+
+    test.each(WRONG_SOLUTIONS)(
+      "step $step rejects a node that $mistake",
+      async ({ step, edits, failure }) => {
+        expect(await judge(step, editSolution(step, ...edits))).toMatch(failure);
+      },
+    );
+
+    test.each(SLIPS)("$slip gets its message and line", async ({ step, edit, message, line }) => {
+      expect(await judge(step, editSolution(step, edit))).toContain(message);
+      await expect.poll(() => readText(".cm-line.has-note"), { timeout: 20_000 }).toContain(line);
+    });
+  });
+}
