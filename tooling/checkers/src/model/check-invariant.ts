@@ -1,4 +1,5 @@
 /** Runs a user's invariant, and resolves the operations that its violations name. */
+import { type DescribedCall, describeCall } from "./describe-call.ts";
 import type { AnyOperation, Specification } from "./model.ts";
 import { guard, ModelError } from "./model-error.ts";
 import { parseCall } from "./partitions.ts";
@@ -9,7 +10,7 @@ import { isPlainObject } from "./values.ts";
 export interface ViolatedInvariant {
   /** The invariant's own words. */
   readonly message: string;
-  readonly calls: readonly RecordedCall[];
+  readonly calls: readonly DescribedCall[];
 }
 
 /** @throws {ModelError} */
@@ -19,10 +20,11 @@ export function checkInvariant(
 ): readonly ViolatedInvariant[] {
   const { model } = specification;
   if (specification.invariant === undefined) return [];
-  const history = calls.map((call) =>
+  const operations = calls.map((call) =>
     model?.parse ? Object.freeze({ ...call.recorded, ...parseCall(call, model) }) : call.recorded,
   );
-  const returned: unknown = guard("invariant", null, () => specification.invariant?.(history));
+  // The invariant gets a copy, which it may sort.
+  const returned: unknown = guard("invariant", null, () => specification.invariant?.([...operations]));
   if (!isIterable(returned)) {
     throw new ModelError(
       "invariant",
@@ -31,8 +33,16 @@ export function checkInvariant(
     );
   }
   const violations = guard("invariant", null, () => [...returned]);
-  const byInvocation = new Map<unknown, RecordedCall>(calls.map((call) => [call.recorded.invokedAt, call]));
-  return violations.map((violation) => resolveViolation(violation, byInvocation));
+  const positions = new Map<unknown, number>(
+    calls.map((call, position) => [call.recorded.invokedAt, position]),
+  );
+  function describe(invokedAt: unknown): DescribedCall | undefined {
+    const position = positions.get(invokedAt) ?? -1;
+    const call = calls[position];
+    const op = operations[position];
+    return call && op && describeCall(call, op);
+  }
+  return violations.map((violation) => resolveViolation(violation, describe));
 }
 
 function isIterable(value: unknown): value is Iterable<unknown> {
@@ -41,7 +51,7 @@ function isIterable(value: unknown): value is Iterable<unknown> {
 
 function resolveViolation(
   violation: unknown,
-  byInvocation: ReadonlyMap<unknown, RecordedCall>,
+  describe: (invokedAt: unknown) => DescribedCall | undefined,
 ): ViolatedInvariant {
   if (
     !isPlainObject(violation) ||
@@ -52,7 +62,7 @@ function resolveViolation(
     throw new ModelError("invariant", problem, null);
   }
   const calls = violation.operations.map((operation: unknown) => {
-    const call = isPlainObject(operation) ? byInvocation.get(operation.invokedAt) : undefined;
+    const call = isPlainObject(operation) ? describe(operation.invokedAt) : undefined;
     if (call !== undefined) return call;
     const problem = `named ${describeValue(operation)}, which is not an operation of the history`;
     throw new ModelError("invariant", problem, null);

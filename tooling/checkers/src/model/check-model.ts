@@ -4,18 +4,22 @@
  * One invalid key decides the verdict, and it may be much cheaper to refute than the others are to search. So
  * the keys take turns, and the check ends with the round in which a key is refuted.
  */
-import { SearchRunner } from "../linearizability/search-runner.ts";
+import { lazily } from "../lazily.ts";
+import { SearchRunner, type SearchStatus } from "../linearizability/search-runner.ts";
 import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
+import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
+import type { DescribedCall } from "./describe-call.ts";
 import type { AnyModel, ModelEntry, Partition } from "./partitions.ts";
 import { ModelSearch } from "./search.ts";
 import { StateMachine } from "./state-machine.ts";
+import { findWitness } from "./witness.ts";
 
 /** The default budget of a key is this many steps, plus `DEFAULT_STEPS_PER_OP` for each operation. */
 const DEFAULT_STEPS = 3_000_000;
 const DEFAULT_STEPS_PER_OP = 50;
 
-const STEPS_PER_TURN = 2000;
+const STEPS_PER_TURN = 500;
 
 /** Paused searches hold memory. When they have this many steps together, keys no longer take turns. */
 const MAX_PAUSED_STEPS = 1_000_000;
@@ -26,12 +30,20 @@ export interface ModelOptions {
   readonly monitor?: SearchMonitor;
 }
 
-export interface PartitionResult extends Partition {
+export interface KeyResult extends Pick<Partition, "key"> {
   /** Unknown if the budget ran out, or if another key was refuted first. */
   readonly valid: Validity;
-  /** The first operation that no order explains, or if unknown, that the search did not get past. */
-  readonly blocked: ModelEntry | null;
   readonly steps: number;
+  /** Where the search ended. Null if the key is valid, or if its search was left for another key's verdict. */
+  readonly deadEnd: DeadEnd | null;
+  /** Searches for the operations that contradict each other. Null unless the key is invalid. */
+  readonly witness: (() => DescribedWitness) | null;
+}
+
+/** See `ModelWitness`. */
+export interface DescribedWitness {
+  readonly calls: readonly DescribedCall[];
+  readonly assumedCount: number;
 }
 
 interface Task {
@@ -45,8 +57,8 @@ export function checkPartitions(
   partitions: readonly Partition[],
   model: AnyModel,
   options: ModelOptions,
-): readonly PartitionResult[] {
-  const results = new Map<Partition, PartitionResult>();
+): readonly KeyResult[] {
+  const results = new Map<Partition, KeyResult>();
   const paused = new Map<Partition, Task>();
   let pausedSteps = 0;
   let isRefuted = false;
@@ -58,9 +70,8 @@ export function checkPartitions(
       pausedSteps -= runner.steps;
       const mayPause = pausedSteps < MAX_PAUSED_STEPS || isRefuted;
       const status = runner.run(search, mayPause ? STEPS_PER_TURN : Number.POSITIVE_INFINITY);
-      const valid = status === "paused" ? "unknown" : status === "reached-goal";
-      results.set(partition, { ...partition, valid, blocked: search.blocked, steps: runner.steps });
-      if (valid === false) isRefuted = true;
+      results.set(partition, summarize(task, status, model));
+      if (status === "exhausted") isRefuted = true;
       if (status === "paused" && !runner.isStopped && !isRefuted) {
         paused.set(partition, task);
         pausedSteps += runner.steps;
@@ -78,4 +89,28 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
   const { configurations = DEFAULT_STEPS + DEFAULT_STEPS_PER_OP * entries.length, monitor } = options;
   const search = new ModelSearch(new StateMachine(model), entries);
   return { partition, search, runner: new SearchRunner({ configurations, ...monitor }) };
+}
+
+function summarize({ partition, search, runner }: Task, status: SearchStatus, model: AnyModel): KeyResult {
+  const { key, entries } = partition;
+  const { blocked } = search;
+  const { steps } = runner;
+  if (status === "reached-goal" || blocked === null)
+    return { key, valid: true, steps, deadEnd: null, witness: null };
+  const hasEnded = status === "exhausted" || runner.isStopped;
+  const deadEnd = hasEnded ? describeDeadEnd(model, entries, search) : null;
+  if (status === "paused") return { key, valid: "unknown", steps, deadEnd, witness: null };
+  return { key, valid: false, steps, deadEnd, witness: deferWitness(model, entries, blocked) };
+}
+
+/** This is a function of its own so that the closure does not keep the search's memory alive. */
+function deferWitness(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  blocked: ModelEntry,
+): () => DescribedWitness {
+  return lazily(() => {
+    const witness = findWitness(model, entries, blocked);
+    return { calls: witness.entries.map(describeEntry), assumedCount: witness.assumedCount };
+  });
 }

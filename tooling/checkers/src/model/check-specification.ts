@@ -1,13 +1,14 @@
 /** The checker of a workload that is specified by a model, an invariant, or both. */
-import type { DatumRecord } from "@gossip-glomers/history";
+import type { Datum, DatumRecord } from "@gossip-glomers/history";
 import { operationRecord } from "../datum/operation-record.ts";
+import type { Call } from "../run/calls.ts";
 import type { Run } from "../run/run.ts";
 import { mergeValidity, type Verdict } from "../verdict.ts";
 import { checkInvariant, type ViolatedInvariant } from "./check-invariant.ts";
-import { checkPartitions, type ModelOptions, type PartitionResult } from "./check-model.ts";
+import { checkPartitions, type KeyResult, type ModelOptions } from "./check-model.ts";
 import type { AnyOperation, Specification } from "./model.ts";
 import { partitionCalls } from "./partitions.ts";
-import { type RecordedCall, recordCalls } from "./recorded-operations.ts";
+import { recordCalls } from "./recorded-operations.ts";
 
 /** results.edn lists this many violations of the invariant, and counts all. */
 const MAX_LISTED_VIOLATIONS = 10;
@@ -15,7 +16,7 @@ const MAX_LISTED_VIOLATIONS = 10;
 export interface SpecificationAnalysis {
   readonly kind: "specification";
   /** The result for each of the model's keys. Empty if there is no model. */
-  readonly partitions: readonly PartitionResult[];
+  readonly keys: readonly KeyResult[];
   readonly violations: readonly ViolatedInvariant[];
 }
 
@@ -31,26 +32,26 @@ export function checkSpecification(
   const { model, invariant } = specification;
   const calls = recordCalls(run.history);
   const violations = checkInvariant(calls, specification);
-  const partitions = model ? checkPartitions(partitionCalls(calls, model), model, options) : [];
+  const keys = model ? checkPartitions(partitionCalls(calls, model), model, options) : [];
   return {
-    valid: mergeValidity([violations.length === 0, ...partitions.map(({ valid }) => valid)]),
+    valid: mergeValidity([violations.length === 0, ...keys.map(({ valid }) => valid)]),
     result: {
-      linearizable: model && modelRecord(partitions),
+      linearizable: model && modelRecord(keys),
       invariant: invariant && invariantRecord(violations),
     },
-    analysis: { kind: "specification", partitions, violations },
+    analysis: { kind: "specification", keys, violations },
   };
 }
 
-function modelRecord(partitions: readonly PartitionResult[]): DatumRecord {
-  const toRecord = ({ key, blocked }: PartitionResult): DatumRecord => ({
+function modelRecord(keys: readonly KeyResult[]): DatumRecord {
+  const toRecord = ({ key, deadEnd }: KeyResult): DatumRecord => ({
     key: key ?? undefined,
-    op: blocked && callRecord(blocked.call),
+    op: deadEnd === null ? undefined : callRecord(deadEnd.blocked),
   });
   return {
-    "key-count": partitions.length,
-    failures: partitions.filter(({ valid }) => valid === false).map(toRecord),
-    undecided: partitions.filter(({ valid }) => valid === "unknown").map(toRecord),
+    "key-count": keys.length,
+    failures: keys.filter(({ valid }) => valid === false).map(toRecord),
+    undecided: keys.filter(({ valid }) => valid === "unknown").map(toRecord),
   };
 }
 
@@ -62,6 +63,6 @@ function invariantRecord(violations: readonly ViolatedInvariant[]): DatumRecord 
   };
 }
 
-function callRecord({ invocation, completion }: RecordedCall): ReturnType<typeof operationRecord> {
+function callRecord({ invocation, completion }: Call): Datum {
   return operationRecord(completion ?? invocation);
 }

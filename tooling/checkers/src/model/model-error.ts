@@ -2,7 +2,15 @@ import type { Operation } from "@gossip-glomers/history";
 
 /** The part of a specification that made a mistake. */
 export type SpecificationPart =
-  "initial" | "step" | "key" | "isReadOnly" | "fingerprint" | "describeState" | "parse" | "invariant";
+  | "initial"
+  | "step"
+  | "key"
+  | "isReadOnly"
+  | "leadsTo"
+  | "fingerprint"
+  | "describeState"
+  | "parse"
+  | "invariant";
 
 /**
  * A model or an invariant is at fault, so the history has no verdict. If the user's code threw, `cause` is what

@@ -10,6 +10,9 @@
  * 2. Equal indeterminate operations are used in the order of their invocations. They can swap.
  * 3. A configuration is skipped if a visited one differs only in having more indeterminate operations left.
  *
+ * A model's `leadsTo` allows a fourth: states that no read can observe are equal. Otherwise k concurrent appends
+ * have k! results.
+ *
  * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
  */
 import { getOrAdd, groupBy } from "../get-or-add.ts";
@@ -36,6 +39,8 @@ const OPS_PER_STEP = 8;
 /** The search keeps this many of the furthest configurations, each with a different state. */
 const MAX_FURTHEST_STATES = 100;
 
+const UNOBSERVABLE = -1;
+
 /** A sequence of linearized operations, newest first. Paths with a common prefix share a tail. */
 export interface Path {
   readonly entry: ModelEntry;
@@ -52,6 +57,8 @@ export interface Path {
  */
 export interface Configuration {
   readonly state: InternedState;
+  /** Identifies the state in the cache: its id, or `UNOBSERVABLE`. */
+  readonly stateKey: number;
   readonly invoked: number;
   /** The invoked operations that must still be linearized, in the order of their completions. */
   readonly pending: readonly ModelEntry[];
@@ -73,8 +80,8 @@ interface Branch {
 export class ModelSearch implements ResumableSearch {
   /** For each state, the longest configuration among those with the latest deadline so far. */
   readonly furthest: Map<InternedState, Configuration> = new Map();
-  /** Whether there were more such states than `furthest` holds. */
-  hasMoreStates = false;
+  #hasDroppedStates = false;
+  #hasMergedStates = false;
   #furthestDeadline = Number.NEGATIVE_INFINITY;
   #ownSteps = 0;
 
@@ -113,6 +120,11 @@ export class ModelSearch implements ResumableSearch {
 
   get steps(): number {
     return this.#ownSteps + this.#machine.steps;
+  }
+
+  /** Whether states other than those in `furthest` may be possible at that deadline. */
+  get hasMoreStates(): boolean {
+    return this.#hasDroppedStates || this.#hasMergedStates;
   }
 
   /** The operation that the search has not been able to linearize in time. */
@@ -199,8 +211,13 @@ export class ModelSearch implements ResumableSearch {
     }
     this.#ownSteps += Math.floor((pending.length + invoked - invokedBefore) / OPS_PER_STEP);
 
-    const configuration = { state, invoked, pending, usage, path, nextInCache: undefined };
-    if (!this.#addToCache(configuration)) return;
+    const stateKey = this.#isObservable(state, invoked, pending) ? state.id : UNOBSERVABLE;
+    const configuration = { state, stateKey, invoked, pending, usage, path, nextInCache: undefined };
+    if (!this.#addToCache(configuration)) {
+      // The cached configuration stands for this one, but may have another state.
+      if (stateKey === UNOBSERVABLE) this.#hasMergedStates = true;
+      return;
+    }
     this.#recordProgress(configuration);
     if (pending.length === 0) return;
     const priority = countLinearized(configuration) - INDETERMINATE_PENALTY * (usage?.length ?? 0);
@@ -218,6 +235,19 @@ export class ModelSearch implements ResumableSearch {
     return entry.isReadOnly && this.#machine.successors(state, entry).length > 0;
   }
 
+  /** Whether the state leads to any of the reads that could be linearized next. */
+  #isObservable(state: InternedState, invoked: number, pending: readonly ModelEntry[]): boolean {
+    if (!this.#machine.hasLookahead) return true;
+    let until = Number.POSITIVE_INFINITY;
+    for (let position = 0; ; position++) {
+      const entry = pending[position] ?? this.#completed[invoked + position - pending.length];
+      if (entry === undefined || entry.invokedAt > until) return false;
+      if (!entry.isReadOnly) continue;
+      if (this.#machine.leadsTo(state, entry)) return true;
+      until = Math.min(until, entry.completedAt);
+    }
+  }
+
   #push(priority: number, branch: Branch): void {
     getOrAdd(this.#branches, priority, (): Branch[] => []).push(branch);
     this.#branchCount++;
@@ -230,11 +260,11 @@ export class ModelSearch implements ResumableSearch {
     if (until > this.#furthestDeadline) {
       this.#furthestDeadline = until;
       this.furthest.clear();
-      this.hasMoreStates = false;
+      this.#hasDroppedStates = false;
     }
     const known = this.furthest.get(configuration.state);
     if (known === undefined && this.furthest.size >= MAX_FURTHEST_STATES) {
-      this.hasMoreStates = true;
+      this.#hasDroppedStates = true;
     } else if (known === undefined || countLinearized(configuration) > countLinearized(known)) {
       this.furthest.set(configuration.state, configuration);
     }
@@ -283,7 +313,7 @@ function insertByCompletion(pending: ModelEntry[], entry: ModelEntry): void {
 
 function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
   return (
-    a.state === b.state &&
+    a.stateKey === b.stateKey &&
     a.invoked === b.invoked &&
     a.pending.length === b.pending.length &&
     a.pending.every((entry, position) => entry === b.pending[position])
@@ -291,9 +321,9 @@ function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
 }
 
 /** FNV-1a over the fields that must be equal for dominance, cut to 30 bits so that V8 does not box it. */
-function hash({ state, invoked, pending }: Configuration): number {
+function hash({ stateKey, invoked, pending }: Configuration): number {
   const prime = 0x01000193;
-  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ state.id, prime);
+  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ stateKey, prime);
   for (const { invokedAt } of pending) result = Math.imul(result ^ invokedAt, prime);
   return result & 0x3fffffff;
 }

@@ -6,7 +6,7 @@ import type { Operation } from "@gossip-glomers/history";
 import type { Transition } from "./model.ts";
 import { guard, ModelError, thrownBy } from "./model-error.ts";
 import type { AnyModel, ModelEntry } from "./partitions.ts";
-import { freezeDeeply, isPlainObject, OpaqueValueError, printCanonically } from "./values.ts";
+import { freezeDeeply, isPlainObject, OpaqueValueError, printCanonically, printValue } from "./values.ts";
 
 export interface InternedState {
   readonly id: number;
@@ -24,6 +24,8 @@ export class StateMachine {
   /** The work done so far, in the search's steps. */
   steps = 0;
   readonly initial: InternedState;
+  /** Whether the model has `leadsTo`. */
+  readonly hasLookahead: boolean;
   readonly #model: AnyModel;
   /** Primitive states are their own fingerprints. They are kept apart, since "[]" is not []. */
   readonly #primitiveStates = new Map<unknown, InternedState>();
@@ -32,6 +34,7 @@ export class StateMachine {
 
   constructor(model: AnyModel) {
     this.#model = model;
+    this.hasLookahead = model.leadsTo !== undefined;
     this.initial = this.#intern(model.initial, null);
   }
 
@@ -57,11 +60,25 @@ export class StateMachine {
     return transitions.map((transition) => this.#validate(transition, entry));
   }
 
+  /** Without the model's hint, every state may lead to every read. */
+  leadsTo(state: InternedState, read: ModelEntry): boolean {
+    try {
+      return this.#model.leadsTo?.(state.value, read.op) ?? true;
+    } catch (error) {
+      throw thrownBy("leadsTo", error, read.call.invocation);
+    }
+  }
+
+  /** Returns this machine's copy of another machine's state. */
+  adopt({ value }: InternedState): InternedState {
+    return this.#intern(value, null);
+  }
+
   describe({ value }: InternedState): string {
     const model = this.#model;
     if (model.describeState) return guard("describeState", null, () => String(model.describeState?.(value)));
     try {
-      return printCanonically(value);
+      return printValue(value);
     } catch {
       // A state that has no visible content has a fingerprint.
       return String(this.#fingerprint(value, null));
@@ -160,7 +177,7 @@ const MAX_DESCRIPTION_CHARS = 80;
 
 export function describeValue(value: unknown): string {
   try {
-    const text = printCanonically(value);
+    const text = printValue(value);
     return text.length <= MAX_DESCRIPTION_CHARS ? text : `${text.slice(0, MAX_DESCRIPTION_CHARS)}…`;
   } catch (error) {
     return error instanceof OpaqueValueError ? error.message : "a cyclic value";

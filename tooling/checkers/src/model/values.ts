@@ -34,24 +34,43 @@ export class OpaqueValueError extends Error {}
  * @throws {OpaqueValueError}
  */
 export function printCanonically(value: unknown): string {
+  return print(value, true);
+}
+
+/**
+ * Prints a value for people, with its fields and entries in their own order.
+ *
+ * @throws {OpaqueValueError}
+ */
+export function printValue(value: unknown): string {
+  return print(value, false);
+}
+
+function print(value: unknown, isSorted: boolean): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function" || typeof value === "symbol")
     throw new OpaqueValueError(`a ${typeof value}`);
   if (typeof value !== "object" || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map(printCanonically).join(", ")}]`;
-  if (value instanceof Set) return `Set {${[...value].map(printCanonically).sort().join(", ")}}`;
-  if (value instanceof Map) {
-    const entries = [...value].map(([key, item]) => `${printCanonically(key)}: ${printCanonically(item)}`);
-    return `Map {${entries.sort().join(", ")}}`;
+  if (Array.isArray(value)) return `[${value.map((item) => print(item, isSorted)).join(", ")}]`;
+  const members: string[] = [];
+  let prefix = "";
+  if (isPlainObject(value)) {
+    for (const name of Object.keys(value)) {
+      if (value[name] === undefined) continue;
+      members.push(`${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${print(value[name], isSorted)}`);
+    }
+  } else if (value instanceof Set) {
+    prefix = "Set ";
+    for (const item of value) members.push(print(item, isSorted));
+  } else if (value instanceof Map) {
+    prefix = "Map ";
+    for (const [key, item] of value) members.push(`${print(key, isSorted)}: ${print(item, isSorted)}`);
+  } else {
+    throw new OpaqueValueError(`an instance of ${value.constructor?.name}`);
   }
-  if (!isPlainObject(value)) throw new OpaqueValueError(`an instance of ${value.constructor?.name}`);
-  const fields: string[] = [];
-  for (const name of Object.keys(value).sort()) {
-    if (value[name] === undefined) continue;
-    fields.push(`${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${printCanonically(value[name])}`);
-  }
-  return `{${fields.join(", ")}}`;
+  if (isSorted) members.sort();
+  return `${prefix}{${members.join(", ")}}`;
 }
 
 const COLLECTION_MUTATORS = ["set", "add", "delete", "clear"];

@@ -11,7 +11,8 @@ import type { MutableOperation } from "./operation-datum.ts";
 /** The `:key` of each client operation that has one, by its position in the history. */
 export type KeyFields = ReadonlyMap<number, Datum>;
 
-const REGISTER_FUNCTIONS: readonly string[] = ["read", "write", "cas"];
+/** The functions of Knossos' registers and of Porcupine's key-value store. */
+const REGISTER_FUNCTIONS: readonly string[] = ["read", "write", "cas", "get", "put", "append"];
 
 /**
  * Moves the keys of a register history into its values. A completion may omit its invocation's key.

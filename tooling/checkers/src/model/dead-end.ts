@@ -1,0 +1,112 @@
+/** Describes where the search for a linearization ended, in data that no longer needs the model. */
+import {
+  type DescribedCall,
+  type DescribedOutcome,
+  describeCall,
+  describeTransition,
+} from "./describe-call.ts";
+import { ModelError } from "./model-error.ts";
+import type { AnyModel, ModelEntry } from "./partitions.ts";
+import { type Configuration, countLinearized, type ModelSearch, type Path } from "./search.ts";
+import { type InternedState, StateMachine } from "./state-machine.ts";
+
+/** Only the end of a linearization is described, because printing states is expensive. */
+const MAX_DESCRIBED_STEPS = 1000;
+
+export interface LinearizedCall extends DescribedCall {
+  readonly stateAfter: string;
+  readonly hasChangedState: boolean;
+}
+
+export interface PossibleState {
+  readonly state: string;
+  /** The outcomes that the model allows for the blocked operation in this state. */
+  readonly allowed: readonly DescribedOutcome[];
+}
+
+export interface DeadEnd {
+  /** The operation that could not be linearized. */
+  readonly blocked: DescribedCall;
+  /** The states after all operations that completed earlier. The first is that of `linearization`. */
+  readonly states: readonly PossibleState[];
+  /** Whether other states are possible too. */
+  readonly hasMoreStates: boolean;
+  /** The last operations of a longest linearization. */
+  readonly linearization: readonly LinearizedCall[];
+  /** How many operations precede those, and the state after them. */
+  readonly omittedCount: number;
+  readonly startState: string;
+  /** The other operations that were invoked before `blocked` completed, and are not linearized. */
+  readonly unplaced: readonly DescribedCall[];
+}
+
+/**
+ * @param search one that has not reached its goal
+ * @throws {ModelError} if the model does not repeat its answers
+ */
+export function describeDeadEnd(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  search: ModelSearch,
+): DeadEnd | null {
+  const { blocked } = search;
+  const configurations = [...search.furthest.values()].sort(compareByLength);
+  const [longest] = configurations;
+  if (blocked === null || longest === undefined) return null;
+  const machine = new StateMachine(model);
+  const steps = listSteps(longest.path);
+  assertRepeatable(machine, steps);
+
+  const omittedCount = Math.max(steps.length - MAX_DESCRIBED_STEPS, 0);
+  const startState = machine.describe(steps[omittedCount - 1]?.state ?? machine.initial);
+  const linearization = steps.slice(omittedCount).map(({ entry, state, previous }) => ({
+    ...describeEntry(entry),
+    stateAfter: machine.describe(state),
+    // The initial state is the first that a machine interns.
+    hasChangedState: state.id !== (previous?.state ?? machine.initial).id,
+  }));
+  const placed = new Set(steps.map(({ entry }) => entry));
+  const unplaced = entries.filter(
+    (entry) => entry.invokedAt < blocked.completedAt && entry !== blocked && !placed.has(entry),
+  );
+  return {
+    blocked: describeEntry(blocked),
+    states: configurations.map(({ state }) => ({
+      state: machine.describe(state),
+      allowed: machine.transitions(state, blocked).map(describeTransition),
+    })),
+    hasMoreStates: search.hasMoreStates,
+    linearization,
+    omittedCount,
+    startState,
+    unplaced: unplaced.map(describeEntry),
+  };
+}
+
+export function describeEntry({ call, op }: ModelEntry): DescribedCall {
+  return describeCall(call, op);
+}
+
+/** Puts the most completed operations first, and then the fewest indeterminate ones. */
+function compareByLength(a: Configuration, b: Configuration): number {
+  return countLinearized(b) - countLinearized(a) || (a.usage?.length ?? 0) - (b.usage?.length ?? 0);
+}
+
+function listSteps(path: Path | null): readonly Path[] {
+  const steps: Path[] = [];
+  for (let step = path; step !== null; step = step.previous) steps.push(step);
+  return steps.reverse();
+}
+
+/** A model that keeps its state in a variable, or draws random numbers, would get a correct node blamed. */
+function assertRepeatable(machine: StateMachine, steps: readonly Path[]): void {
+  let current: InternedState = machine.initial;
+  for (const { entry, state } of steps) {
+    const expected = machine.adopt(state);
+    if (!machine.successors(current, entry).includes(expected)) {
+      const problem = "gave two different answers for the same state and operation, so it is not pure";
+      throw new ModelError("step", problem, entry.call.invocation);
+    }
+    current = expected;
+  }
+}

@@ -1,0 +1,47 @@
+/** Prints operations and their results in the notation of function calls: `cas(from: 1, to: 2)`. */
+import type { AnyOperation, Transition } from "./model.ts";
+import type { RecordedCall } from "./recorded-operations.ts";
+import { isPlainObject, printValue } from "./values.ts";
+
+/** How an operation ended, or could have ended. `output` is null if there is no result to speak of. */
+export type DescribedOutcome =
+  | { readonly type: "ok"; readonly output: string | null }
+  | { readonly type: "fail"; readonly error: string | null }
+  | { readonly type: "info" };
+
+export interface DescribedCall extends Pick<RecordedCall, "invocation" | "completion"> {
+  readonly text: string;
+  readonly outcome: DescribedOutcome;
+}
+
+/** @param op the operation as the model's `parse` returned it */
+export function describeCall(
+  { invocation, completion, recorded }: RecordedCall,
+  op: AnyOperation,
+): DescribedCall {
+  const text = `${op.f}(${op.input === null ? "" : printFields(op.input)})`;
+  return { invocation, completion, text, outcome: describeOutcome(recorded, op) };
+}
+
+function describeOutcome({ type, error }: RecordedCall["recorded"], op: AnyOperation): DescribedOutcome {
+  if (type === "info") return { type };
+  if (type === "fail") return { type, error: error ?? null };
+  const output = printFields(op.output ?? null);
+  // In Jepsen's histories, an operation without a result completes with its own arguments.
+  const hasResult = output !== "" && (output !== printFields(op.input) || output === "null");
+  return { type, output: hasResult ? output : null };
+}
+
+export function describeTransition(transition: Transition<unknown, unknown>): DescribedOutcome {
+  if (transition.error !== undefined) return { type: "fail", error: transition.error };
+  const output = "output" in transition ? printFields(transition.output ?? null) : "";
+  return { type: "ok", output: output === "" ? null : output };
+}
+
+/** Named fields lose their braces, and a single field also its name. */
+function printFields(value: unknown): string {
+  if (!isPlainObject(value)) return printValue(value);
+  const names = Object.keys(value);
+  if (!names.every((name) => /^[a-z_]/i.test(name))) return printValue(value);
+  return names.length === 1 ? printValue(Object.values(value)[0]) : printValue(value).slice(1, -1);
+}

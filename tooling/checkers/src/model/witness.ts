@@ -1,0 +1,108 @@
+/**
+ * Finds the few operations that make a history unlinearizable.
+ *
+ * Simply deleting operations is unsound for an arbitrary model: without its write, a correct read looks wrong.
+ * So the other operations become optional instead. The search may linearize each of them or leave it out, which
+ * only adds orders. If there still is none, the witness is contradictory whichever of the others took effect.
+ */
+import { SearchRunner } from "../linearizability/search-runner.ts";
+import { ModelError } from "./model-error.ts";
+import type { AnyModel, ModelEntry } from "./partitions.ts";
+import { ModelSearch } from "./search.ts";
+import { StateMachine } from "./state-machine.ts";
+
+/** One search gets this many steps, plus `TRIAL_STEPS_PER_OP` for each operation. */
+const TRIAL_STEPS = 20_000;
+const TRIAL_STEPS_PER_OP = 20;
+/** All searches of one attempt get this many steps together. */
+const ATTEMPT_STEPS = 500_000;
+
+/** The second attempt makes only this many of the last operations optional. */
+const WINDOW_OPS = 10;
+
+export interface ModelWitness {
+  /** In the order of their invocations. Making any one of them optional would allow an order. */
+  readonly entries: readonly ModelEntry[];
+  /**
+   * The contradiction also rests on up to this many earlier operations. It is 0 unless making them optional
+   * gives too many states, as it does for a queue or a log.
+   */
+  readonly assumedCount: number;
+}
+
+/** @param blocked the first operation at whose completion the history is not linearizable */
+export function findWitness(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  blocked: ModelEntry,
+): ModelWitness {
+  const relevant = entries.filter(({ invokedAt }) => invokedAt < blocked.completedAt);
+  const newestFirst = relevant
+    .filter(({ completedAt }) => completedAt < blocked.completedAt)
+    .sort((a, b) => b.completedAt - a.completedAt);
+  const candidateCounts = new Set([newestFirst.length, Math.min(WINDOW_OPS, newestFirst.length)]);
+  for (const count of candidateCounts) {
+    const assumed = newestFirst.slice(count);
+    // An update explains a state better than a read that merely saw it.
+    const candidates = newestFirst
+      .slice(0, count)
+      .sort((a, b) => Number(a.isReadOnly) - Number(b.isReadOnly));
+    const needed = minimize(candidates, createTrial(model, relevant, blocked, assumed));
+    if (needed === null) continue;
+    const witness = [...needed, blocked].sort((a, b) => a.invokedAt - b.invokedAt);
+    return { entries: witness, assumedCount: assumed.length };
+  }
+  return { entries: [blocked], assumedCount: newestFirst.length };
+}
+
+/** Whether the history is unlinearizable if only these candidates are required. Null if undecided. */
+type Trial = (required: readonly ModelEntry[]) => boolean | null;
+
+function createTrial(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  blocked: ModelEntry,
+  assumed: readonly ModelEntry[],
+): Trial {
+  const runner = new SearchRunner({ configurations: ATTEMPT_STEPS });
+  return (candidates) => {
+    const required = new Set([blocked, ...assumed, ...candidates]);
+    // An optional read constrains nothing.
+    const relaxed = entries
+      .filter((entry) => required.has(entry) || !entry.isReadOnly)
+      .map((entry) => (required.has(entry) ? entry : { ...entry, isOptional: true }));
+    try {
+      const search = new ModelSearch(new StateMachine(model), relaxed, blocked.completedAt + 1);
+      const status = runner.run(search, TRIAL_STEPS + TRIAL_STEPS_PER_OP * entries.length);
+      return status === "paused" ? null : status === "exhausted";
+    } catch (error) {
+      // The model failed in a state that the real history does not reach, so the verdict stands.
+      if (error instanceof ModelError) return null;
+      throw error;
+    }
+  };
+}
+
+/**
+ * Returns a minimal contradictory subset that prefers early candidates, or null if a trial is undecided. Each
+ * round finds the shortest contradictory prefix, whose last element is then needed.
+ */
+function minimize(candidates: readonly ModelEntry[], isContradictory: Trial): readonly ModelEntry[] | null {
+  const needed: ModelEntry[] = [];
+  let longest = candidates.length;
+  for (;;) {
+    // Invariant: `needed` is contradictory with the first `longest` candidates, and not with fewer than `shortest`.
+    let shortest = 0;
+    while (shortest < longest) {
+      // Witnesses are mostly recent, so the length doubles until bisecting is the smaller step.
+      const length = Math.min(2 * shortest, Math.floor((shortest + longest) / 2));
+      const result = isContradictory([...needed, ...candidates.slice(0, length)]);
+      if (result === null) return null;
+      if (result) longest = length;
+      else shortest = length + 1;
+    }
+    const last = candidates[--longest];
+    if (last === undefined) return needed;
+    needed.push(last);
+  }
+}
