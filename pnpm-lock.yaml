@@ -715,6 +715,9 @@ importers:
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1
+      sucrase:
+        specifier: ^3.35.1
+        version: 3.35.1
       tsup:
         specifier: 'catalog:'
         version: 9.0.0(jiti@2.7.0)(postcss@8.5.33)(typescript@7.0.2)(yaml@2.9.1)

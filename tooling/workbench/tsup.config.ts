@@ -30,10 +30,11 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
 };
 
 export default defineConfig({
-  // The command line and the `simulate` entry point share chunks.
+  // The command line and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
+    "workload/workload": "src/workload/workload.ts",
   }),
   splitting: true,
   esbuildPlugins: [lazyBuiltins],

@@ -40,6 +40,7 @@ export type {
   Transition,
 } from "./model/model.ts";
 export { ModelError } from "./model/model-error.ts";
+export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
 export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
@@ -57,9 +58,11 @@ export {
 } from "./results/judge.ts";
 export { type Call, pairCalls } from "./run/calls.ts";
 export type { CheckOptions } from "./run/check-options.ts";
+export { readErrorName } from "./run/error-name.ts";
 export { MalformedOperationError } from "./run/malformed-operation.ts";
 export { perRun } from "./run/per-run.ts";
 export { type ClientRequest, clientRequests } from "./run/requests.ts";
+export type { ExpectedReply, ReplyContract } from "./run/run.ts";
 export { bodyField, exchangeOf, type Run, runOfEvents, runOfHistory, typeOf } from "./run/run.ts";
 export type { SearchMonitor, SearchProgress } from "./search-budget.ts";
 export { checkSetFull, type SetAnalysis } from "./set-full/set-full.ts";

@@ -1,5 +1,5 @@
 /**
- * The part of the engine that does not load the simulator: options, challenges, and the data of finished runs.
+ * The part of the engine that starts no run: options, workloads, challenges, and the data of finished runs.
  * Commands that run nothing import this entry point, and start faster.
  */
 
@@ -27,4 +27,26 @@ export { judgeRun } from "./run/judge-run.ts";
 export type { JudgedRun, MachineLoad, RunOutcome, RunResult } from "./run/outcome.ts";
 export { adviseOnTypeScript } from "./run/typescript-advice.ts";
 export { formatScript } from "./script/notation.ts";
-export { createChecker } from "./workloads/checkers.ts";
+export { buildWorkload } from "./workloads/define/build-workload.ts";
+export { runDeterministically, runUnguarded } from "./workloads/define/determinism.ts";
+export { t } from "./workloads/define/schema.ts";
+export { explainThrown } from "./workloads/define/user-code.ts";
+export {
+  createWorkloadError,
+  type Locate,
+  type PartPath,
+  parseStack,
+  type SourceLocation,
+  WorkloadError,
+} from "./workloads/define/workload-error.ts";
+export {
+  createUnnamedFileError,
+  exampleNames,
+  findWorkload,
+  isMaelstromWorkload,
+  isTransactional,
+  isWorkloadFile,
+  parseWorkloadReference,
+  selectWorkload,
+} from "./workloads/registry.ts";
+export { isWorkload, type Workload } from "./workloads/workload.ts";

@@ -16,4 +16,3 @@ export {
 } from "./run/environment.ts";
 export { createCrashedOutcome, runAndJudge } from "./run/run-and-judge.ts";
 export type { RunConfig } from "./run/simulation-config.ts";
-export { createWorkload } from "./workloads/registry.ts";

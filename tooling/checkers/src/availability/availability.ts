@@ -1,4 +1,5 @@
 /** Availability: the fraction of operations that succeeded (MAELSTROM.md 17.1). */
+import type { Operation } from "@gossip-glomers/history";
 import { float32Datum, float32Ratio } from "../datum/float32.ts";
 import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
@@ -14,13 +15,19 @@ export interface AvailabilityAnalysis {
   readonly missed: number;
 }
 
-export function checkAvailability(run: Run, required: RequiredAvailability): Verdict<AvailabilityAnalysis> {
+/** @param isAnswer - whether a failed operation counts as a success */
+export function checkAvailability(
+  run: Run,
+  required: RequiredAvailability,
+  isAnswer?: (completion: Operation) => boolean,
+): Verdict<AvailabilityAnalysis> {
   let invoked = 0;
   let succeeded = 0;
-  for (const { type, process } of run.history) {
+  for (const operation of run.history) {
+    const { type, process } = operation;
     if (process === "nemesis") continue;
     if (type === "invoke") invoked++;
-    if (type === "ok") succeeded++;
+    if (type === "ok" || isAnswer?.(operation) === true) succeeded++;
   }
   // Maelstrom compares a 32-bit float, so 9 of 10, which is 0.89999998, misses a required 0.9.
   const fraction = invoked === 0 ? 1 : float32Ratio(succeeded, invoked);

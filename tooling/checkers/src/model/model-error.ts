@@ -19,6 +19,8 @@ export type SpecificationPart =
 export class ModelError extends Error {
   override readonly name: string = "ModelError";
   readonly part: SpecificationPart;
+  /** The message without its subject, for callers that name the part differently. */
+  readonly problem: string;
   /** The invocation of the operation that was being handled, if any. */
   readonly operation: Operation | null;
 
@@ -28,6 +30,7 @@ export class ModelError extends Error {
     const context = operation === null ? "" : `, at operation ${operation.index} (${operation.f})`;
     super(`${subject} ${problem}${context}`, options);
     this.part = part;
+    this.problem = problem;
     this.operation = operation;
   }
 }

@@ -93,5 +93,16 @@ export function freezeDeeply<Value>(value: Value): Value {
 }
 
 function rejectMutation(): never {
-  throw new TypeError("Cannot change a frozen Map or Set");
+  throw new FrozenCollectionError("Cannot change a frozen Map or Set");
+}
+
+class FrozenCollectionError extends TypeError {}
+
+/** JavaScript has no error class for a write to a frozen object, so V8's messages have to do. */
+const FROZEN_OBJECT_MESSAGE = /read only property|not extensible|^Cannot (delete|remove|redefine) property/;
+
+/** Whether an error came from an attempt to change a frozen value. */
+export function isMutationError(error: unknown): boolean {
+  if (error instanceof FrozenCollectionError) return true;
+  return error instanceof TypeError && FROZEN_OBJECT_MESSAGE.test(error.message);
 }

@@ -2,7 +2,7 @@
  * Runs all checkers on one run, and combines their verdicts into the map that Maelstrom writes to results.edn
  * (MAELSTROM.md 17.1).
  */
-import type { DatumRecord } from "@gossip-glomers/history";
+import type { DatumRecord, Operation } from "@gossip-glomers/history";
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
@@ -33,6 +33,8 @@ export interface JudgeOptions extends CheckOptions {
    * Maelstrom has already stopped reading the faulty node, and the history shows the consequences.
    */
   readonly isForeignRun?: boolean;
+  /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
+  readonly isAnswer?: (completion: Operation) => boolean;
 }
 
 /** The verdict of any checker. Its analysis is null if the checker only counts, or if it threw. */
@@ -51,14 +53,14 @@ export interface RunVerdict {
 /** Judges a run with the checker of its workload and with those that all workloads share. */
 export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
   const { maelstromCompat, isBareHistory = false, isForeignRun = false } = options;
-  const stats = runChecker(() => checkStats(run));
+  const stats = runChecker(() => checkStats(run, options.isAnswer));
   const parts = new Map<string, PartVerdict>([
     // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     ["perf", checkPerf()],
     ["timeline", { valid: true, result: {}, analysis: null }],
     ["exceptions", runChecker(() => checkExceptions(run))],
     ["stats", isBareHistory ? { ...stats, valid: true } : stats],
-    ["availability", runChecker(() => checkAvailability(run, options.availability))],
+    ["availability", runChecker(() => checkAvailability(run, options.availability, options.isAnswer))],
   ]);
   // A history alone has no messages, and counts of zero would mislead.
   if (run.events.length > 0) {

@@ -35,6 +35,18 @@ export interface Run {
   readonly faults: readonly NodeFaultEvent[];
   /** The lines that each node wrote to stderr. */
   readonly logs: ReadonlyMap<string, readonly LogEvent[]>;
+  /** Only for explanations, and only if the workload is not one of Maelstrom's. */
+  readonly replies?: ReplyContract;
+}
+
+/** The replies that a workload expects, by the type of the request. */
+export type ReplyContract = ReadonlyMap<string, ExpectedReply>;
+
+export interface ExpectedReply {
+  /** Returns the JSON Pointer of the first place where a body is malformed, or null if it is valid. */
+  readonly check: ((body: unknown) => { readonly path: string } | null) | null;
+  /** Each field's JSON, with names in place of values. */
+  readonly shape: { readonly [field: string]: { readonly sketch: string } };
 }
 
 /** The messages of one operation, where the trace has them. */

@@ -24,7 +24,9 @@ export interface StatsAnalysis {
   readonly neverOk: ReadonlyMap<string, Tally>;
 }
 
-export function checkStats(run: Run): Verdict<StatsAnalysis> {
+/** @param isAnswer - whether a failed operation counts as a success */
+export function checkStats(run: Run, isAnswer?: (completion: Operation) => boolean): Verdict<StatsAnalysis> {
+  const succeeded = new Set<string>();
   const byFunction = new Map<string, Tally>();
   const total: Tally = { ok: 0, fail: 0, info: 0 };
   for (const operation of run.history) {
@@ -37,10 +39,11 @@ export function checkStats(run: Run): Verdict<StatsAnalysis> {
     }
     tally[type]++;
     total[type]++;
+    if (type === "ok" || isAnswer?.(operation) === true) succeeded.add(f);
   }
   const sorted = [...byFunction].sort(([a], [b]) => (a < b ? -1 : 1));
-  const neverOk = sorted.filter(([f, { ok }]) => ok === 0 && !EXEMPT_FUNCTIONS.has(f));
-  const records = sorted.map(([f, tally]) => [f, { "valid?": tally.ok > 0, ...tallyRecord(tally) }]);
+  const neverOk = sorted.filter(([f]) => !succeeded.has(f) && !EXEMPT_FUNCTIONS.has(f));
+  const records = sorted.map(([f, tally]) => [f, { "valid?": succeeded.has(f), ...tallyRecord(tally) }]);
   return {
     valid: neverOk.length === 0,
     result: { ...tallyRecord(total), "by-f": Object.fromEntries(records) },

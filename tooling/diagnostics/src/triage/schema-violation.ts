@@ -1,6 +1,13 @@
 /** Checks a reply from the trace against its workload's schema, and says what is wrong as data. */
 
-import { bodyField, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import {
+  bodyField,
+  clientRequests,
+  type ExpectedReply,
+  perRun,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/checkers";
 import {
   type ExactJson,
   isExactList,
@@ -25,7 +32,14 @@ export interface CheckedReply {
 /** Returns null if the reply is valid, or if the trace does not show which schema applies. */
 export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEvent): CheckedReply | null {
   const type = typeOf(request);
-  const results = inferWorkloads(run).map((workload) => checkReply(workload, type, reply));
+  if (run.replies !== undefined) {
+    const expected = run.replies.get(type);
+    return expected === undefined ? null : checkReply(expected, type, reply);
+  }
+  const results = inferWorkloads(run).map((workload) => {
+    const shape = REPLY_SHAPES[workload][type] ?? {};
+    return checkReply({ shape, check: findDefinition(workload, type)?.checkReply ?? null }, type, reply);
+  });
   // A run with nothing but reads fits several workloads, and one of them may accept the reply.
   return results.includes(null) ? null : (results[0] ?? null);
 }
@@ -53,10 +67,9 @@ function acceptsRequest(workload: WorkloadName, request: SendEvent): boolean {
 
 const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["msg_id", "in_reply_to"]);
 
-function checkReply(workload: WorkloadName, type: string, reply: SendEvent): CheckedReply | null {
-  const shape = REPLY_SHAPES[workload][type] ?? {};
+function checkReply({ shape, check }: ExpectedReply, type: string, reply: SendEvent): CheckedReply | null {
   if (typeOf(reply) !== `${type}_ok`) return { shape, violation: { problem: "wrong-type" } };
-  const pointer = findDefinition(workload, type)?.checkReply?.(schemaView(reply.body))?.path;
+  const pointer = check?.(schemaView(reply.body))?.path;
   if (pointer === undefined) return null;
 
   const [field = "", ...rest] = parseJsonPointer(pointer);

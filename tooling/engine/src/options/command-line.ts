@@ -1,4 +1,5 @@
 /** Builds `glomers test` commands that can be pasted into a shell, and parses their arguments again. */
+import type { Workload } from "../workloads/workload.ts";
 import {
   getLongFlag,
   type OptionEntry,
@@ -55,15 +56,17 @@ export function withoutOptions(argv: readonly string[], options: readonly Option
 /**
  * Parses the arguments after `glomers test`.
  * @param nodeArgs - the arguments after `--`
+ * @param workload - the workload that `-w` names; required if that is a file
  * @throws {OptionError} for the first invalid option
  */
 export function parseTestArguments(
   argv: readonly string[],
   nodeArgs: readonly string[] = [],
   readFile: ReadFile = rejectFile,
+  workload?: Workload,
 ): TestOptions {
   const reader = new OptionReader(testOptions, collectRawOptions(argv), argv);
-  return readTestOptions(reader, nodeArgs, readFile);
+  return readTestOptions(reader, nodeArgs, readFile, workload);
 }
 
 const rejectFile: ReadFile = (path) => {

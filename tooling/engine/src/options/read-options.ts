@@ -1,8 +1,14 @@
 /** Builds `TestOptions` from a command line: parses each option, then resolves those that interact. */
 import { unknownModels } from "@gossip-glomers/checkers";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { FaultKind, Script } from "@gossip-glomers/simulator";
 import { findUnknownNodes, parseScript } from "../script/notation.ts";
+import {
+  isMaelstromWorkload,
+  isTransactional,
+  isWorkloadFile,
+  selectWorkload,
+} from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
 import { getLongFlag, OptionError, type OptionReader, readTable, type ValuesOf } from "./option.ts";
 import { callOptions, clusterOptions, ignoredOptions, type ReadFile, runOptions } from "./test-options.ts";
 
@@ -18,7 +24,10 @@ type ParsedValues = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptio
 /** All options of a test, with defaults filled in. */
 export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "slowMs" | "script"> {
   readonly subject: Subject;
-  readonly workload: WorkloadName;
+  /** The workload's name. */
+  readonly workload: string;
+  /** The file that defines the workload, as the user typed it. Null if the workload comes with glomers. */
+  readonly workloadFile: string | null;
   readonly nodes: readonly string[];
   readonly nemesis: readonly "partition"[];
   readonly faults: readonly FaultKind[];
@@ -34,15 +43,17 @@ const DEFAULT_NODES = ["n1", "n2", "n3", "n4", "n5"];
 
 /**
  * @param nodeArgs - the arguments after `--`
+ * @param loadedWorkload - the workload that `-w` names; required if that is a file
  * @throws {OptionError} for the first invalid option
  */
 export function readTestOptions(
   reader: OptionReader,
   nodeArgs: readonly string[],
   readFile: ReadFile,
+  loadedWorkload?: Workload,
 ): TestOptions {
   const cluster = readTable(clusterOptions, reader, { readFile });
-  const { workload } = cluster;
+  const workload = selectWorkload(cluster.workload, loadedWorkload);
   const nodes = resolveNodes(cluster);
 
   // The remaining options are validated against these.
@@ -53,13 +64,14 @@ export function readTestOptions(
 
   const scriptLines = [...(scriptFile ?? []), ...run.script.flat()];
   const script = scriptLines.length === 0 ? null : parseScript(scriptLines, context);
-  const concurrency = needsDefaultOfTwoClients(reader, workload) ? 2 * nodes.length : run.concurrency;
+  const concurrency = needsDefaultOfTwoClients(reader, workload.name) ? 2 * nodes.length : run.concurrency;
   const faults = new Set([...(run.nemesis ?? []), ...(run.faults ?? [])]);
   const options = {
     ...run,
     ...call,
     subject: toSubject(cluster, nodeArgs),
-    workload,
+    workload: workload.name,
+    workloadFile: isWorkloadFile(cluster.workload) ? cluster.workload : null,
     nodes,
     concurrency: Math.max(concurrency, countScriptedClients(script)),
     nemesis: faults.has("partition") ? ["partition" as const] : [],
@@ -104,9 +116,14 @@ function resolveNodes(cluster: ValuesOf<typeof clusterOptions>): readonly string
   return names.size > 0 ? [...names] : DEFAULT_NODES;
 }
 
-/** Maelstrom's default concurrency, 1n, cannot run its default workload, lin-kv (MAELSTROM.md quirk 9). */
-function needsDefaultOfTwoClients(reader: OptionReader, workload: WorkloadName): boolean {
-  return workload === "lin-kv" && reader.spelling("--concurrency") === null;
+/**
+ * Maelstrom's default concurrency, 1n, cannot run its default workload, lin-kv (MAELSTROM.md quirk 9). Other
+ * workloads than Maelstrom's get two clients per node, so that even a single node sees contention.
+ */
+function needsDefaultOfTwoClients(reader: OptionReader, workload: string): boolean {
+  return (
+    (workload === "lin-kv" || !isMaelstromWorkload(workload)) && reader.spelling("--concurrency") === null
+  );
 }
 
 function countScriptedClients(script: Script | null): number {
@@ -123,13 +140,13 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   if (reader.spelling("--workload") === null) {
     notes.push("no -w given, so the workload is lin-kv, as in Maelstrom");
   }
-  if (needsDefaultOfTwoClients(reader, workload)) {
+  if (workload === "lin-kv" && needsDefaultOfTwoClients(reader, workload)) {
     notes.push(
       "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option",
     );
   }
   // Maelstrom accepts any name, and finds out only after the whole run that it does not know the model.
-  const misspelledModels = workload.startsWith("txn-") ? unknownModels(options.consistencyModels) : [];
+  const misspelledModels = isTransactional(workload) ? unknownModels(options.consistencyModels) : [];
   for (const model of misspelledModels) {
     notes.push(
       `${model} is not a known consistency model, so the verdict will be unknown, as in Maelstrom; ` +

@@ -9,6 +9,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { layouts } from "@gossip-glomers/protocol/topology";
 import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, LOST_STATES } from "@gossip-glomers/simulator/vocabulary";
 import { parseScript, type ScriptContext } from "../script/notation.ts";
+import { parseWorkloadReference } from "../workloads/registry.ts";
 import { MAX_CLIENTS, MAX_KEYS, MAX_NODES, MAX_TXN_LENGTH, positiveIntegerUpTo } from "./limits.ts";
 import { flag, type OptionEntry, option, repeated } from "./option.ts";
 import {
@@ -70,8 +71,6 @@ const IGNORED = { group: "Accepted for compatibility, but ignored:", description
 
 const nonEmpty = textThat(/./s, "Must not be empty");
 
-export const parseWorkload: Parse<WorkloadName> = oneOf(workloadNames);
-
 /** Maelstrom requires spaces around each comma, and reads `a,b` as one name (MAELSTROM.md quirk 10). */
 export const parseModels: Parse<readonly string[]> = listOf(nonEmpty);
 
@@ -89,8 +88,8 @@ export const clusterOptions = {
   workload: option({
     flags: "-w, --workload <name>",
     fallback: "lin-kv",
-    parse: parseWorkload,
-    description: "the workload to run",
+    parse: parseWorkloadReference,
+    description: "the workload to run: its name, or a file such as ./lock.ts",
   }),
   nodeCount: option({
     flags: "--node-count <n>",

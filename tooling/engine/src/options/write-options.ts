@@ -1,14 +1,15 @@
 /** Serializes `TestOptions`: as the arguments of a command, and as the header of a trace. */
 import type { TraceHeader } from "@gossip-glomers/history";
 import { formatScript } from "../script/notation.ts";
+import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { getLongFlag, type OptionEntry } from "./option.ts";
 import type { TestOptions } from "./read-options.ts";
 import { runOptions } from "./test-options.ts";
 
 /** Returns the arguments of `glomers test` that parse to these options. Omits the seed and all defaults. */
 export function toTestArguments(options: TestOptions): readonly string[] {
-  const { subject, workload, nodes, script } = options;
-  const argv = ["-w", workload, `--${subject.kind}`, subject.file];
+  const { subject, workload, workloadFile, nodes, script } = options;
+  const argv = ["-w", workloadFile ?? workload, `--${subject.kind}`, subject.file];
 
   const hasGeneratedNames = nodes.every((node, index) => node === `n${index}`);
   if (hasGeneratedNames) argv.push("--node-count", String(nodes.length));
@@ -17,7 +18,9 @@ export function toTestArguments(options: TestOptions): readonly string[] {
   for (const { name, flags, fallback, value } of listRunOptions(options)) {
     if (name === "script") continue;
     const text = name === "concurrency" ? formatConcurrency(options) : formatValue(value);
-    if (text === null || text === fallback) continue;
+    // Only Maelstrom's workloads have Maelstrom's default concurrency.
+    const isDefault = text === fallback && (name !== "concurrency" || isMaelstromWorkload(workload));
+    if (text === null || isDefault) continue;
     if (typeof value === "boolean") argv.push(flags);
     else argv.push(getLongFlag(flags), text);
   }
@@ -28,6 +31,9 @@ export function toTestArguments(options: TestOptions): readonly string[] {
   return argv;
 }
 
+/** Set among a header's options if a file defined the workload. That file may have the name of an example. */
+export const WORKLOAD_FILE_OPTION = "workload-file";
+
 /** Builds the first line of a trace. It has no paths and no times, so it is the same on every machine. */
 export function buildTraceHeader(options: TestOptions, seed: number): TraceHeader {
   const { workload, nodes, subject, script } = options;
@@ -36,6 +42,7 @@ export function buildTraceHeader(options: TestOptions, seed: number): TraceHeade
     const json = value instanceof Map ? Object.fromEntries(value) : value;
     return [[getLongFlag(flags).replace(/^--/, ""), json]];
   });
+  if (options.workloadFile !== null) recorded.push([WORKLOAD_FILE_OPTION, true]);
   return {
     kind: "run",
     version: 1,

@@ -1,8 +1,30 @@
 /** Joins the two halves of judging a run, live or stored: checkers give the verdict, and diagnostics explain it. */
-import { type Checker, type JudgeOptions, judge, type Run } from "@gossip-glomers/checkers";
+import { type JudgeOptions, judge, type Run, type RunVerdict } from "@gossip-glomers/checkers";
 import { diagnose, type Results } from "@gossip-glomers/diagnostics";
+import type { TestOptions } from "../options/read-options.ts";
+import type { Workload } from "../workloads/workload.ts";
 
-/** The findings are computed only when they are read. */
-export function judgeRun(run: Run, checker: Checker, options: JudgeOptions): Results {
-  return diagnose(run, judge(run, checker, options), options);
+type WorkloadJudgeOptions = JudgeOptions & Pick<TestOptions, "consistencyModels">;
+
+/**
+ * The findings are computed only when they are read.
+ *
+ * @throws {WorkloadError} if the workload's own code is at fault
+ */
+export function judgeRun(run: Run, workload: Workload, options: WorkloadJudgeOptions): Results {
+  return diagnose(withReplies(run, workload), judgeWithWorkload(run, workload, options), options);
+}
+
+/** @throws {WorkloadError} if the workload's own code is at fault */
+export function judgeWithWorkload(run: Run, workload: Workload, options: WorkloadJudgeOptions): RunVerdict {
+  const { isAnswer } = workload;
+  const verdict = judge(run, workload.createChecker(options), { ...options, ...(isAnswer && { isAnswer }) });
+  const analysis = verdict.parts.get("workload")?.analysis;
+  if (analysis?.kind === "model-error") throw analysis.error.cause;
+  return verdict;
+}
+
+/** Tells diagnostics which replies the workload expects. */
+export function withReplies(run: Run, { replies }: Workload): Run {
+  return replies === undefined ? run : { ...run, replies };
 }

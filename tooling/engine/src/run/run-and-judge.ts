@@ -11,13 +11,14 @@ import { type DatumRecord, keyword, type TraceEvent } from "@gossip-glomers/hist
 import { milliseconds, runSimulation } from "@gossip-glomers/simulator";
 import { buildTestCommand } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
-import { createChecker } from "../workloads/checkers.ts";
+import { WorkloadError } from "../workloads/define/workload-error.ts";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
 import { judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { detectSharedState } from "./shared-state.ts";
-import { buildSimulationConfig, type RunConfig } from "./simulation-config.ts";
+import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
 
+/** @throws {WorkloadError} if the workload's own code is at fault, in which case there is no verdict */
 export async function runAndJudge(config: RunConfig): Promise<RunOutcome> {
   const outcome = await execute(config);
   // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
@@ -38,6 +39,7 @@ async function execute(config: RunConfig): Promise<RunOutcome> {
     // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
     await runSimulation(simulation);
   } catch (error) {
+    if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
     if (config.signal?.aborted !== true) {
       const run = runOfEvents(events);
@@ -56,7 +58,7 @@ function judgeEvents(config: RunConfig, events: readonly TraceEvent[], monitor: 
   const machineLoad = config.machineLoad?.() ?? null;
   // A node is not to blame for the time by which a busy machine delayed its messages.
   const lateness = milliseconds(machineLoad?.latestMs ?? 0);
-  const verdict = judgeRun(run, createChecker(options), { ...options, lateness, monitor });
+  const verdict = judgeRun(run, getWorkload(config), { ...options, lateness, monitor });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
   return {
     header: buildTraceHeader(options, seed),

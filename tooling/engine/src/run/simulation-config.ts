@@ -11,13 +11,16 @@ import {
   seconds,
 } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/read-options.ts";
-import { createWorkload } from "../workloads/registry.ts";
+import { selectWorkload } from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
 import type { CreateEnvironment } from "./environment.ts";
 import type { MachineLoad } from "./outcome.ts";
 
 /** The input of `runAndJudge`. */
 export interface RunConfig {
   readonly options: TestOptions;
+  /** The workload that the options name. Required if a file defines it. */
+  readonly workload?: Workload;
   readonly seed: number;
   readonly environment: CreateEnvironment;
   /** The command line that repeats the run. By default, it is built from the options. */
@@ -39,6 +42,10 @@ export interface RunConfig {
   readonly mayShareState?: boolean;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
+}
+
+export function getWorkload({ options, workload }: RunConfig): Workload {
+  return selectWorkload(options.workloadFile ?? options.workload, workload);
 }
 
 /** @param sink - receives every event of the run */
@@ -68,7 +75,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     lostStates: options.seqKv,
     warn: (service, line) => trace.write({ kind: "log", at: clock.now(), node: service, line }),
   });
-  const workload = createWorkload(options);
+  const workload = getWorkload(config).createClients(options);
   const { finalGenerator: _, ...withoutFinalPhase } = workload;
   return {
     workload: config.endsEarly === true ? withoutFinalPhase : workload,

@@ -1,8 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 import { formatScript, parseScript, type ScriptContext } from "./notation.ts";
 
-const context: ScriptContext = { workload: "kafka", nodes: ["n0", "n1", "n2"], timeLimitSeconds: 20 };
+const context: ScriptContext = {
+  workload: maelstromWorkloads.kafka,
+  nodes: ["n0", "n1", "n2"],
+  timeLimitSeconds: 20,
+};
 const roundTrip = (...lines: string[]) => formatScript(parseScript(lines, context), context.nodes);
 
 describe("a script", () => {

@@ -14,12 +14,11 @@
  * Times count from the start of the main phase. Values are EDN, as in history.edn.
  */
 import { type Datum, EdnSyntaxError, printEdn, readEdn } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { Script, ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import { milliseconds, seconds } from "@gossip-glomers/simulator/vocabulary";
 import { MAX_CLIENTS } from "../options/limits.ts";
 import { InvalidValue } from "../options/parsers.ts";
-import { validateOperation } from "./validate-operation.ts";
+import type { Workload } from "../workloads/workload.ts";
 
 type FaultVerb = ScriptedFault["verb"];
 
@@ -33,7 +32,7 @@ const DELAY = new RegExp(`^${TIME}$`);
 
 /** The options that a script is validated against. */
 export interface ScriptContext {
-  readonly workload: WorkloadName;
+  readonly workload: Workload;
   readonly nodes: readonly string[];
   readonly timeLimitSeconds: number;
 }
@@ -135,12 +134,12 @@ function parseClient(word: string, nodes: readonly string[]): number {
   return thread;
 }
 
-function parseOperation(text: string, workload: WorkloadName): Pick<ScriptedOperation, "f" | "value"> {
+function parseOperation(text: string, workload: Workload): Pick<ScriptedOperation, "f" | "value"> {
   const match = /^(\S+)\s*(.*)$/.exec(text);
   if (match === null) throw new InvalidValue("Must contain an operation");
   const [, f = "", valueText = ""] = match;
   const value = parseValue(valueText);
-  validateOperation(workload, f, value);
+  workload.validateOperation(f, value);
   return { f, value };
 }
 

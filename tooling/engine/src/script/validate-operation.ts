@@ -1,25 +1,17 @@
 /** Validates a scripted operation by comparing its value with an example, which the error then shows. */
 import { type Datum, isVector, Keyword, printEdn, readEdn } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import { InvalidValue } from "../options/parsers.ts";
 
-/** The operations of each workload, with an example value in EDN. */
-const EXAMPLES: { readonly [name in WorkloadName]: { readonly [f: string]: string } } = {
-  broadcast: { broadcast: "7", read: "nil" },
-  echo: { echo: '"hello"' },
-  "g-counter": { add: "3", read: "nil" },
-  "g-set": { add: "7", read: "nil" },
-  kafka: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
-  "lin-kv": { read: "[1 nil]", write: "[1 3]", cas: "[1 [3 4]]" },
-  "pn-counter": { add: "-3", read: "nil" },
-  "txn-list-append": { txn: "[[:r 1 nil] [:append 1 5]]" },
-  "txn-rw-register": { txn: "[[:r 1 nil] [:w 1 5]]" },
-  "unique-ids": { generate: "nil" },
-};
-
-/** @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape */
-export function validateOperation(workload: WorkloadName, f: string, value: Datum): void {
-  const examples = EXAMPLES[workload];
+/**
+ * @param examples - the workload's functions, each with an example value in EDN
+ * @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape
+ */
+export function validateByExample(
+  workload: string,
+  examples: { readonly [f: string]: string },
+  f: string,
+  value: Datum,
+): void {
   const example = Object.hasOwn(examples, f) ? examples[f] : undefined;
   if (example === undefined) {
     const operations = Object.entries(examples).map(([name, edn]) =>

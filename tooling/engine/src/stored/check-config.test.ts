@@ -1,5 +1,6 @@
 import type { Operation, StoredRun, TraceHeader } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
+import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 import { type CheckSettings, NO_OVERRIDES, readSettings, resolveCheckConfig } from "./check-config.ts";
 
 const echo: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "echo", value: "a" };
@@ -54,6 +55,7 @@ describe("the options", () => {
   test("of our own run come from its trace", () => {
     expect(resolveCheckConfig({ ...bare, trace: { header, events: [] } }, NO_OVERRIDES)).toStrictEqual({
       workload: "txn-rw-register",
+      definition: maelstromWorkloads["txn-rw-register"],
       consistencyModels: ["read-committed"],
       availability: "total",
       maelstromCompat: false,

@@ -9,14 +9,19 @@ import { type PlainContent, phrase } from "@gossip-glomers/diagnostics";
 import { flagValue, isRecord, type StoredRun } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { OptionError } from "../options/option.ts";
-import { InvalidValue, type Parse } from "../options/parsers.ts";
-import { parseAvailability, parseModels, parseWorkload, workloadNames } from "../options/test-options.ts";
-import { inferWorkload, WORKLOAD_FUNCTIONS } from "./infer-workload.ts";
+import { InvalidValue, oneOf, type Parse } from "../options/parsers.ts";
+import { parseAvailability, parseModels, workloadNames } from "../options/test-options.ts";
+import { WORKLOAD_FILE_OPTION } from "../options/write-options.ts";
+import { maelstromWorkloads } from "../workloads/maelstrom.ts";
+import { describeWorkloadChoices, findWorkload, isTransactional } from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
+import { inferWorkload } from "./infer-workload.ts";
 import { UnknownWorkloadError } from "./workload-errors.ts";
 
 /** The settings from one source. Null means that the source does not have the setting. */
 export interface CheckSettings {
-  readonly workload: WorkloadName | null;
+  /** A workload, or the name of one that comes with glomers. */
+  readonly workload: Workload | string | null;
   readonly consistencyModels: readonly string[] | null;
   readonly availability: number | "total" | null;
   readonly maelstromCompat: boolean;
@@ -32,7 +37,10 @@ export const NO_OVERRIDES: CheckSettings = {
 
 /** The settings that a run is checked with, merged from all sources. */
 export interface CheckConfig {
-  readonly workload: WorkloadName;
+  /** The workload's name. */
+  readonly workload: string;
+  /** Null if a file defined the run's workload, and the user has not named it. The stored verdict then stands. */
+  readonly definition: Workload | null;
   readonly consistencyModels: readonly string[];
   readonly availability: number | "total" | null;
   readonly maelstromCompat: boolean;
@@ -49,16 +57,11 @@ const DEFAULT_MODELS: readonly string[] = ["strict-serializable"];
 /** @throws {OptionError} if the workload cannot be determined */
 export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
   const recorded = readRecordedSettings(run);
-  const workload =
-    overrides.workload ??
-    recorded?.workload ??
-    inferWorkloadFromFolder(run) ??
-    inferWorkload(run.history, run.results);
-  if (workload === null) throw createMissingWorkloadError(run);
+  const { workload, definition } = resolveWorkload(run, overrides.workload, recorded?.workload ?? null);
 
   const assumed: PlainContent[] = [];
   const consistencyModels = overrides.consistencyModels ?? recorded?.consistencyModels ?? null;
-  if (consistencyModels === null && recorded === null && workload.startsWith("txn-")) {
+  if (consistencyModels === null && recorded === null && isTransactional(workload)) {
     assumed.push({
       headline: phrase("assumed-models", { models: DEFAULT_MODELS }),
       because: [phrase("advice-set-models")],
@@ -71,6 +74,7 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   }
   return {
     workload,
+    definition,
     consistencyModels: consistencyModels ?? DEFAULT_MODELS,
     availability,
     maelstromCompat: overrides.maelstromCompat || recorded?.maelstromCompat === true,
@@ -80,13 +84,28 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   };
 }
 
+function resolveWorkload(
+  run: StoredRun,
+  chosen: CheckSettings["workload"],
+  recorded: CheckSettings["workload"],
+): Pick<CheckConfig, "workload" | "definition"> {
+  const header = run.trace?.header;
+  if (chosen === null && header?.options[WORKLOAD_FILE_OPTION] === true) {
+    return { workload: header.workload, definition: null };
+  }
+  const reference =
+    chosen ?? recorded ?? inferWorkloadFromFolder(run) ?? inferWorkload(run.history, run.results);
+  const definition = typeof reference === "string" ? findWorkload(reference) : reference;
+  if (definition === null) throw createMissingWorkloadError(run);
+  return { workload: definition.name, definition };
+}
+
 function createMissingWorkloadError({ directory, history }: StoredRun): OptionError {
-  const names = workloadNames.join(", ");
-  const knownFunctions = new Set(Object.values(WORKLOAD_FUNCTIONS).flat());
+  const knownFunctions = new Set(Object.values(maelstromWorkloads).flatMap(({ functions }) => functions));
   const unsupported = history.find(({ process, f }) => process !== "nemesis" && !knownFunctions.has(f));
   if (unsupported === undefined) return new UnknownWorkloadError(directory);
-  const problem = `no workload has the function ${unsupported.f}, so this cannot be checked`;
-  return new OptionError(`${directory}: ${problem}; the workloads are ${names}`);
+  const problem = `none of Maelstrom's workloads has the function ${unsupported.f}`;
+  return new OptionError(`${directory}: ${problem}; set -w to one of ${describeWorkloadChoices()}`);
 }
 
 function readRecordedSettings({ trace, arguments: argv }: StoredRun): CheckSettings | null {
@@ -95,7 +114,7 @@ function readRecordedSettings({ trace, arguments: argv }: StoredRun): CheckSetti
     const models = options["consistency-models"];
     const availability = options.availability;
     return {
-      workload: workloadNames.find((name) => name === workload) ?? null,
+      workload: findWorkload(workload),
       consistencyModels: Array.isArray(models) ? models.map(String) : null,
       availability: typeof availability === "number" || availability === "total" ? availability : null,
       maelstromCompat: options["maelstrom-compat"] === true,
@@ -129,7 +148,7 @@ export function readSettings(argv: readonly string[]): CheckSettings {
   );
   return {
     workload: hasWorkloadFlag
-      ? parseStoredFlag(testArguments, WORKLOAD_FLAGS, parseWorkload)
+      ? parseStoredFlag(testArguments, WORKLOAD_FLAGS, oneOf(workloadNames))
       : MAELSTROM_DEFAULT_WORKLOAD,
     consistencyModels: parseStoredFlag(testArguments, ["--consistency-models"], parseModels),
     availability: parseStoredFlag(testArguments, ["--availability"], parseAvailability),

@@ -5,7 +5,7 @@
  */
 
 import {
-  judge,
+  checkStats,
   lazily,
   okLatenciesMs,
   otherVerdict,
@@ -39,7 +39,8 @@ import { readRunLog } from "@gossip-glomers/maelstrom/log";
 import { parseTestArguments } from "../options/command-line.ts";
 import { OptionError } from "../options/option.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
-import { createChecker } from "../workloads/checkers.ts";
+import { judgeWithWorkload, withReplies } from "../run/judge-run.ts";
+import { isMaelstromWorkload } from "../workloads/registry.ts";
 import {
   type CheckConfig,
   type CheckSettings,
@@ -56,6 +57,7 @@ import { findIdlePartitions } from "./idle-partitions.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import { findSilentNodes } from "./silent-nodes.ts";
+import { readStoredFindings } from "./stored-findings.ts";
 import { detectUnfinished, type Unfinished } from "./unfinished.ts";
 import {
   findMultiRegister,
@@ -101,7 +103,7 @@ export interface CheckedRun {
  * Reads and judges the run in a folder, or the history in a file.
  *
  * @throws {StoreError} if a file is malformed, or an operation does not fit the workload
- * @throws {OptionError} if its workload is not known
+ * @throws {OptionError} if its workload is not known, or the workload's own code is at fault
  */
 export function checkRun(
   directory: string,
@@ -119,14 +121,19 @@ export function checkRun(
     if (problem === null) return;
     throw operationError(directory, problem.position, problem.field, problem.message, files, problem.advice);
   }
-  rejectIf(findStructuralProblem(stored.history) ?? findMultiRegister(stored.history));
+  rejectIf(findStructuralProblem(stored.history));
+  if (stored.trace === null && !choosesOtherThanMaelstroms(overrides))
+    rejectIf(findMultiRegister(stored.history));
   const config = resolveCheckConfig(stored, overrides);
-  if (stored.trace === null) rejectIf(findWorkloadProblem(stored.history, config.workload));
+  const workload = config.definition;
+  if (workload === null) return acceptStoredVerdict(stored, config, files);
+  if (stored.trace === null || !isMaelstromWorkload(workload.name))
+    rejectIf(findWorkloadProblem(stored.history, workload));
   if (isBareHistory) assertHasFinalReads(stored, config);
   const crash = log?.crash ?? null;
-  const run = buildRun(stored, log);
+  const run = withReplies(buildRun(stored, log), workload);
   const options = { ...config, isBareHistory, monitor };
-  const verdict = judge(run, createChecker(config), options);
+  const verdict = judgeWithWorkload(run, workload, options);
   // To `judge`, a malformed operation makes the verdict unknown. In a user's file it is an input error.
   const analysis = verdict.parts.get("workload")?.analysis;
   if (analysis?.kind === "malformed-operation") {
@@ -136,7 +143,7 @@ export function checkRun(
   const judged = diagnose(run, verdict, options);
   const unfinished = detectUnfinished(stored, crash);
   const recheck = (history: StoredRun["history"]): Validity =>
-    judge(runOfHistory(history), createChecker(config), options).valid;
+    judgeWithWorkload(runOfHistory(history), workload, options).valid;
   const mayStartElsewhere = isBareHistory && !config.maelstromCompat && judged.valid === false;
   const start = mayStartElsewhere ? checkAlternativeStart(stored.history, config.workload, recheck) : null;
   const dependsOnStart = start !== null && start.valid !== false;
@@ -199,6 +206,41 @@ export function checkRun(
   };
 }
 
+function choosesOtherThanMaelstroms({ workload }: CheckSettings): boolean {
+  if (workload === null) return false;
+  return !isMaelstromWorkload(typeof workload === "string" ? workload : workload.name);
+}
+
+/** Reports a run whose workload is a file that the user has not named, and which is therefore not checked. */
+function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: Files): CheckedRun {
+  const { directory, results } = stored;
+  const run = buildRun(stored, null);
+  const unfinished = detectUnfinished(stored, null);
+  const storedValid = results?.["valid?"];
+  const findings =
+    unfinished?.crashed === true || results === null ? [] : readStoredFindings(directory, files);
+  return {
+    directory,
+    isBareHistory: false,
+    isTimed: true,
+    config,
+    valid: typeof storedValid === "boolean" ? storedValid : "unknown",
+    crashed: unfinished?.crashed === true || run.faults.some(({ fault }) => fault.fault === "exited"),
+    results: { stats: checkStats(run).result, "valid?": keyword("unknown"), ...results },
+    findings: unfinished === null ? findings : [unfinished.finding, ...findings],
+    run,
+    again: stored.command,
+    arguments: stored.arguments,
+    stored: results,
+    comparison: null,
+    unfinished,
+    crash: null,
+    header: resolveHeader(stored),
+    latencies: () => summarizeLatencies(run),
+    nodeLogs: stored.nodeLogs,
+  };
+}
+
 function warnOfIgnoredFields({ ignoredFields }: StoredRun): readonly Finding[] {
   if (ignoredFields.length === 0) return [];
   const headline = phrase("fields-ignored", { fields: ignoredFields });
@@ -223,7 +265,8 @@ function isBare({ trace, results, journal, arguments: argv, nodeLogs }: StoredRu
  */
 function assertHasFinalReads({ directory, history }: StoredRun, { workload }: CheckConfig): void {
   const hasReads = history.some(({ f, type }) => f === "read" && type === "ok");
-  if (workload.endsWith("-counter") && hasReads && !history.some(({ final }) => final === true))
+  const isCounter = workload === "g-counter" || workload === "pn-counter";
+  if (isCounter && hasReads && !history.some(({ final }) => final === true))
     throw new OptionError(
       `${directory}: ${workload} checks that the final reads return the sum of all adds, but no read is marked as final. ` +
         "Add :final? true to the reads that started after the last add. Other reads are not supported.",

@@ -22,7 +22,7 @@ import {
   recordOf,
   Tagged,
 } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
+import { isTransactional } from "../workloads/registry.ts";
 
 export interface Difference {
   /** The path in results.edn, such as `workload.stable-latencies.0.5`. */
@@ -59,7 +59,7 @@ export const EXPECTED_DIFFERENCES: Readonly<
 };
 
 export interface ComparisonOptions {
-  readonly workload: WorkloadName;
+  readonly workload: string;
   /** Whether the history has timestamps. */
   readonly timed: boolean;
 }
@@ -139,7 +139,7 @@ function compareWorkload(
     return markExpected(verdictDifferences, EXPECTED_DIFFERENCES.checkerGaveUp);
   // A checker that failed has incomplete figures.
   if (ourFigures.error !== undefined || storedFigures.error !== undefined) return verdictDifferences;
-  if (workload.startsWith("txn-")) {
+  if (isTransactional(workload)) {
     const isPlainJepsen = stored.net === undefined && stored.availability === undefined;
     return [...verdictDifferences, ...compareTransactional(ourFigures, storedFigures, isPlainJepsen)];
   }
@@ -152,7 +152,7 @@ function compareWorkload(
 }
 
 /** Keeps the part of a `:workload` result that depends on the history alone, and not on the machine. */
-function keepDeterministic(workload: WorkloadName, result: DatumRecord): DatumRecord {
+function keepDeterministic(workload: string, result: DatumRecord): DatumRecord {
   // Jepsen lists the errors in hash order.
   if (workload === "echo") return { ...result, errors: (itemsOf(result.errors) ?? []).toSorted(byIdentity) };
   if (workload === "lin-kv") return comparableLinKvResult(result);

@@ -3,20 +3,7 @@
 import { type DatumRecord, isRecord, itemsOf, type Operation, wireJson } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { workloadNames } from "../options/test-options.ts";
-
-/** The client functions of each workload (MAELSTROM.md section 10) and of Jepsen's equivalent tests. */
-export const WORKLOAD_FUNCTIONS: { readonly [name in WorkloadName]: readonly string[] } = {
-  broadcast: ["broadcast", "read"],
-  echo: ["echo"],
-  "g-counter": ["add", "read"],
-  "g-set": ["add", "read"],
-  kafka: ["send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions"],
-  "lin-kv": ["read", "write", "cas"],
-  "pn-counter": ["add", "read"],
-  "txn-list-append": ["txn"],
-  "txn-rw-register": ["txn"],
-  "unique-ids": ["generate"],
-};
+import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 
 /**
  * Returns the only workload that fits a history. Returns null if none fits, or if several do, as for a
@@ -34,7 +21,7 @@ export function inferWorkload(
 
   const functions = [...new Set(clientOps.map(({ f }) => f))];
   const candidates = workloadNames.filter((name) =>
-    functions.every((f) => WORKLOAD_FUNCTIONS[name].includes(f)),
+    functions.every((f) => maelstromWorkloads[name].functions.includes(f)),
   );
   if (functions.includes("add") && candidates.includes("g-set")) return inferSetOrCounter(clientOps, results);
   const [workload] = candidates;

@@ -8,7 +8,6 @@
 import { type Identity, identityOf, type Validity } from "@gossip-glomers/checkers";
 import { type Finding, historyValue, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { type Datum, isVector, itemsOf, type Operation, wireJson } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import { hasKey } from "./validate-history.ts";
 
 const COMMON_INITIAL_VALUES: readonly Datum[] = [0, ""];
@@ -23,7 +22,7 @@ interface AlternativeStart {
 /** Returns the verdict for the initial value that an invalid history suggests, if there is one. */
 export function checkAlternativeStart(
   history: readonly Operation[],
-  workload: WorkloadName,
+  workload: string,
   check: (history: readonly Operation[]) => Validity,
 ): { readonly valid: Validity; readonly finding: Finding } | null {
   const alternative = findAlternativeStart(history, workload);
@@ -37,10 +36,7 @@ export function checkAlternativeStart(
   return { valid, finding };
 }
 
-function findAlternativeStart(
-  history: readonly Operation[],
-  workload: WorkloadName,
-): AlternativeStart | null {
+function findAlternativeStart(history: readonly Operation[], workload: string): AlternativeStart | null {
   if (workload === "lin-kv") return findRegisterStart(history);
   return workload === "txn-rw-register" ? findTxnStart(history) : null;
 }

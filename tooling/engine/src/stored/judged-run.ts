@@ -2,17 +2,19 @@
 
 import { type Files, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { JudgedRun } from "../run/outcome.ts";
+import type { Workload } from "../workloads/workload.ts";
 import { NO_OVERRIDES } from "./check-config.ts";
 import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
 
 /**
  * Checks a stored run with its recorded settings.
  *
+ * @param workload - replaces the recorded one
  * @throws {StoreError} if a file of the run is malformed
  * @throws {OptionError} if its workload cannot be determined
  */
-export function readJudgedRun(directory: string, files: Files): JudgedRun {
-  return toJudgedRun(checkRun(directory, NO_OVERRIDES, files));
+export function readJudgedRun(directory: string, files: Files, workload: Workload | null = null): JudgedRun {
+  return toJudgedRun(checkRun(directory, { ...NO_OVERRIDES, workload }, files));
 }
 
 export function toJudgedRun(checked: CheckedRun): JudgedRun {

@@ -1,5 +1,6 @@
 import { type Datum, keyword, type Operation, type OperationType } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
+import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 import { findMultiRegister, findStructuralProblem, findWorkloadProblem } from "./validate-history.ts";
 
 function operation(index: number, type: OperationType, process: Operation["process"] = 0): Operation {
@@ -61,7 +62,7 @@ describe("a register history", () => {
     ["with keys", ["write", [1, 6], [1, 6]], ["cas", [1, [6, 7]], [1, [6, 7]]], ["read", [1, null], [1, 7]]],
     ["whose write has its value only on completion", ["write", null, 6]],
   ])("%s is accepted", (_, ...calls) => {
-    expect(findWorkloadProblem(sequential(...calls), "lin-kv")).toBeNull();
+    expect(findWorkloadProblem(sequential(...calls), maelstromWorkloads["lin-kv"])).toBeNull();
   });
 
   test.each<[string, ...Call[]]>([
@@ -78,7 +79,7 @@ describe("a register history", () => {
       ["read", [1, null], [2, 6]],
     ],
   ])("is rejected at the offending completion: %s", (message, ...calls) => {
-    const problem = findWorkloadProblem(sequential(...calls), "lin-kv");
+    const problem = findWorkloadProblem(sequential(...calls), maelstromWorkloads["lin-kv"]);
     expect(problem).toMatchObject({ position: 3, message: expect.stringContaining(message) });
   });
 });

@@ -13,8 +13,8 @@ import {
   printEdn,
   wireJson,
 } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
-import { WORKLOAD_FUNCTIONS } from "./infer-workload.ts";
+import { isTransactional } from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
 import { WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";
 
 /** The reason why a history cannot be checked, and the field of the operation that shows it. */
@@ -80,30 +80,30 @@ export function findMultiRegister(history: readonly Operation[]): HistoryProblem
   return {
     position,
     field: "value",
-    message: "transactions of :read and :write are Knossos' multi-register model, which is not supported",
-    advice: "if no value is written twice to a key, rename them to :r and :w, and use -w txn-rw-register",
+    message: "transactions of :read and :write are Knossos' multi-register model, not Elle's",
+    advice: "use -w multi-register",
   };
 }
 
 /** Checks that the operations are those of the workload. */
 export function findWorkloadProblem(
   history: readonly Operation[],
-  workload: WorkloadName,
+  workload: Workload,
 ): HistoryProblem | null {
   // Elle ignores a transaction's `f`. The checker validates the micro-operations.
-  if (workload.startsWith("txn-")) return null;
+  if (isTransactional(workload.name)) return null;
   const problem = findUnknownFunction(history, workload);
-  if (problem !== null || workload !== "lin-kv") return problem;
+  if (problem !== null || workload.name !== "lin-kv") return problem;
   return findStrayKey(history) ?? findChangedArguments(history);
 }
 
 /** A checker would skip an unknown function, or mistake a lock for a register. */
-function findUnknownFunction(history: readonly Operation[], workload: WorkloadName): HistoryProblem | null {
-  const known = WORKLOAD_FUNCTIONS[workload];
+function findUnknownFunction(history: readonly Operation[], workload: Workload): HistoryProblem | null {
+  const known = workload.functions;
   const position = history.findIndex(({ process, f }) => process !== "nemesis" && !known.includes(f));
   const op = history[position];
   if (op === undefined) return null;
-  const message = `clients of ${workload} do not ${op.f}, only ${known.join(", ")}`;
+  const message = `clients of ${workload.name} do not ${op.f}, only ${known.join(", ")}`;
   return { position, field: "f", message, advice: WRONG_WORKLOAD_ADVICE };
 }
 

@@ -1,11 +1,11 @@
 /** Errors that the user resolves by choosing a workload. Callers without a `-w` flag reword their advice. */
 import { OptionError } from "../options/option.ts";
-import { workloadNames } from "../options/test-options.ts";
+import { describeWorkloadChoices } from "../workloads/registry.ts";
 
 /** The run does not record its workload, and several workloads fit its history. */
 export class UnknownWorkloadError extends OptionError {
   constructor(directory: string) {
-    super(`${directory}: the workload is unknown: set it with -w to one of ${workloadNames.join(", ")}`);
+    super(`${directory}: the workload is unknown: set it with -w to one of ${describeWorkloadChoices()}`);
   }
 }
 

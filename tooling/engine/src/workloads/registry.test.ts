@@ -3,8 +3,7 @@ import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
 import { workloadNames } from "../options/test-options.ts";
-import { createChecker } from "./checkers.ts";
-import { createWorkload } from "./registry.ts";
+import { selectWorkload } from "./registry.ts";
 import { runWorkload } from "./run-workload.fixture.ts";
 import { listServers } from "./stores.fixture.ts";
 
@@ -13,14 +12,15 @@ function parseLine(line: string): TestOptions {
 }
 
 test.each(workloadNames)("-w %s selects the workload of that name", (name) => {
-  expect(createWorkload(parseLine(`-w ${name}`)).name).toBe(name);
+  expect(selectWorkload(name).createClients(parseLine(`-w ${name}`)).name).toBe(name);
 });
 
 test("transactions are checked against the requested consistency models", async () => {
+  const { createClients, createChecker } = selectWorkload("txn-list-append");
   const strict = parseLine("-w txn-list-append");
   const lax = parseLine("-w txn-list-append --consistency-models read-uncommitted");
   const server = listServers["keeps the writes of aborted transactions"];
-  const run = runOfEvents((await runWorkload(createWorkload(strict), { server })).events);
+  const run = runOfEvents((await runWorkload(createClients(strict), { server })).events);
   const options = { maelstromCompat: false };
   expect(createChecker(strict)(run, options).valid).toBe(false);
   expect(createChecker(lax)(run, options).valid).toBe(true);

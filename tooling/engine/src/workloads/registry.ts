@@ -1,61 +1,72 @@
-/** All workloads by name. A workload generates operations, and has a client that turns them into requests. */
-import { echo, uniqueIds, type WorkloadName } from "@gossip-glomers/protocol";
-import { eachThread, repeat, type Workload } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/read-options.ts";
-import { createKafkaWorkload } from "./kafka/kafka.ts";
-import { createLinKvWorkload } from "./lin-kv.ts";
-import {
-  createBroadcastWorkload,
-  gCounterWorkload,
-  gSetWorkload,
-  pnCounterWorkload,
-} from "./sets-and-counters.ts";
-import { createListAppendWorkload, createRwRegisterWorkload } from "./transactions.ts";
+/** The workloads that `-w` selects by name: Maelstrom's ten, and the examples. */
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import { OptionError } from "../options/option.ts";
+import { InvalidValue, type Parse } from "../options/parsers.ts";
+import bank from "./examples/bank.ts";
+import kv from "./examples/kv.ts";
+import multiRegister from "./examples/multi-register.ts";
+import mutex from "./examples/mutex.ts";
+import queue from "./examples/queue.ts";
+import register from "./examples/register.ts";
+import { maelstromWorkloads } from "./maelstrom.ts";
+import type { Workload } from "./workload.ts";
 
-/** A node must reply with the request's value (MAELSTROM.md 10.1). */
-const echoWorkload: Workload = {
-  name: "echo",
-  reusableClients: false,
-  errors: { kind: "standard", idempotent: new Set() },
-  client: ({ call }) => ({
-    async invoke({ value }) {
-      const { body } = await call(echo.echo, { echo: String(value) });
-      // The whole reply is the value, as on Maelstrom: its checker compares the `echo` within.
-      return { type: "ok", value: body };
-    },
-  }),
-  generator: () =>
-    eachThread(repeat(({ random }) => ({ f: "echo", value: `Please echo ${random.integer(128)}` }))),
+const examples: readonly Workload[] = [bank, kv, multiRegister, mutex, queue, register];
+
+/** Each example's source is `examples/<name>.ts`. */
+export const exampleNames: readonly string[] = examples.map(({ name }) => name);
+
+const workloadsByName: ReadonlyMap<string, Workload> = new Map(
+  [...Object.values(maelstromWorkloads), ...examples].map((workload) => [workload.name, workload]),
+);
+
+/** Returns null if no workload of that name comes with glomers. */
+export function findWorkload(name: string): Workload | null {
+  return workloadsByName.get(name) ?? null;
+}
+
+export function isMaelstromWorkload(name: string): name is WorkloadName {
+  return Object.hasOwn(maelstromWorkloads, name);
+}
+
+/** Whether Elle's consistency models apply. A user's workload may begin with `txn-` too. */
+export function isTransactional(name: string): boolean {
+  return name === "txn-list-append" || name === "txn-rw-register";
+}
+
+/** Whether the value of `-w` is a path. Names contain neither slashes nor dots. */
+export function isWorkloadFile(reference: string): boolean {
+  return /[/\\]|\.[cm]?[jt]s$/.test(reference);
+}
+
+/** Lists everything that `-w` accepts, to complete "one of …". */
+export function describeWorkloadChoices(): string {
+  const maelstromNames = Object.keys(maelstromWorkloads).join(", ");
+  return `${maelstromNames}; the examples ${exampleNames.join(", ")}; or a workload file, such as ./lock.ts`;
+}
+
+/** Parses the value of `-w`: a name, or the path of a file. It does not load the file. */
+export const parseWorkloadReference: Parse<string> = (text) => {
+  if (isWorkloadFile(text) || workloadsByName.has(text)) return text;
+  throw new InvalidValue(`Must be one of ${describeWorkloadChoices()}`);
 };
 
-/** Nodes must generate globally unique ids (MAELSTROM.md 10.2). */
-const uniqueIdsWorkload: Workload = {
-  name: "unique-ids",
-  reusableClients: true,
-  errors: { kind: "standard", idempotent: new Set() },
-  client: ({ call }) => ({
-    async invoke() {
-      const { reply } = await call(uniqueIds.generate, {});
-      return { type: "ok", value: reply.id };
-    },
-  }),
-  generator: () => repeat(() => ({ f: "generate", value: null })),
-};
+/**
+ * Returns the workload that a value of `-w` stands for. The engine never loads a file: a path may come from
+ * a stored run, and running its code is the user's decision.
+ *
+ * @param loaded - the workload, if the caller has it already
+ * @throws {OptionError} if `reference` is a file that the caller has not loaded
+ */
+export function selectWorkload(reference: string, loaded?: Workload): Workload {
+  const workload = loaded ?? findWorkload(reference);
+  if (workload !== null) return workload;
+  throw createUnnamedFileError(reference);
+}
 
-const workloads: { readonly [name in WorkloadName]: (options: TestOptions) => Workload } = {
-  broadcast: createBroadcastWorkload,
-  echo: () => echoWorkload,
-  "g-counter": () => gCounterWorkload,
-  "g-set": () => gSetWorkload,
-  kafka: createKafkaWorkload,
-  "lin-kv": createLinKvWorkload,
-  "pn-counter": () => pnCounterWorkload,
-  "txn-list-append": createListAppendWorkload,
-  "txn-rw-register": createRwRegisterWorkload,
-  "unique-ids": () => uniqueIdsWorkload,
-};
-
-/** Creates the selected workload, configured with its options, such as the topology. */
-export function createWorkload(options: TestOptions): Workload {
-  return workloads[options.workload](options);
+export function createUnnamedFileError(file: string): OptionError {
+  return new OptionError(
+    `This run needs the workload file ${file}. A workload is code, so glomers loads it only if you name it: ` +
+      "pass it with -w",
+  );
 }

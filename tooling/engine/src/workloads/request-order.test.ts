@@ -2,7 +2,7 @@ import { isClient, isExactRecord } from "@gossip-glomers/history";
 import { broadcast, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
-import { createWorkload } from "./registry.ts";
+import { selectWorkload } from "./registry.ts";
 import { runWorkload } from "./run-workload.fixture.ts";
 
 /** Accepts `topology`, without which the run cannot start. Other requests get the error not-supported. */
@@ -23,7 +23,7 @@ test.each([
   ["txn-rw-register", ["txn,type,msg_id"]],
   ["unique-ids", ["type,msg_id"]],
 ])("requests of %s have their fields in Maelstrom's order", async (name, orders) => {
-  const workload = createWorkload(parseTestArguments(["-w", name, "--bin", "node"]));
+  const workload = selectWorkload(name).createClients(parseTestArguments(["-w", name, "--bin", "node"]));
   const { events } = await runWorkload(workload, { server: rejectRequests, concurrency: 6, seconds: 20 });
   const found = new Set<string>();
   for (const event of events) {

@@ -86,6 +86,9 @@ export function renderStderr({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readon
 
 function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
   const { stored, comparison, unfinished } = checked;
+  if (stored !== null && checked.config.definition === null) {
+    return [`${formatValidity(readValidity(stored), palette)}: not checked again`];
+  }
   if (stored === null || comparison === null) {
     const reason =
       unfinished?.crashed === true
@@ -152,7 +155,7 @@ export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean
   const cells = [
     escapeControls(name),
     checked.config.workload,
-    formatValidity(valid, palette),
+    checked.config.definition === null ? EMPTY_CELL : formatValidity(valid, palette),
     stored === null ? EMPTY_CELL : formatValidity(readValidity(stored), palette),
     formatAgreement(checked, palette),
   ];

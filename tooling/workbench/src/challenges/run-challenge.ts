@@ -135,7 +135,7 @@ function reportFailure(
     return renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad);
   const { judged } = outcome;
   const page = writePage(folder, judged);
-  const debugCommand = debugCommandFor(store, judged.header, judged.findings);
+  const debugCommand = debugCommandFor(store, judged);
   const paragraphs = [renderRunDetails(judged, { store, colours, page, debugCommand })];
   // Missed limits matter only once the run is valid.
   if (judged.valid === true && !judged.nodeExited) {

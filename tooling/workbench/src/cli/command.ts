@@ -63,7 +63,7 @@ interface CommandDefinition<Table, Options> extends CommandSyntax {
   /** Options that are listed in the help, but that `read` parses itself, through `reader`. */
   readonly moreOptions?: readonly OptionEntry[];
   /** @throws {OptionError} if the arguments are invalid or contradict each other */
-  readonly read: (input: ReadInput<Table>) => Options;
+  readonly read: (input: ReadInput<Table>) => Options | Promise<Options>;
   readonly run: (options: Options, context: Context) => ExitCode | Promise<ExitCode>;
 }
 
@@ -71,7 +71,7 @@ interface CommandDefinition<Table, Options> extends CommandSyntax {
 export interface Command extends CommandSyntax {
   readonly entries: readonly OptionEntry[];
   /** @throws {OptionError} if the command line is invalid */
-  read(line: CommandLine): Invocation;
+  read(line: CommandLine): Promise<Invocation>;
 }
 
 /** A command with validated options, ready to run. */
@@ -88,10 +88,10 @@ export function defineCommand<Options, Table extends OptionTable<undefined>>(
   return {
     ...syntax,
     entries,
-    read(line) {
+    async read(line) {
       const reader = new OptionReader(entries, line.raw, line.argv);
       const values = readTable(table, reader, undefined);
-      const options = read({ ...line, reader, values });
+      const options = await read({ ...line, reader, values });
       return { options, run: (context) => run(options, context) };
     },
   };

@@ -46,7 +46,7 @@ export async function runProgram(
   let code: ExitCode = exitCode.valid;
   const program = createRootCommand(output, version);
   await addCommands(program, commands, { argv, programArgs }, async (command, name, parsed) => {
-    const invocation = command.read({ ...parsed, argv, programArgs, readFile });
+    const invocation = await command.read({ ...parsed, argv, programArgs, readFile });
     code = await invoke(invocation, name);
   });
   try {

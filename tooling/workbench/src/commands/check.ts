@@ -7,7 +7,8 @@ import {
   option,
   parseAvailability,
   parseModels,
-  parseWorkload,
+  parseWorkloadReference,
+  WorkloadError,
 } from "@gossip-glomers/engine/data";
 import { type CheckSettings, checkRun, toJudgedRun } from "@gossip-glomers/engine/stored";
 import { printExactJson, StoreError } from "@gossip-glomers/history";
@@ -26,6 +27,7 @@ import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { findRunsOrHistories } from "../store/find-runs.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 export interface CheckOptions {
   /** Folders of runs, folders that contain runs, and history files. */
@@ -43,8 +45,8 @@ export const check = defineCommand({
   options: {
     workload: option({
       flags: "-w, --workload <name>",
-      parse: parseWorkload,
-      description: "the workload, if the folder does not contain it",
+      parse: parseWorkloadReference,
+      description: "the workload, if the folder does not contain it: its name, or a file such as ./lock.ts",
     }),
     consistencyModels: option({
       flags: "--consistency-models <models>",
@@ -71,6 +73,7 @@ export const check = defineCommand({
   glomers check -w echo ~/maelstrom/run      set the workload if the folder does not contain it
   glomers check --json store                 every run in a folder, as JSON
   glomers check -w lin-kv history.edn        a history from Jepsen, Elle or Knossos
+  glomers check -w ./lock.ts history.edn     judge it by your own model; see glomers workloads
 
 Exit codes (of the worst run, if there are several):
   0 valid   1 invalid   2 unknown   254 bad arguments, or a run cannot be read   255 a node exited`,
@@ -102,6 +105,10 @@ export async function checkCommand(
   { output, directory }: Pick<Context, "output" | "directory">,
 ): Promise<ExitCode> {
   const { colours, columns } = output;
+  const workload =
+    typeof settings.workload === "string"
+      ? await resolveWorkload(settings.workload, directory)
+      : settings.workload;
   const errors: string[] = [];
   const runPaths = paths.flatMap(
     (path) => collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? [],
@@ -115,7 +122,9 @@ export async function checkCommand(
   const pageUrls: string[] = [];
   const codes = new Set<ExitCode>();
   for (const path of runPaths) {
-    const run = collectInputError(errors, () => checkRun(path, settings, disk, searchProgress(output)));
+    const run = collectInputError(errors, () =>
+      checkRun(path, { ...settings, workload }, disk, searchProgress(output)),
+    );
     if (run === null) continue;
     const name = displayPath(path, directory);
     codes.add(run.crashed ? exitCode.crashed : exitCodeForVerdict(run.valid));
@@ -123,7 +132,7 @@ export async function checkCommand(
       const result = checkToJson(run);
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
     } else if (isSingleRun) {
-      const debugCommand = run.header && debugCommandFor(name, run.header, run.findings);
+      const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
       output.print(renderCheck({ name, run }, { colours, columns, debugCommand }));
     } else {
       tableRows.push(buildCheckRow({ name, run }, colours));
@@ -152,6 +161,8 @@ function collectInputError<T>(errors: string[], action: () => T): T | null {
   try {
     return action();
   } catch (error) {
+    // A mistake in the workload would be the same for every run.
+    if (error instanceof WorkloadError) throw error;
     if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
     errors.push(error.message);
     return null;

@@ -12,8 +12,9 @@ import { writeMinimalInput } from "../debug/minimal-input.ts";
 import { describeAttempt, describeStopPoints } from "../debug/render.ts";
 import { reproduceMistake } from "../debug/reproduce.ts";
 import { runDebugSession } from "../debug/session.ts";
-import { resolveProgram, selectTarget } from "../debug/stored-run.ts";
+import { requireWorkload, resolveProgram, selectTarget } from "../debug/stored-run.ts";
 import { findLatestRun } from "../store/find-runs.ts";
+import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
 export const debug = defineCommand({
   description:
@@ -37,6 +38,7 @@ export const debug = defineCommand({
       description: "instead of debugging, write the shortest input that makes the node fail to a file",
     }),
     bin: textOption("--bin <file>", "path of the node's program, if it has moved"),
+    workload: storedRunWorkloadOption,
   },
   help: `Examples:
   glomers debug store/latest              debug the node that the report blames
@@ -48,7 +50,11 @@ Exit codes:
   read: ({ operands: [run = "", node = null], values }) => ({ run, node, ...values }),
   async run(options, context) {
     const { output, directory, interruption } = context;
-    const checked = checkRun(findLatestRun(resolve(directory, options.run), options.run), NO_OVERRIDES, disk);
+    const named = await resolveNamedWorkload(options.workload, directory);
+    const folder = findLatestRun(resolve(directory, options.run), options.run);
+    const checked = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk);
+    // Only the workload can tell whether the node repeats its mistake, so fail before starting it.
+    requireWorkload(checked);
     const target = selectTarget(checked, options.node);
     const program = await resolveProgram(checked, options.bin, context);
     const summary = checked.findings[0]?.summary;

@@ -13,6 +13,7 @@ import { defineCommand } from "../cli/command.ts";
 import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
 import { forwardedArguments, forwardedOptions, workloadOption } from "../sweep/shared-options.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 export const explore = defineCommand({
   description:
@@ -70,18 +71,19 @@ export const explore = defineCommand({
 
 Exit codes:
   0 no order failed   1 an order failed   2 the run was too short to judge   254 bad arguments   255 a run crashed`,
-  read({ reader, programArgs, values: { module, ...values } }) {
+  async read({ reader, programArgs, values: { module, ...values } }) {
     if (module === null)
       throw new OptionError(
         "Expected a --module: explore can only control the order of events in virtual time",
       );
-    const { workload, nodeCount, lines } = values;
+    const { nodeCount, lines } = values;
+    const workload = await resolveWorkload(values.workload, process.cwd());
     const script = lines.length > 0 ? lines : defaultScript(workload, nodeCount);
-    const testArguments = ["-w", workload, "--module", module, "--node-count", String(nodeCount)];
+    const testArguments = ["-w", values.workload, "--module", module, "--node-count", String(nodeCount)];
     testArguments.push("--recovery", "5");
     for (const line of script) testArguments.push("--at", line);
     testArguments.push(...forwardedArguments(reader));
-    return { ...values, subject: readSubject(reader, programArgs), testArguments };
+    return { ...values, workload, subject: readSubject(reader, programArgs), testArguments };
   },
   run: exploreAndReport,
 });

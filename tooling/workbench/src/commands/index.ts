@@ -30,6 +30,7 @@ function entry(name: string, summary: string, exportName: LazyCommandName): Sing
 export const commands: readonly CommandEntry[] = [
   entry("test", "test your nodes with one workload", "test"),
   entry("new", "create a node, in the language of your choice", "create"),
+  entry("workloads", "list the workloads, or print an example to start your own from", "workloads"),
   entry("challenges", "run the official Gossip Glomers challenges", "challenges"),
   entry("row", "", "row"),
   { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },

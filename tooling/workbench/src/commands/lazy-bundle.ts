@@ -21,3 +21,4 @@ export { serve } from "./serve.ts";
 export { shrink } from "./shrink.ts";
 export { sweep } from "./sweep.ts";
 export { test } from "./test.ts";
+export { workloads } from "./workloads.ts";

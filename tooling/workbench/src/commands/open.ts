@@ -9,17 +9,19 @@ import { exitCode } from "../cli/exit-code.ts";
 import { openBrowser } from "../page/browser.ts";
 import { PAGE_FILE, writePage } from "../page/write-page.ts";
 import { findLatestRun } from "../store/find-runs.ts";
+import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
 export const open = defineCommand({
   description:
     "Opens the report of a run of glomers or Maelstrom: what went wrong, step by step, and every message. The report is " +
     "a single file, page.html in the run's folder, and works offline.",
   operands: [["[dir]", "folder of a run, or a store whose latest run is opened", "store"]],
-  options: {},
-  read: ({ operands: [path = ""] }) => ({ path }),
-  async run({ path }, { output, directory }) {
+  options: { workload: storedRunWorkloadOption },
+  read: ({ operands: [path = ""], values }) => ({ path, ...values }),
+  async run({ path, workload }, { output, directory }) {
     const run = findLatestRun(resolve(directory, path), path);
-    const url = writePage(run, readJudgedRun(run, disk));
+    const named = await resolveNamedWorkload(workload, directory);
+    const url = writePage(run, readJudgedRun(run, disk, named?.workload));
     if (url === null) throw new OptionError(`${run} is not writable: copy the run to another folder`);
     output.print(url);
     const advice = await openBrowser(join(run, PAGE_FILE));

@@ -8,6 +8,7 @@ import { reproduceFailure } from "../shrink/reproduce.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { loadStoredCase } from "../shrink/stored-case.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
 export const shrink = defineCommand({
   description:
@@ -15,6 +16,7 @@ export const shrink = defineCommand({
     "run, and a test that fails until the bug is fixed.",
   operands: [["<run>", "folder of a run, such as store/latest, or the seed of a run in the store"]],
   options: {
+    workload: storedRunWorkloadOption,
     budgetSeconds: option({
       flags: "--budget <s>",
       parse: positiveNumber,
@@ -25,15 +27,21 @@ export const shrink = defineCommand({
   help: `Examples:
   glomers shrink store/latest       the last run
   glomers shrink 17                 the run of seed 17 from a sweep
+  glomers shrink -w ./lock.ts 17    a run of your own workload
 
 Exit codes:
   those of the small run; 0 if the run does not fail`,
   read: ({ operands: [run = ""], values }) => ({ run, ...values }),
   async run(options, context) {
     const { output, directory, interruption, readFile } = context;
-    const stored = loadStoredCase(options.run, options.store, directory, readFile);
+    const named = await resolveNamedWorkload(options.workload, directory);
+    const stored = loadStoredCase(options.run, options.store, directory, readFile, named);
     const subject = await resolveSubject(stored.options.subject, directory);
-    const setup = { subject, signal: interruption.signal };
+    const setup = {
+      subject,
+      signal: interruption.signal,
+      ...(named !== null && { workload: named.workload }),
+    };
     const found = await reproduceFailure(stored, setup);
     if (found === null) {
       output.print("The run does not fail, so there is nothing to shrink.");

@@ -4,10 +4,14 @@ import { resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import {
   buildRepeatCommand,
+  clusterOptions,
+  isWorkloadFile,
   type RunOutcome,
   readTestOptions,
+  selectWorkload,
   type TestOptions,
   testOptions,
+  type Workload,
 } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
@@ -19,11 +23,17 @@ import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore } from "../run/run-and-store.ts";
-import type { ResolvedSubject, TestCase } from "../run/run-case.ts";
+import type { SharedRunConfig, TestCase } from "../run/run-case.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { watchAndTest } from "../watch/watch.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
+
+interface TestCommandOptions extends TestOptions {
+  /** The workload, if a file defines it. */
+  readonly loadedWorkload?: Workload;
+}
 
 export const test = defineCommand({
   description:
@@ -40,12 +50,21 @@ export const test = defineCommand({
     --availability total --nemesis partition
   glomers test -w echo --bin ./node.sh -- --verbose       pass --verbose to node.sh
   glomers test -w echo --module ./server.js --seed 7      in virtual time; the same seed gives the same run
+  glomers test -w ./lock.ts --bin ./my-node               your own protocol; see glomers workloads
   glomers test -w broadcast --bin ./node --loss 0.1 --slow n0=300 --faults pause,one-way
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`,
-  read({ reader, operands, programArgs, readFile }) {
-    const options = readTestOptions(reader, [...operands, ...programArgs], readFile);
+  async read({ reader, operands, programArgs, readFile }): Promise<TestCommandOptions> {
+    // The other options are validated against the workload, so its file is loaded first.
+    const reference = clusterOptions.workload.read(reader, {});
+    const loadedWorkload = isWorkloadFile(reference)
+      ? await resolveWorkload(reference, process.cwd())
+      : undefined;
+    const options = {
+      ...readTestOptions(reader, [...operands, ...programArgs], readFile, loadedWorkload),
+      ...(loadedWorkload !== undefined && { loadedWorkload }),
+    };
     if (operands.length === 0) return options;
     const note = `${operands.join(" ")} is passed to the program, as in Maelstrom`;
     return { ...options, notes: [...options.notes, note] };
@@ -54,9 +73,13 @@ Exit codes:
 });
 
 /** Runs `--test-count` seeds, and stops at the first that is not valid. */
-async function testSeeds(options: TestOptions, context: Context): Promise<ExitCode> {
+async function testSeeds(
+  { loadedWorkload, ...options }: TestCommandOptions,
+  context: Context,
+): Promise<ExitCode> {
   const { output, interruption, directory } = context;
   const subject = await resolveSubject(options.subject, directory);
+  const workload = selectWorkload(options.workload, loadedWorkload);
   prepareStore(resolve(directory, options.store), options.store);
   for (const note of options.notes) output.printError(`note: ${note}`);
   const firstSeed = options.seed ?? context.drawSeed();
@@ -64,7 +87,7 @@ async function testSeeds(options: TestOptions, context: Context): Promise<ExitCo
     // In virtual time, each run needs its own seed, or all runs would be identical.
     const seed = firstSeed + index;
     if (options.testCount > 1) output.print(`── run ${index + 1} of ${options.testCount}, seed ${seed}`);
-    const outcome = await testSeed({ options, seed }, subject, context);
+    const outcome = await testSeed({ options, seed }, { subject, workload }, context);
     const code = exitCodeForOutcome(outcome);
     if (interruption.cause !== null) return interruption.cause.code;
     if (code !== exitCode.valid) return code;
@@ -75,13 +98,13 @@ async function testSeeds(options: TestOptions, context: Context): Promise<ExitCo
 /** Runs one test case, stores it and prints its report. */
 async function testSeed(
   { options, seed }: TestCase,
-  subject: ResolvedSubject,
+  setup: SharedRunConfig,
   context: Context,
 ): Promise<RunOutcome> {
   const { output, interruption, directory, version } = context;
   const root = resolve(directory, options.store);
   const config = {
-    subject,
+    ...setup,
     signal: interruption.signal,
     again: buildRepeatCommand(context.argv, context.programArgs, seed, getCliName()),
     observer: createProgressObserver(output, seconds(options.timeLimitSeconds)),

@@ -1,8 +1,8 @@
 /** Decides which node a finding blames, from the steps of its explanation. */
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { shellQuote } from "@gossip-glomers/engine/data";
-import type { TraceHeader } from "@gossip-glomers/history";
+import { type JudgedRun, shellQuote } from "@gossip-glomers/engine/data";
 import { getCliName } from "../cli/cli-name.ts";
+import { findWorkloadFile } from "../shrink/stored-command.ts";
 
 /** Returns the node that the first finding blames, or null. */
 export function findBlamedNode([finding]: readonly Finding[], nodes: readonly string[]): string | null {
@@ -24,12 +24,14 @@ export function findBlamedNode([finding]: readonly Finding[], nodes: readonly st
  */
 export function debugCommandFor(
   folder: string,
-  { clock, nodes }: TraceHeader,
-  findings: readonly Finding[],
+  { header, findings, again }: Pick<JudgedRun, "header" | "findings" | "again">,
 ): string | null {
+  const { clock, nodes } = header;
   const isFailure = findings[0]?.severity === "error";
   if (!isFailure || clock === "virtual" || findBlamedNode(findings, nodes) === null) return null;
-  return `${getCliName()} debug ${shellQuote(folder)}`;
+  const file = again === null ? null : findWorkloadFile(again);
+  const args = file === null ? [folder] : ["-w", file, folder];
+  return `${getCliName()} debug ${args.map(shellQuote).join(" ")}`;
 }
 
 /**

@@ -23,7 +23,7 @@ import { repeatsMistake } from "./recheck.ts";
 import { formatOutput } from "./render.ts";
 import { type Program, replay } from "./replay.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
-import { recordedArguments } from "./stored-run.ts";
+import { recordedArguments, requireWorkload } from "./stored-run.ts";
 import type { Input } from "./transcript.ts";
 
 const SEARCH_BUDGET_MS = 60_000;
@@ -41,10 +41,15 @@ export async function writeMinimalInput(
   const { signal } = interruption;
   const [testArguments] = recordedArguments(checked);
   const readFile = (path: string): string => readFileSync(resolve(directory, path), "utf8");
-  const options = parseTestArguments(testArguments, program.args, readFile);
+  const workload = requireWorkload(checked);
+  const options = parseTestArguments(testArguments, program.args, readFile, workload);
   const subject = { kind: "bin", ...program } as const;
   output.print("Searching for the shortest input, for up to a minute.");
-  const minimal = await findMinimalFailure(node, toJudgedRun(checked), options, { subject, signal });
+  const minimal = await findMinimalFailure(node, toJudgedRun(checked), options, {
+    subject,
+    workload,
+    signal,
+  });
   if (signal.aborted) return interruption.cause?.code ?? exitCode.interrupted;
   if (minimal === null || minimal.wrongOutput === null) {
     output.print(

@@ -16,7 +16,7 @@
 
 import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { createChecker, createWorkload, judgeRun, parseTestArguments } from "@gossip-glomers/engine";
+import { judgeRun, parseTestArguments } from "@gossip-glomers/engine";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { findFindingFor } from "./blame.ts";
@@ -24,6 +24,7 @@ import type { MockPeers } from "./mock-peers.ts";
 import { recomputeOperations } from "./recompute-operations.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 import { spliceReplay } from "./splice.ts";
+import { requireWorkload } from "./stored-run.ts";
 import type { TranscriptLine } from "./transcript.ts";
 
 /** A mistake of the original kind, as it occurred in the replay. */
@@ -64,20 +65,23 @@ export async function recheckReplay(
   return exactRepeat ?? { target: newTarget, headline: finding.story.headline };
 }
 
-function findingsOfKind(kind: Finding["kind"], run: Run, { config }: CheckedRun): readonly Finding[] {
-  return judgeRun(run, createChecker(config), config).findings.filter((finding) => finding.kind === kind);
+function findingsOfKind(kind: Finding["kind"], run: Run, checked: CheckedRun): readonly Finding[] {
+  return judgeRun(run, requireWorkload(checked), checked.config).findings.filter(
+    (finding) => finding.kind === kind,
+  );
 }
 
 /** Returns the recorded trace with the node's new outputs, and with the operations that result from them. */
 function buildSplicedTrace(
   node: string,
-  { run, config }: CheckedRun,
+  checked: CheckedRun,
   replayed: readonly TranscriptLine[],
   peers: MockPeers,
 ): Promise<readonly TraceEvent[]> {
   // Only the workload's client is used, to interpret replies, so the run's own options are not needed. The
   // parser requires a program, which is never started.
-  const workload = createWorkload(parseTestArguments(["-w", config.workload, "--bin", "node"]));
+  const workload = requireWorkload(checked).createClients(parseTestArguments(["--bin", "node"]));
+  const { run } = checked;
   const requests = replayed.filter((line) => line.kind === "input").map(({ message }) => message);
   const spliced = spliceReplay(run.events, node, peers.pairs);
   return recomputeOperations(spliced, run.events, { node, requests, workload });

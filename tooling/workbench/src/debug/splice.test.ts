@@ -1,4 +1,4 @@
-import { createWorkload, parseTestArguments } from "@gossip-glomers/engine";
+import { parseTestArguments, selectWorkload } from "@gossip-glomers/engine";
 import type { ExactRecord, TraceEvent } from "@gossip-glomers/history";
 import { keyword } from "@gossip-glomers/history";
 import type { Workload } from "@gossip-glomers/simulator";
@@ -55,7 +55,7 @@ function run(
 }
 
 function createWorkloadByName(name: string): Workload {
-  return createWorkload(parseTestArguments(["-w", name, "--bin", "node"]));
+  return selectWorkload(name).createClients(parseTestArguments(["-w", name, "--bin", "node"]));
 }
 
 /** Returns the outcomes of the recorded operations, given the node's outputs in `replayed`. */

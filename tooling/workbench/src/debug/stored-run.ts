@@ -1,9 +1,9 @@
 /** Reads from a stored run which node to debug, and how its program was started. */
-import { OptionError } from "@gossip-glomers/engine";
+import { createUnnamedFileError, OptionError, type Workload } from "@gossip-glomers/engine";
 import { type CheckedRun, parseStoredFlag } from "@gossip-glomers/engine/stored";
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context } from "../cli/context.ts";
-import { splitStoredCommand } from "../shrink/stored-command.ts";
+import { findWorkloadFile, splitStoredCommand } from "../shrink/stored-command.ts";
 import { resolveBin } from "../subject/resolve-subject.ts";
 import { findBlamedNode } from "./blame.ts";
 import type { Program } from "./replay.ts";
@@ -47,6 +47,12 @@ export async function resolveProgram(
     "This run used virtual time, where all nodes share one process and behave the same every time. Debug that process instead:\n" +
       `node --inspect-brk ${glomersPath} ${again.slice(again.indexOf(" test ") + 1)}`,
   );
+}
+
+/** @throws {OptionError} if the run's workload is a file that the user has not named */
+export function requireWorkload({ config, again }: CheckedRun): Workload {
+  if (config.definition !== null) return config.definition;
+  throw createUnnamedFileError((again === null ? null : findWorkloadFile(again)) ?? `of ${config.workload}`);
 }
 
 /** The arguments that the run was started with, before and after `--`. */

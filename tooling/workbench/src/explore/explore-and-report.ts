@@ -6,6 +6,7 @@ import {
   parseTestArguments,
   type Subject,
   type TestOptions,
+  type Workload,
 } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -22,6 +23,7 @@ const SHRINK_BUDGET_MS = 30_000;
 
 interface ExploreOptions {
   readonly subject: Subject;
+  readonly workload: Workload;
   /** The scenario, as arguments of `glomers test`. */
   readonly testArguments: readonly string[];
   readonly seed: number;
@@ -34,10 +36,17 @@ interface ExploreOptions {
 /** @throws {OptionError} if the module does not exist, or the scenario is invalid */
 export async function exploreAndReport(options: ExploreOptions, context: Context): Promise<ExitCode> {
   const { output, interruption, directory, version } = context;
-  const { seed, steps, losses, budgetSeconds } = options;
-  const setup = { subject: await resolveSubject(options.subject, directory), signal: interruption.signal };
+  const { workload, seed, steps, losses, budgetSeconds } = options;
+  const setup = {
+    workload,
+    subject: await resolveSubject(options.subject, directory),
+    signal: interruption.signal,
+  };
   const storage = { root: resolve(directory, options.store), version };
-  const scenario = { options: parseTestArguments(options.testArguments, options.subject.args), seed };
+  const scenario = {
+    options: parseTestArguments(options.testArguments, options.subject.args, undefined, workload),
+    seed,
+  };
   assertNoMessageFaults(scenario.options);
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
@@ -50,7 +59,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   }
 
   const again = buildRepeatCommand(context.argv, context.programArgs, seed, getCliName());
-  const target = { ...scenario, subject: setup.subject, again };
+  const target = { ...scenario, workload, subject: setup.subject, again };
   const result = await explore(target, { steps, losses }, ({ states, runs }) => {
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
     return elapsedSeconds() > budgetSeconds || interruption.cause !== null;

@@ -8,7 +8,7 @@
  * A run is pruned when it reaches a state that was visited before, since its successors are already covered.
  */
 import { runOfEvents } from "@gossip-glomers/checkers";
-import type { RunOutcome, TestOptions } from "@gossip-glomers/engine";
+import type { RunOutcome, TestOptions, Workload } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
 import {
@@ -27,6 +27,7 @@ import { StateSet } from "./state-set.ts";
 /** The run to explore. Its script gives the clients' operations. */
 export interface ExploreTarget extends TestCase {
   readonly subject: ResolvedSubject;
+  readonly workload: Workload;
   /** The `glomers explore` command, which a stored failure records as its replay command. */
   readonly again: string;
 }
@@ -76,8 +77,8 @@ async function runSchedule(schedule: Schedule, target: ExploreTarget): Promise<C
   const ready = async (): Promise<void> => schedule.begin();
   // No abort signal is passed: a pruned run never removes its listener, so a shared signal would leak every
   // run.
-  const { subject, again } = target;
-  return runCase(target, { subject, again, trace: schedule, scheduler: schedule, ready });
+  const { subject, workload, again } = target;
+  return runCase(target, { subject, workload, again, trace: schedule, scheduler: schedule, ready });
 }
 
 /**

@@ -60,6 +60,6 @@ export function renderRecheck(rechecked: Recheck, directory: string, colours: bo
     return [`${name}: ${rechecked.reason}`, ...stderr].join("\n\n");
   }
   const { run } = rechecked;
-  const debugCommand = run.header && debugCommandFor(name, run.header, run.findings);
+  const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
   return renderCheck({ name, run }, { colours, debugCommand });
 }

@@ -17,7 +17,7 @@ const MAX_TRACE_BYTES = 150_000_000;
 
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
-  const debugCommand = debugCommandFor(runPath, judged.header, judged.findings);
+  const debugCommand = debugCommandFor(runPath, judged);
   return renderPage(buildPageData(judged, debugCommand), loadTrace(runPath, judged));
 }
 

@@ -18,7 +18,7 @@ export function printRun(
     return;
   }
   const page = writePage(folder, outcome.judged);
-  const debugCommand = debugCommandFor(store, outcome.judged.header, outcome.judged.findings);
+  const debugCommand = debugCommandFor(store, outcome.judged);
   const { colours, columns } = output;
   output.print(renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand }));
 }

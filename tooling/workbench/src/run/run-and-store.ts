@@ -1,6 +1,7 @@
 /** Writes a run to its own folder in the store. Both functions throw a `StoreError` if that fails. */
-import { buildTraceHeader } from "@gossip-glomers/engine";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-glomers/engine";
+import { toFindingsFile } from "@gossip-glomers/engine/stored";
+import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "./run-case.ts";
 
@@ -27,9 +28,12 @@ export async function runAndStore(
   };
   try {
     const run = await runCase(testCase, { ...config, trace: { write } });
-    store.saveFiles(run.files);
+    store.saveFiles(listFiles(run));
     store.finish(run.outcome.results);
     return { ...run, folder: store.directory };
+  } catch (error) {
+    if (error instanceof WorkloadError) store.finish(createCrashedOutcome([], error.message).results);
+    throw error;
   } finally {
     store.close();
   }
@@ -43,12 +47,17 @@ export function storeRun(run: CompletedRun, storeConfig: StoreConfig): string {
   const store = openStore(run, run.again, storeConfig);
   try {
     for (const event of run.outcome.events) store.write(event);
-    store.saveFiles(run.files);
+    store.saveFiles(listFiles(run));
     store.finish(run.outcome.results);
     return store.directory;
   } finally {
     store.close();
   }
+}
+
+function listFiles({ files, options, outcome }: CompletedRun): readonly SavedFile[] {
+  if (options.workloadFile === null || outcome.kind === "crashed") return files;
+  return [...files, toFindingsFile(outcome.judged.findings)];
 }
 
 function openStore({ options, seed }: TestCase, command: string, { root, version }: StoreConfig): RunStore {

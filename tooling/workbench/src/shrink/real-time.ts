@@ -17,8 +17,12 @@
  */
 
 import { availableParallelism } from "node:os";
-import { type TestOptions, toTestArguments } from "@gossip-glomers/engine";
-import type { WorkloadName } from "@gossip-glomers/protocol";
+import {
+  isMaelstromWorkload,
+  isTransactional,
+  type TestOptions,
+  toTestArguments,
+} from "@gossip-glomers/engine";
 import { Random, seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
 import {
@@ -169,15 +173,17 @@ function computeFinalCost({ run, failures }: ShrinkResult): number {
   return computeCost(computeSize(run.options), (failures ?? 0) / FINAL_REPEATS);
 }
 
-/** Workloads in which a correct node may reject operations during a fault, to stay consistent. */
-const CONSISTENT_WORKLOADS: readonly WorkloadName[] = ["lin-kv", "txn-list-append", "txn-rw-register"];
+/** Whether a correct node may reject operations during a fault, to stay consistent. */
+function mayRejectOperations(workload: string): boolean {
+  return workload === "lin-kv" || isTransactional(workload) || !isMaelstromWorkload(workload);
+}
 
 /**
  * Whether a correct node could pass this run. A run in which one type of operation never succeeds is invalid,
  * so each type must succeed before the first fault.
  */
 function passesWhenFixed({ outcome, options }: CompletedRun): boolean {
-  if (outcome.kind === "crashed" || !CONSISTENT_WORKLOADS.includes(options.workload)) return true;
+  if (outcome.kind === "crashed" || !mayRejectOperations(options.workload)) return true;
   const { history } = outcome.judged.run;
   const firstFault = history.findIndex(({ process }) => process === "nemesis");
   const beforeFaults = firstFault < 0 ? history : history.slice(0, firstFault);

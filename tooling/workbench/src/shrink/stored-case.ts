@@ -5,13 +5,21 @@ import { join, resolve } from "node:path";
 import { OptionError, parseTestArguments, type ReadFile } from "@gossip-glomers/engine";
 import { findRuns } from "@gossip-glomers/history/store";
 import type { TestCase } from "../run/run-case.ts";
+import type { NamedWorkload } from "../workload/stored-run-option.ts";
 import { splitStoredCommand } from "./stored-command.ts";
 
 /**
  * @param name - the run's folder, or a seed, which selects the latest run in `store` with that seed
- * @throws {OptionError} if there is no such run, or its command was not recorded
+ * @param named - replaces the recorded workload
+ * @throws {OptionError} if there is no such run, its command was not recorded, or it needs a workload file
  */
-export function loadStoredCase(name: string, store: string, directory: string, readFile: ReadFile): TestCase {
+export function loadStoredCase(
+  name: string,
+  store: string,
+  directory: string,
+  readFile: ReadFile,
+  named: NamedWorkload | null,
+): TestCase {
   const folder = resolve(directory, name);
   const file = join(existsSync(folder) ? folder : findRunBySeed(name, resolve(directory, store)), "run.json");
   const command: unknown = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")).command : undefined;
@@ -20,7 +28,10 @@ export function loadStoredCase(name: string, store: string, directory: string, r
       `${file} does not contain the command of the run: pass the folder of a glomers run`,
     );
   }
-  const options = parseTestArguments(...splitStoredCommand(command), readFile);
+  const [testArguments, programArguments] = splitStoredCommand(command);
+  // The last -w wins.
+  const argv = named === null ? testArguments : [...testArguments, "-w", named.reference];
+  const options = parseTestArguments(argv, programArguments, readFile, named?.workload);
   return { options, seed: options.seed ?? 0 };
 }
 

@@ -1,4 +1,5 @@
-import { extractTestArguments, withoutOptions } from "@gossip-glomers/engine";
+import { extractTestArguments, isWorkloadFile, withoutOptions } from "@gossip-glomers/engine/data";
+import { parseStoredFlag } from "@gossip-glomers/engine/stored";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { globalOptions } from "../cli/global-options.ts";
 
@@ -9,4 +10,11 @@ import { globalOptions } from "../cli/global-options.ts";
 export function splitStoredCommand(command: string): ReturnType<typeof splitAtTerminator> {
   const [ownArguments, programArguments] = splitAtTerminator(extractTestArguments(command));
   return [withoutOptions(ownArguments, globalOptions), programArguments];
+}
+
+/** Returns the path of the workload file in a stored command, to show it. Null if the workload has a name. */
+export function findWorkloadFile(command: string): string | null {
+  const [testArguments] = splitStoredCommand(command);
+  const reference = parseStoredFlag(testArguments, ["-w", "--workload"], String);
+  return reference !== null && isWorkloadFile(reference) ? reference : null;
 }

@@ -11,9 +11,15 @@ export type Server = (node: Node) => void;
 export type FaultName =
   "partition" | "one-way" | "pause" | "kill" | "loss" | "duplicate" | "reorder" | "slow";
 
-export interface SimulateOptions {
+/** The examples that come with glomers. */
+export type ExampleName = "bank" | "kv" | "multi-register" | "mutex" | "queue" | "register";
+
+/** A workload's name, or the result of `defineWorkload`. */
+export type AnyWorkload = WorkloadName | ExampleName | { readonly kind: "workload"; readonly name: string };
+
+export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
   /** What clients do and what is checked. */
-  readonly workload: WorkloadName;
+  readonly workload: Workload;
   /** Number of nodes, or a list from which each seed picks one. Default: `[1, 2, 3, 5]`. */
   readonly nodes?: number | readonly number[];
   /** Each seed picks some of these faults and their strength. A single one is always used. Default: none. */
@@ -86,6 +92,6 @@ export interface SimulatedMessage {
  */
 export declare function simulate(
   server: Server,
-  options: SimulateOptions,
+  options: SimulateOptions<AnyWorkload>,
   also?: (run: SimulatedRun) => void | Promise<void>,
 ): Promise<void>;

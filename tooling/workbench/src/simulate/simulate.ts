@@ -3,7 +3,14 @@
  * to runs in the same way as in `glomers sweep`.
  */
 
-import { parseTestArguments } from "@gossip-glomers/engine";
+import {
+  exampleNames,
+  findWorkload,
+  isWorkload,
+  parseTestArguments,
+  type Workload,
+  workloadNames,
+} from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { createEventLogger } from "../run/event-logger.ts";
@@ -14,7 +21,12 @@ import type * as api from "./api.ts";
 import { appendSeed, createSimulationError } from "./failure.ts";
 import { toSimulatedRun } from "./simulated-run.ts";
 
-const OPTION_NAMES: readonly (keyof api.SimulateOptions)[] = [
+type Options = api.SimulateOptions<api.AnyWorkload>;
+
+/** Stands for the file in the stored command. The test imported the workload, so its path is not known. */
+const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
+
+const OPTION_NAMES: readonly (keyof Options)[] = [
   "workload",
   "nodes",
   "faults",
@@ -29,14 +41,15 @@ const OPTION_NAMES: readonly (keyof api.SimulateOptions)[] = [
 export const simulate: typeof api.simulate = async (server, options, also) => {
   validateOptions(options);
   const range = toSweepRange(options);
+  const workload = resolveWorkload(options.workload);
   const subject = { kind: "module", server } as const;
   let hasValidRun = false;
   let firstInconclusive: CompletedRun | null = null;
   for (const seed of listSeeds(options)) {
-    const run = parseTestArguments(drawRun(range, seed));
+    const run = parseTestArguments(drawRun(range, seed), [], undefined, workload);
     const result = await runCase(
       { options: run, seed },
-      { subject, trace: createEventLogger(run, writeToStderr) },
+      { subject, workload, trace: createEventLogger(run, writeToStderr) },
     );
     const { outcome } = result;
     if (outcome.kind === "crashed" || failureCause(outcome) !== null) throw createSimulationError(result);
@@ -56,7 +69,7 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
 /**
  * Most test runners do not check types. A misspelled fault would never be injected, and the test would pass.
  */
-function validateOptions(options: api.SimulateOptions): void {
+function validateOptions(options: Options): void {
   const assertKnown = (noun: string, names: readonly string[], known: readonly string[]): void => {
     const unknown = names.find((name) => !known.includes(name));
     if (unknown !== undefined) throw new TypeError(`Unknown ${noun} "${unknown}". Use ${known.join(", ")}.`);
@@ -66,20 +79,28 @@ function validateOptions(options: api.SimulateOptions): void {
   if (listSeeds(options).length === 0) throw new TypeError("seeds must be at least 1.");
 }
 
+function resolveWorkload(workload: unknown): Workload {
+  if (isWorkload(workload)) return workload;
+  const named = typeof workload === "string" ? findWorkload(workload) : null;
+  if (named !== null) return named;
+  const names = [...workloadNames, ...exampleNames].join(", ");
+  throw new TypeError(`workload must be one of ${names}, or the result of defineWorkload.`);
+}
+
 /** Receives the output of `--log-stderr` and similar options. Stdout belongs to the test runner. */
 const writeToStderr = (line: string): void => {
   process.stderr.write(`${escapeControls(line)}\n`);
 };
 
-function listSeeds({ seeds = 20 }: api.SimulateOptions): readonly number[] {
+function listSeeds({ seeds = 20 }: Options): readonly number[] {
   return typeof seeds === "number" ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
 }
 
-function toSweepRange(options: api.SimulateOptions): SweepRange {
+function toSweepRange(options: Options): SweepRange {
   const { workload, nodes = [1, 2, 3, 5], faults = [], latency = [0, 10, 100] } = options;
   const { rate = 20, timeLimit = 10 } = options;
   return {
-    workload,
+    workload: typeof workload === "string" ? workload : WORKLOAD_PLACEHOLDER,
     subject: { kind: "module", file: "FILE" },
     nodeCounts: toList(nodes),
     faults: faults,

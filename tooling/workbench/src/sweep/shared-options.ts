@@ -3,17 +3,16 @@ import {
   getLongFlag,
   type OptionEntry,
   type OptionReader,
-  oneOf,
   option,
+  parseWorkloadReference,
   testOptions,
-  workloadNames,
 } from "@gossip-glomers/engine";
 
 export const workloadOption = option({
   flags: "-w, --workload <name>",
   isRequired: true,
-  parse: oneOf(workloadNames),
-  description: "the workload to run",
+  parse: parseWorkloadReference,
+  description: "the workload to run: its name, or a file such as ./lock.ts",
 });
 
 /** The options of `glomers test` that are forwarded to every run. */

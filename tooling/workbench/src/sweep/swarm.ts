@@ -9,7 +9,6 @@
  * labels passed to `split` determine the random streams: changing one changes the run of every seed.
  */
 import type { Subject } from "@gossip-glomers/engine";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import { FAULT_KINDS, type LatencyDistribution, Random } from "@gossip-glomers/simulator";
 
 /** The faults that a sweep can inject. */
@@ -56,7 +55,8 @@ const KEY_COUNTS = [2, 10];
 
 /** The space of runs. Each seed picks one value from each list, and a subset of the faults. */
 export interface SweepRange {
-  readonly workload: WorkloadName;
+  /** The value of `-w`: a name, or the path of a file. */
+  readonly workload: string;
   readonly subject: Pick<Subject, "kind" | "file">;
   readonly nodeCounts: readonly number[];
   readonly faults: readonly SweepFault[];

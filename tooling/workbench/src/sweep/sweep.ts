@@ -10,6 +10,7 @@ import { storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runCase } from "../run/run-case.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { failureCause } from "./cause.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
 import { SweepResults } from "./results.ts";
@@ -45,7 +46,12 @@ export interface SweepOptions extends SweepRange {
  */
 export async function runSweep(options: SweepOptions, context: Context): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const setup = { subject: await resolveSubject(options.subject, directory), signal: interruption.signal };
+  const workload = await resolveWorkload(options.workload, directory);
+  const setup = {
+    workload,
+    subject: await resolveSubject(options.subject, directory),
+    signal: interruption.signal,
+  };
   const storage = { root: resolve(directory, options.store), version: context.version };
   const seeds = listSeeds(options);
   const results = new SweepResults(options.maxFailures);
@@ -57,7 +63,7 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
     output.print(failureText({ ...run, store: displayPath(folder, directory) }, output.colours));
 
   await forEachConcurrently(seeds, options.jobs, shouldStop, async (seed) => {
-    const testOptions = parseTestArguments(drawRun(options, seed), options.subject.args);
+    const testOptions = parseTestArguments(drawRun(options, seed), options.subject.args, undefined, workload);
     const run = await runCase({ options: testOptions, seed }, setup);
     if (interruption.cause !== null) return;
     const disposition = results.add(run);

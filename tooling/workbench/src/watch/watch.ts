@@ -29,11 +29,17 @@ const MAX_EARLIER_VERDICTS = 5;
  *
  * @throws {OptionError} if the program does not exist at the start
  */
-export async function watchAndTest({ subject, store }: TestOptions, context: Context): Promise<ExitCode> {
+export async function watchAndTest(
+  { subject, store, workloadFile }: TestOptions,
+  context: Context,
+): Promise<ExitCode> {
   const { output, interruption, directory } = context;
   const path = choosePathToWatch(await resolveSubjectPath(subject, directory), subject.kind);
   const pathName = path === directory ? "this folder" : displayPath(path, directory);
-  const takeSnapshot = (): string => snapshotFiles(path, resolve(directory, store));
+  const paths = workloadFile === null ? [path] : [path, resolve(directory, workloadFile)];
+  const takeSnapshot = (): string =>
+    paths.map((root) => snapshotFiles(root, resolve(directory, store))).join("\n");
+  const watched = workloadFile === null ? pathName : `${pathName} or ${workloadFile}`;
   const childArgs = [...buildChildOptions(context.argv), "--", ...subject.args];
   const earlierVerdicts: string[] = [];
   while (interruption.cause === null) {
@@ -48,7 +54,7 @@ export async function watchAndTest({ subject, store }: TestOptions, context: Con
       continue;
     }
     if (earlierVerdicts.length > 0) output.print(`Before  ${earlierVerdicts.join(", ")}`);
-    output.print(`\nWaiting for a change in ${pathName}. Press Ctrl-C to stop.`);
+    output.print(`\nWaiting for a change in ${watched}. Press Ctrl-C to stop.`);
     earlierVerdicts.unshift(`${describeExitCode(code)} at ${new Date().toLocaleTimeString()}`);
     earlierVerdicts.splice(MAX_EARLIER_VERDICTS);
     await change;

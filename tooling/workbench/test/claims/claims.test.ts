@@ -10,7 +10,7 @@
  */
 
 import { runOfEvents } from "@gossip-glomers/checkers";
-import { createChecker, judgeRun, workloadNames } from "@gossip-glomers/engine/data";
+import { judgeRun, selectWorkload, workloadNames } from "@gossip-glomers/engine/data";
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
@@ -65,14 +65,14 @@ describe.each(CASES)("$workload: a node that $bug", (testCase) => {
       const carriedValues = indexCarriedValues(workload, events);
       const modelIndex = seed % CONSISTENCY_MODELS.length;
       const consistencyModels = CONSISTENCY_MODELS.slice(modelIndex, modelIndex + 1);
-      const checker = createChecker({ workload, consistencyModels });
 
       // The default run judges only the disguised trace, so that the suite takes a few seconds.
       const traces = [disguiseMessages(events, seed)];
       if (RUN_COUNT > CASES.length) traces.push(events);
 
       for (const trace of traces) {
-        const { findings } = judgeRun(runOfEvents(trace), checker, {
+        const { findings } = judgeRun(runOfEvents(trace), selectWorkload(workload), {
+          consistencyModels,
           availability: null,
           maelstromCompat: false,
         });

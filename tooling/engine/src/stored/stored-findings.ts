@@ -1,0 +1,95 @@
+/**
+ * The findings of a run whose workload is a file. They are stored with the run, because explaining it again
+ * would run that file's code, and whoever opens the run may not have the file, or not trust it.
+ */
+import { type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { type Files, joinPath, readUtf8, type SavedFile } from "@gossip-glomers/history";
+
+const FINDINGS_FILE = "findings.json";
+
+/** Findings are JSON, but for `claims`, a function that only tests call. */
+export function toFindingsFile(findings: readonly Finding[]): SavedFile {
+  return { path: FINDINGS_FILE, content: new TextEncoder().encode(`${JSON.stringify(findings)}\n`) };
+}
+
+/** Returns the stored findings, and a warning that says that they are the stored ones. */
+export function readStoredFindings(directory: string, files: Files): readonly Finding[] {
+  const findings = readFindingsFile(joinPath(directory, FINDINGS_FILE), files);
+  const notice = plainFinding("stored-verdict", "warning", {
+    headline: phrase(findings === null ? "stored-verdict-without-findings" : "stored-verdict"),
+    because: [phrase("advice-name-workload-file")],
+  });
+  return [...(findings ?? []), notice];
+}
+
+/** Returns null if the file is missing or malformed. The verdict and the messages are of use without it. */
+function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
+  try {
+    const findings: unknown = JSON.parse(readUtf8(files, path));
+    return Array.isArray(findings) && findings.every(isFinding) ? findings : null;
+  } catch {
+    return null;
+  }
+}
+
+type Test = (value: unknown) => boolean;
+
+const isText: Test = (value) => typeof value === "string";
+const isNumber: Test = (value) => typeof value === "number";
+
+function optional(test: Test): Test {
+  return (value) => value === undefined || value === null || test(value);
+}
+
+function listOf(test: Test): Test {
+  return (value) => Array.isArray(value) && value.every(test);
+}
+
+function objectWith(fields: { readonly [name: string]: Test }): Test {
+  return (value) =>
+    typeof value === "object" &&
+    value !== null &&
+    Object.entries(fields).every(([name, test]) => test(Reflect.get(value, name)));
+}
+
+const isPhrase = objectWith({ id: isText });
+
+const isStep = objectWith({
+  role: isText,
+  sentence: isText,
+  at: isNumber,
+  node: optional(isText),
+  to: optional(isText),
+  arrives: optional(isNumber),
+  sides: optional(listOf(listOf(isText))),
+  operation: optional(isNumber),
+  message: optional(isNumber),
+});
+
+const CASE_FIELDS = { headline: isText, because: isText, steps: listOf(isStep) };
+
+const hasFindingShape = objectWith({
+  kind: isText,
+  severity: (value) => value === "error" || value === "warning",
+  summary: isText,
+  at: optional(isNumber),
+  node: optional(isText),
+  operations: listOf(isNumber),
+  messages: listOf(isNumber),
+  details: listOf(isText),
+  story: objectWith({
+    ...CASE_FIELDS,
+    count: isNumber,
+    quotes: optional(listOf(isText)),
+    alsoAt: optional(listOf(isText)),
+    phrases: objectWith({ headline: isPhrase }),
+    others: listOf(
+      objectWith({ ...CASE_FIELDS, label: isText, phrases: objectWith({ headline: optional(isPhrase) }) }),
+    ),
+  }),
+});
+
+/** Tests the fields that reports read. They show the stored text, and never render its phrases again. */
+function isFinding(value: unknown): value is Finding {
+  return hasFindingShape(value);
+}

@@ -1,0 +1,32 @@
+/** Builds a workload from a definition. This file is the map of the folder. */
+import type { Workload } from "../workload.ts";
+import { findDeclaredError } from "./calls.ts";
+import { createChecker } from "./checker.ts";
+import { createClients, describeReplies } from "./clients.ts";
+import { parseDefinition } from "./definition.ts";
+import { listConflictingOperations, validateOperation } from "./scripts.ts";
+import type { Locate } from "./workload-error.ts";
+
+/**
+ * @param input - the argument of `defineWorkload`
+ * @throws {WorkloadError} if it is malformed. The workload's methods throw it too, if its code misbehaves.
+ */
+export function buildWorkload(input: unknown, locate: Locate): Workload {
+  const definition = parseDefinition(input, locate);
+  const { name, messages, model } = definition;
+  return {
+    kind: "workload",
+    name,
+    functions: [...messages.keys()],
+    createClients: ({ latencyMs }) => createClients(definition, latencyMs),
+    createChecker: () => createChecker(definition),
+    validateOperation: (f, value) => validateOperation(definition, f, value),
+    listConflictingOperations: (nodeCount) => listConflictingOperations(definition, nodeCount),
+    replies: describeReplies(messages),
+    isAnswer(completion) {
+      // Only a model verifies errors. Without one, a node that refuses everything must not pass.
+      const message = model === null ? undefined : messages.get(completion.f);
+      return message !== undefined && findDeclaredError(message, completion) !== undefined;
+    },
+  };
+}

@@ -1,0 +1,96 @@
+/** The checker of a defined workload: its model, its invariant, or both. */
+import {
+  type Checker,
+  checkSpecification,
+  type InvariantViolation,
+  ModelError,
+  type Run,
+} from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { type Call, findDeclaredError, readCalls } from "./calls.ts";
+import type { Definition, Messages, UncheckedFunction } from "./definition.ts";
+import { runDeterministically } from "./determinism.ts";
+import { createModel } from "./model.ts";
+import { isPlainObject } from "./schema.ts";
+import { explainThrown, quote, UserFunction } from "./user-code.ts";
+import { createWorkloadError, type Locate, WorkloadError } from "./workload-error.ts";
+
+/** If the workload's code is at fault, the checker throws a `ModelError` whose cause is a `WorkloadError`. */
+export function createChecker(definition: Definition): Checker {
+  const { messages, model, invariant, locate } = definition;
+  return (run, { monitor }) => {
+    const calls = invariant === null ? [] : readCalls(messages, run.history);
+    const specification = {
+      ...(model !== null && { model: createModel(definition, model) }),
+      ...(invariant !== null && { invariant: () => findViolations(invariant, calls, locate) }),
+    };
+    try {
+      return checkSpecification(
+        withoutUndeclaredErrors(run, messages),
+        specification,
+        monitor && { monitor },
+      );
+    } catch (error) {
+      if (!(error instanceof ModelError) || error.cause instanceof WorkloadError) throw error;
+      throw new ModelError(error.part, "is at fault", error.operation, {
+        cause: locateModelError(error, locate),
+      });
+    }
+  };
+}
+
+/** A `Model` has one list of errors, but an error is an observation only for the messages that declare it. */
+function withoutUndeclaredErrors(run: Run, messages: Messages): Run {
+  const names = new Set([...messages.values()].flatMap(({ errors }) => [...errors.keys()]));
+  const anyMessage = { errors: names };
+  const isAmbiguous = (op: Operation): boolean =>
+    findDeclaredError(anyMessage, op) !== undefined &&
+    findDeclaredError(messages.get(op.f) ?? anyMessage, op) === undefined;
+  if (!run.history.some(isAmbiguous)) return run;
+  return { ...run, history: run.history.map((op) => (isAmbiguous(op) ? { ...op, error: null } : op)) };
+}
+
+/** Adds the line to a mistake that the checkers found, such as a state that cannot be compared. */
+function locateModelError({ part, operation, problem, cause }: ModelError, locate: Locate): WorkloadError {
+  const path = part === "step" && operation !== null ? ["model", part, operation.f] : ["model", part];
+  if (cause !== undefined) return explainThrown(locate, path, cause);
+  return createWorkloadError(locate, { part: path, problem });
+}
+
+function findViolations(
+  invariant: UncheckedFunction,
+  calls: readonly Call[],
+  locate: Locate,
+): readonly InvariantViolation[] {
+  const caller = new UserFunction(locate, ["invariant"]);
+  const collect = (): unknown => {
+    // The list is a copy, which the invariant may sort. A generator runs only when it is iterated.
+    const returned = invariant([...calls]);
+    return isIterable(returned) ? [...returned] : returned;
+  };
+  const violations = runDeterministically(() =>
+    caller.call(collect, () => `a history of ${calls.length} calls`),
+  );
+  if (!Array.isArray(violations)) {
+    throw caller.mistake(
+      `returned ${quote(violations)}, but must return or yield its violations`,
+      "Each is { message, calls }. For a correct history, return [].",
+    );
+  }
+  const starts = new Set<unknown>(calls.map(({ start }) => start));
+  return violations.map((violation: unknown) => {
+    const { message, calls: cited } = isPlainObject(violation) ? violation : {};
+    if (typeof message !== "string" || !Array.isArray(cited)) {
+      throw caller.mistake(`reported ${quote(violation)}, but a violation is { message, calls }`);
+    }
+    const operations = cited.map((call: unknown) => {
+      if (isPlainObject(call) && starts.has(call.start)) return { invokedAt: Number(call.start) };
+      throw caller.mistake(`cited ${quote(call)}, which is not a call of the history`);
+    });
+    return { message, operations };
+  });
+}
+
+function isIterable(value: unknown): value is Iterable<unknown> {
+  return typeof value === "object" && value !== null && Symbol.iterator in value;
+}

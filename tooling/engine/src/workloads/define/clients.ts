@@ -1,0 +1,139 @@
+/** The simulator's part of a defined workload: its generators, and a client that sends one request per operation. */
+import type { ReplyContract } from "@gossip-glomers/checkers";
+import { keyword, type Operation } from "@gossip-glomers/history";
+import { message as defineRpc, isRpcError, type Definition as Rpc } from "@gossip-glomers/protocol";
+import {
+  type Workload as Clients,
+  type Completion,
+  type Connection,
+  eachThread,
+  type Generator,
+  type Invocation,
+  milliseconds,
+  type OpSpec,
+  unfold,
+} from "@gossip-glomers/simulator";
+import { readCall } from "./calls.ts";
+import { type Definition, ENVELOPE_FIELDS, type Message, type Messages } from "./definition.ts";
+import { decodeValue, encodeValue, type Payload } from "./operation-value.ts";
+import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
+import { findViolation, type Schema, sketchSchema } from "./schema.ts";
+
+/** As for lin-kv. A short timeout keeps clients busy during a partition. */
+const MIN_TIMEOUT_MS = 1000;
+const TIMEOUT_IN_LATENCIES = 10;
+
+export function createClients(definition: Definition, latencyMs: number): Clients {
+  const { name, messages, final, timeoutMs } = definition;
+  const readOnlyTypes = [...messages.values()].filter(({ isReadOnly }) => isReadOnly).map(({ type }) => type);
+  return {
+    name,
+    // A client keeps its address after a timeout, so a late reply is not a fault of the node.
+    reusableClients: true,
+    typeFirst: true,
+    errors: { kind: "standard", idempotent: new Set(readOnlyTypes) },
+    callTimeout: milliseconds(timeoutMs ?? Math.max(TIMEOUT_IN_LATENCIES * latencyMs, MIN_TIMEOUT_MS)),
+    client: (connection) => ({ invoke: (invocation) => invoke(messages, connection, invocation) }),
+    generator: () => generateMainPhase(definition),
+    ...(final !== null && {
+      finalGenerator: ({ concurrency }, history) =>
+        followLists(generateFinalOperations(definition, final, history, concurrency)),
+    }),
+  };
+}
+
+async function invoke(
+  messages: Messages,
+  { call }: Connection,
+  { f, value }: Invocation,
+): Promise<Completion> {
+  const message = messages.get(f);
+  const request = message === undefined ? null : decodeValue(message, "request", value);
+  if (message === undefined || request === null) {
+    throw new TypeError(`${f}: the operation was not validated; this is a bug`);
+  }
+  try {
+    const { body } = await call(toRpc(message), request);
+    return { type: "ok", value: encodeValue(message, { ...omitReplyFields(message, request), ...body }) };
+  } catch (error) {
+    if (!isRpcError(error)) throw error;
+    const declared = [...message.errors].find(([, code]) => code === error.code);
+    if (declared === undefined) throw error;
+    return { type: "fail", error: [keyword(declared[0]), error.text ?? null] };
+  }
+}
+
+/** If a reply leaves out an optional field, the request's field of that name must not stand in for it. */
+function omitReplyFields({ reply }: Message, request: Payload): Payload {
+  return Object.fromEntries(Object.entries(request).filter(([name]) => !Object.hasOwn(reply, name)));
+}
+
+function toRpc({ type, reply }: Message): Rpc<Payload, Payload> {
+  const envelope: Schema = { kind: "optional", of: { kind: "json" } };
+  const fields = { ...reply, ...Object.fromEntries(ENVELOPE_FIELDS.map((name) => [name, envelope])) };
+  return defineRpc(type, { checkReply: (body) => findViolation({ kind: "object", fields }, body) });
+}
+
+/** Describes the replies for diagnostics, which quotes a malformed one beside the expected shape. */
+export function describeReplies(messages: Messages): ReplyContract {
+  return new Map(
+    [...messages.values()].map((message) => {
+      const sketches = Object.entries(message.reply).map(([name, field]) => [
+        name,
+        { sketch: sketchSchema(field) },
+      ]);
+      return [message.type, { check: toRpc(message).checkReply, shape: Object.fromEntries(sketches) }];
+    }),
+  );
+}
+
+interface ClientState {
+  /** The client's most recent invocation. */
+  readonly invocation: Operation;
+  readonly calls: CallList | null;
+}
+
+interface GeneratorState {
+  readonly index: number;
+  readonly clients: ReadonlyMap<number, ClientState>;
+}
+
+/** Asks `generate` for the request of the next idle client, and remembers the calls of each. */
+function generateMainPhase(definition: Definition): Generator {
+  const initial: GeneratorState = { index: 0, clients: new Map() };
+  return unfold(
+    initial,
+    ({ index, clients }, { random, free }) => {
+      const client = Number(free[0]);
+      const calls = clients.get(client)?.calls ?? null;
+      return [generateOperation(definition, { random, client, index, calls }), { index: index + 1, clients }];
+    },
+    (state, { thread, operation }) => {
+      if (thread === "nemesis") return state;
+      const next = recordOperation(definition.messages, state.clients.get(thread), operation);
+      return { index: state.index, clients: new Map(state.clients).set(thread, next) };
+    },
+  );
+}
+
+function recordOperation(
+  messages: Messages,
+  client: ClientState | undefined,
+  operation: Operation,
+): ClientState {
+  if (client === undefined || operation.type === "invoke") {
+    return { invocation: operation, calls: client?.calls ?? null };
+  }
+  const last = readCall(messages, client.invocation, operation);
+  return { invocation: client.invocation, calls: { last, earlier: client.calls } };
+}
+
+/** Lets each client perform the operations of its own list, one after another. */
+function followLists(lists: readonly (readonly OpSpec[])[]): Generator {
+  return eachThread(
+    unfold(0, (position, { free }) => {
+      const operation = lists[Number(free[0])]?.[position];
+      return operation === undefined ? null : [operation, position + 1];
+    }),
+  );
+}

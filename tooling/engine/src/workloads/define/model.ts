@@ -1,0 +1,136 @@
+/** Adapts a definition's model, which has a step per message, to the checkers' `Model`. */
+import type { Malformed, Model, ModelOperation, Transition } from "@gossip-glomers/checkers";
+import type { Definition, Message, Messages, ModelDefinition, UncheckedFunction } from "./definition.ts";
+import { decodeJson, type Payload, sketchValue } from "./operation-value.ts";
+import { findFieldViolation, isPlainObject } from "./schema.ts";
+import { quote, UserFunction } from "./user-code.ts";
+import type { Locate } from "./workload-error.ts";
+
+/** An operation whose input is the request's fields, and whose output is the reply's. */
+export type MessageOperation = ModelOperation<string, Payload, Payload>;
+
+type Step = (state: unknown, op: MessageOperation) => readonly Transition<unknown, Payload>[];
+
+/** A search takes millions of steps, so only the first of each message are tested for determinism. */
+const PURITY_TESTS_PER_STEP = 20;
+
+export function createModel(
+  definition: Definition,
+  model: ModelDefinition,
+): Model<unknown, MessageOperation> {
+  const { messages, locate } = definition;
+  const { initial, key, fingerprint, describeState } = model;
+  const steps = new Map(
+    model.steps.map(({ message, step }) => [message.type, adaptStep(message, step, locate)]),
+  );
+  return {
+    initial,
+    errors: [...messages.values()].flatMap(({ errors }) => [...errors.keys()]),
+    parse: (op) => parseOperation(messages, op),
+    step: (state, op) => steps.get(op.f)?.(state, op) ?? [],
+    isReadOnly: ({ f }) => messages.get(f)?.isReadOnly === true,
+    ...(key !== null && { key: ({ f, input }) => findKey(definition, f, input) }),
+    ...(fingerprint !== null && {
+      fingerprint: (state) => callForScalar(fingerprint, state, "fingerprint", locate),
+    }),
+    ...(describeState !== null && { describeState: (state) => String(describeState(state)) }),
+  };
+}
+
+function parseOperation(
+  messages: Messages,
+  { f, input, output }: ModelOperation,
+): MessageOperation | Malformed {
+  const message = messages.get(f);
+  if (message === undefined) return { expected: `that of ${[...messages.keys()].join(", ")}` };
+  const request = decodeJson(message, "request", input);
+  const reply = output === undefined ? undefined : decodeJson(message, "reply", output);
+  if (request !== null && reply !== null) return { f, input: request, output: reply };
+  return { expected: sketchValue(message, { ...message.request, ...message.reply }) };
+}
+
+/** Returns the key of a request, or null if the workload has no keys. */
+export function findKey(
+  { model, locate }: Definition,
+  type: string,
+  request: Payload,
+): string | number | null {
+  const key = model?.key ?? null;
+  return key === null ? null : callForScalar(key, { type, ...request }, "key", locate);
+}
+
+function callForScalar(
+  fn: UncheckedFunction,
+  argument: unknown,
+  name: string,
+  locate: Locate,
+): string | number {
+  const caller = new UserFunction(locate, ["model", name]);
+  const result = caller.call(
+    () => fn(argument),
+    () => quote(argument),
+  );
+  if (typeof result === "string" || typeof result === "number") return result;
+  throw caller.mistake(
+    `must return a string or a number, but returned ${quote(result)} for ${quote(argument)}`,
+  );
+}
+
+function adaptStep(message: Message, step: UncheckedFunction, locate: Locate): Step {
+  const caller = new UserFunction(locate, ["model", "step", message.type]);
+  const needsReply = Object.values(message.reply).some(({ kind }) => kind !== "optional");
+  let callCount = 0;
+  return (state, { input, output }) => {
+    const action = (): unknown => step(state, input, output);
+    const describeArguments = (): string => `the state ${quote(state)} and the request ${quote(input)}`;
+    callCount++;
+    const returned =
+      callCount <= PURITY_TESTS_PER_STEP
+        ? caller.callPure(action, describeArguments)
+        : caller.call(action, describeArguments);
+    const results: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
+    return results.map((result) => {
+      const transition = parseTransition(result, message, needsReply, output);
+      if (typeof transition !== "string") return transition;
+      throw caller.mistake(
+        `returned ${quote(result)}, ${transition}`,
+        `It was called with ${describeArguments()}.`,
+      );
+    });
+  };
+}
+
+/** Returns the transition, or a clause that says what is wrong with the step's result. */
+function parseTransition(
+  result: unknown,
+  message: Message,
+  needsReply: boolean,
+  observed: Payload | undefined,
+): Transition<unknown, Payload> | string {
+  const wrongShape = "but must return { state, reply }, { error }, or a list of those";
+  if (!isPlainObject(result)) return wrongShape;
+  for (const name in result) {
+    if (name !== "state" && name !== "reply" && name !== "error") return wrongShape;
+  }
+  const { state, reply, error } = result;
+  if (error !== undefined) {
+    if (state !== undefined || reply !== undefined) return "but an error has no reply, and changes no state";
+    if (typeof error === "string" && message.errors.has(error)) return { error };
+    return `but messages.${message.type}.errors does not declare that error`;
+  }
+  // An undefined state is usually a missing entry, and must not pass for "no change".
+  if ("state" in result && state === undefined) return "but the state must not be undefined; use null";
+  if (reply === undefined) {
+    if (needsReply) return "which lacks the reply. To allow any reply, add reply: {}";
+    return state === undefined ? {} : { state };
+  }
+  if (!isPlainObject(reply))
+    return `but a reply has fields: ${Object.keys(message.reply).join(", ") || "none"}`;
+  const violation = findFieldViolation(message.reply, reply);
+  if (violation !== null) {
+    return `which breaks messages.${message.type}.reply: ${violation.path.slice(1)} ${violation.message}`;
+  }
+  // A field that the step leaves open has the right value, whichever the node chose.
+  const output: Payload = Object.assign({}, observed, reply);
+  return state === undefined ? { output } : { state, output };
+}

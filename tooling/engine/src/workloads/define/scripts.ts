@@ -1,0 +1,68 @@
+/** The operations of a defined workload in the notation of scripts, for `--at` and `glomers explore`. */
+import { type Datum, isRecord, printEdn } from "@gossip-glomers/history";
+import { type OpSpec, Random } from "@gossip-glomers/simulator";
+import { InvalidValue } from "../../options/parsers.ts";
+import type { Definition, Message } from "./definition.ts";
+import { findKey } from "./model.ts";
+import { decodeValue, sketchValue } from "./operation-value.ts";
+import { generateOperation } from "./requests.ts";
+
+/** @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape */
+export function validateOperation({ name, messages }: Definition, f: string, value: Datum): void {
+  const message = messages.get(f);
+  if (message === undefined) {
+    throw new InvalidValue(
+      `Must be an operation of ${name}: ${[...messages.values()].map(sketch).join(", ")}`,
+    );
+  }
+  if (decodeValue(message, "request", value) === null || hasSurplus(message, value)) {
+    throw new InvalidValue(`Must have the form ${sketch(message)}, not ${f} ${printEdn(value)}`);
+  }
+}
+
+/** A history may hold more than the workload reads. In a script, that is a typing mistake. */
+function hasSurplus({ request, reply }: Message, value: Datum): boolean {
+  if (Object.keys(request).length === 0) return value !== null;
+  const isMapOfFields = Object.keys({ ...request, ...reply }).length > 1 && isRecord(value);
+  return isMapOfFields && Object.keys(value).some((name) => !Object.hasOwn(request, name));
+}
+
+function sketch(message: Message): string {
+  const hasFields = Object.keys(message.request).length > 0;
+  return hasFields ? `${message.type} ${sketchValue(message, message.request)}` : message.type;
+}
+
+/** Each further operation multiplies the orders to explore. */
+const MAX_PAIRS = 3;
+const MAX_DRAWS = 200;
+
+/**
+ * Draws a pair of operations for each type of request that `generate` makes without earlier results. Both of
+ * a pair get the same random numbers, and all have the same key, so that they conflict.
+ */
+export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
+  const pairs = new Map<string, readonly OpSpec[]>();
+  let sharedKey: unknown;
+  for (let draw = 0; draw < MAX_DRAWS && pairs.size < MAX_PAIRS; draw++) {
+    const random = Random.fromSeed(draw);
+    const indices = [2 * pairs.size, 2 * pairs.size + 1];
+    const pair = indices.map((index) =>
+      generateOperation(definition, { random, client: index % nodeCount, index, calls: null }),
+    );
+    const [first] = pair;
+    if (first === undefined || pairs.has(first.f)) continue;
+    const key = findOperationKey(definition, first);
+    if (pairs.size === 0) sharedKey = key;
+    if (key === sharedKey) pairs.set(first.f, pair);
+  }
+  // Reads come last, where they can observe the effects of the others.
+  const isReadOnly = ({ f }: OpSpec): number => Number(definition.messages.get(f)?.isReadOnly);
+  const operations = [...pairs.values()].flat().toSorted((a, b) => isReadOnly(a) - isReadOnly(b));
+  return operations.map(({ f, value }) => (value === null ? f : `${f} ${printEdn(value)}`));
+}
+
+function findOperationKey(definition: Definition, { f, value }: OpSpec): unknown {
+  const message = definition.messages.get(f);
+  const request = message === undefined ? null : decodeValue(message, "request", value);
+  return request === null ? null : findKey(definition, f, request);
+}

@@ -1,0 +1,99 @@
+/**
+ * Calls the functions of a workload's definition. They are the user's code, so nothing about them is taken
+ * on trust, and whatever goes wrong becomes a `WorkloadError` with its line.
+ */
+import { isMutationError, printCanonically } from "@gossip-glomers/checkers";
+import { ForbiddenCall, runDeterministically } from "./determinism.ts";
+import { createWorkloadError, type Locate, type PartPath, WorkloadError } from "./workload-error.ts";
+
+/** One function of a definition. */
+export class UserFunction {
+  readonly #locate: Locate;
+  readonly #part: PartPath;
+
+  constructor(locate: Locate, part: PartPath) {
+    this.#locate = locate;
+    this.#part = part;
+  }
+
+  /** Creates the error for a wrong result. `problem` completes a sentence that begins with the function's name. */
+  mistake(problem: string, ...notes: readonly string[]): WorkloadError {
+    return createWorkloadError(this.#locate, { part: this.#part, problem, notes });
+  }
+
+  /** @param describeArguments - completes "It was called with …" */
+  call(action: () => unknown, describeArguments: () => string): unknown {
+    let result: unknown;
+    try {
+      result = action();
+    } catch (error) {
+      if (error instanceof WorkloadError) throw error;
+      throw explainThrown(this.#locate, this.#part, error, [`It was called with ${describeArguments()}.`]);
+    }
+    if (!(result instanceof Promise)) return result;
+    // A rejection would otherwise end the process before this mistake is printed.
+    result.catch(() => {});
+    throw this.mistake(
+      "returned a promise",
+      "It must return its result immediately: remove async and await.",
+    );
+  }
+
+  /**
+   * Calls the function twice, without the clock and `Math.random`. A function that keeps a counter, or draws
+   * from `node:crypto`, gives itself away by two different results.
+   */
+  callPure(action: () => unknown, describeArguments: () => string): unknown {
+    return runDeterministically(() => {
+      const first = this.call(action, describeArguments);
+      const firstText = printData(first);
+      const second = this.call(action, describeArguments);
+      if (firstText === printData(second)) return first;
+      throw this.mistake(
+        `returned ${quote(first)} and then ${quote(second)} for the same arguments`,
+        `It must depend on its arguments alone, or a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`,
+      );
+    });
+  }
+}
+
+const SEEDED_ALTERNATIVES = "generate gets `random` for random numbers, and `index` for a unique one.";
+
+/** Explains an error that the workload's code threw. */
+export function explainThrown(
+  locate: Locate,
+  part: PartPath,
+  cause: unknown,
+  notes: readonly string[] = [],
+): WorkloadError {
+  if (cause instanceof ForbiddenCall) {
+    const advice = `With it, a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`;
+    return createWorkloadError(locate, { part, problem: `calls ${cause.call}`, notes: [advice], cause });
+  }
+  if (part.length > 0 && isMutationError(cause)) {
+    const problem = "changes one of its arguments";
+    const advice =
+      "Arguments are used again, so they are frozen. Change a copy: [...list, item], { ...object, key: value }, " +
+      "list.toSorted() or new Map(map).set(key, value).";
+    return createWorkloadError(locate, { part, problem, notes: [...notes, advice], cause });
+  }
+  const thrown = cause instanceof Error ? `${cause.name}: ${cause.message}` : quote(cause);
+  return createWorkloadError(locate, { part, problem: `threw ${thrown}`, notes, cause });
+}
+
+const MAX_QUOTE_CHARS = 200;
+
+/** Prints a value for an error message. */
+export function quote(value: unknown): string {
+  const text = printData(value);
+  return text.length <= MAX_QUOTE_CHARS ? text : `${text.slice(0, MAX_QUOTE_CHARS)}…`;
+}
+
+function printData(value: unknown): string {
+  try {
+    return printCanonically(value);
+  } catch {
+    // The value contains a function, an instance of a class, or a cycle.
+    return typeof value === "function" ? "a function" : "an object that is not plain data";
+  }
+}

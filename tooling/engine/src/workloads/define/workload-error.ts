@@ -1,0 +1,61 @@
+/** Reports a mistake in the code of a workload, so that it is never taken for one of the node. */
+import { OptionError } from "../../options/option.ts";
+
+/** Like a bad option, it ends the command with 254 and without a verdict. */
+export class WorkloadError extends OptionError {
+  override readonly name: string = "WorkloadError";
+}
+
+/** The keys that lead to a part of a definition, such as `["model", "step", "acquire"]`. */
+export type PartPath = readonly string[];
+
+export interface SourceLocation {
+  readonly file: string;
+  readonly line: number;
+  /** The text of the line, if the source is at hand. */
+  readonly text?: string;
+}
+
+/**
+ * Finds a mistake in a workload's source: the line that threw, or else the line of the part.
+ *
+ * @param stack - the stack of the error that the workload's code threw, or "" if it threw none
+ */
+export type Locate = (part: PartPath, stack: string) => SourceLocation | null;
+
+export interface Mistake {
+  readonly part: PartPath;
+  /** Completes a sentence that begins with the name of the part. */
+  readonly problem: string;
+  /** Further sentences: the arguments of the call, or what to do. */
+  readonly notes?: readonly string[];
+  /** The error that the workload's code threw. */
+  readonly cause?: unknown;
+}
+
+export function createWorkloadError(locate: Locate, mistake: Mistake): WorkloadError {
+  const { part, problem, notes = [], cause } = mistake;
+  const location = locate(part, String(Object(cause).stack ?? ""));
+  const subject = part.length === 0 ? "the workload" : part.join(".");
+  const lines = [`${subject} ${problem}`];
+  if (location !== null) lines[0] = `${location.file}:${location.line}: ${lines[0]}`;
+  if (location?.text !== undefined) lines.push(`  ${location.line} | ${location.text.trim()}`);
+  lines.push(...notes, "This is a mistake in the workload. It says nothing about the nodes.");
+  return new WorkloadError(lines.join("\n"), { cause });
+}
+
+export interface StackFrame {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Parses a stack in V8's format, innermost frame first. Frames of native code have no line, and are omitted. */
+export function parseStack(stack: string): readonly StackFrame[] {
+  const frames = stack.matchAll(/^\s+at (?:async )?(?:[^(\n]* \()?(.+?):(\d+):\d+\)?$/gm);
+  return [...frames].map(([, file = "", line]) => ({ file, line: Number(line) }));
+}
+
+/** Locates mistakes without the source: in the file that called `defineWorkload`, or else at that call. */
+export function locateByCaller(caller: StackFrame | undefined): Locate {
+  return (_, stack) => parseStack(stack).find(({ file }) => file === caller?.file) ?? caller ?? null;
+}

@@ -1,0 +1,25 @@
+/** One lock, as in Knossos' `mutex` model. Acquiring it does not wait: it fails if the lock is held. */
+import { defineWorkload } from "../define/index.ts";
+
+export default defineWorkload({
+  name: "mutex",
+  messages: {
+    acquire: { errors: { locked: 22 } },
+    release: { errors: { unlocked: 22 } },
+  },
+  generate({ last }) {
+    // After a timeout, the client may hold the lock. Unless it releases it, nobody gets it again.
+    const mayHoldLock =
+      last?.type === "acquire"
+        ? last.outcome !== "fail"
+        : last?.outcome !== "ok" && last?.error === undefined;
+    return { type: last !== undefined && mayHoldLock ? "release" : "acquire" };
+  },
+  model: {
+    initial: { isLocked: false },
+    step: {
+      acquire: ({ isLocked }) => (isLocked ? { error: "locked" } : { state: { isLocked: true } }),
+      release: ({ isLocked }) => (isLocked ? { state: { isLocked: false } } : { error: "unlocked" }),
+    },
+  },
+});

@@ -1,0 +1,131 @@
+/** Maelstrom's ten workloads (MAELSTROM.md section 10). */
+import {
+  checkCounter,
+  checkEcho,
+  checkKafka,
+  checkLinearizableByKey,
+  checkListAppend,
+  checkRwRegister,
+  checkSetFull,
+  checkUniqueIds,
+} from "@gossip-glomers/checkers";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import { validateByExample } from "../script/validate-operation.ts";
+import { echoWorkload, uniqueIdsWorkload } from "./echo-and-ids.ts";
+import { createKafkaWorkload } from "./kafka/kafka.ts";
+import { createLinKvWorkload } from "./lin-kv.ts";
+import {
+  createBroadcastWorkload,
+  gCounterWorkload,
+  gSetWorkload,
+  pnCounterWorkload,
+} from "./sets-and-counters.ts";
+import { createListAppendWorkload, createRwRegisterWorkload } from "./transactions.ts";
+import type { Workload } from "./workload.ts";
+
+interface MaelstromWorkload extends Pick<Workload, "createClients" | "createChecker"> {
+  /** The functions that a script may use, each with an example value in EDN. */
+  readonly examples: { readonly [f: string]: string };
+  /** All functions, if Jepsen's equivalent test has more than `examples`. */
+  readonly functions?: readonly string[];
+  readonly conflictingOperations: readonly string[];
+}
+
+function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
+  const { createClients, createChecker, examples, functions, conflictingOperations } = parts;
+  return {
+    kind: "workload",
+    name,
+    functions: functions ?? Object.keys(examples),
+    createClients,
+    createChecker,
+    validateOperation: (f, value) => validateByExample(name, examples, f, value),
+    listConflictingOperations: () => conflictingOperations,
+  };
+}
+
+function listConflictingTransactions(write: string): readonly string[] {
+  return [
+    `txn [[:${write} 1 1] [:r 2 nil]]`,
+    `txn [[:${write} 2 1] [:r 1 nil]]`,
+    "txn [[:r 1 nil] [:r 2 nil]]",
+    "txn [[:r 2 nil] [:r 1 nil]]",
+  ];
+}
+
+export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } = {
+  broadcast: toWorkload("broadcast", {
+    createClients: createBroadcastWorkload,
+    createChecker: () => checkSetFull,
+    examples: { broadcast: "7", read: "nil" },
+    conflictingOperations: ["broadcast 1", "broadcast 2", "broadcast 3"],
+  }),
+  echo: toWorkload("echo", {
+    createClients: () => echoWorkload,
+    createChecker: () => checkEcho,
+    examples: { echo: '"hello"' },
+    conflictingOperations: ['echo "a"', 'echo "b"'],
+  }),
+  "g-counter": toWorkload("g-counter", {
+    createClients: () => gCounterWorkload,
+    createChecker: () => checkCounter,
+    examples: { add: "3", read: "nil" },
+    conflictingOperations: ["add 1", "add 2", "add 3"],
+  }),
+  "g-set": toWorkload("g-set", {
+    createClients: () => gSetWorkload,
+    createChecker: () => checkSetFull,
+    examples: { add: "7", read: "nil" },
+    conflictingOperations: ["add 1", "add 2", "add 3"],
+  }),
+  kafka: toWorkload("kafka", {
+    createClients: createKafkaWorkload,
+    createChecker: () => checkKafka,
+    examples: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
+    functions: ["send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions"],
+    conflictingOperations: [
+      'send [[:send "1" 1]]',
+      'send [[:send "1" 2]]',
+      'send [[:send "1" 3]]',
+      'assign ["1"]',
+      'assign ["1"]',
+      "poll [[:poll]]",
+    ],
+  }),
+  "lin-kv": toWorkload("lin-kv", {
+    createClients: createLinKvWorkload,
+    createChecker: () => checkLinearizableByKey,
+    examples: { read: "[1 nil]", write: "[1 3]", cas: "[1 [3 4]]" },
+    conflictingOperations: ["write [1 1]", "write [1 2]", "read [1 nil]", "read [1 nil]"],
+  }),
+  "pn-counter": toWorkload("pn-counter", {
+    createClients: () => pnCounterWorkload,
+    createChecker: () => checkCounter,
+    examples: { add: "-3", read: "nil" },
+    conflictingOperations: ["add 1", "add -2", "add 3"],
+  }),
+  "txn-list-append": toWorkload("txn-list-append", {
+    createClients: createListAppendWorkload,
+    createChecker:
+      ({ consistencyModels }) =>
+      (run, options) =>
+        checkListAppend(run, { ...options, consistencyModels }),
+    examples: { txn: "[[:r 1 nil] [:append 1 5]]" },
+    conflictingOperations: listConflictingTransactions("append"),
+  }),
+  "txn-rw-register": toWorkload("txn-rw-register", {
+    createClients: createRwRegisterWorkload,
+    createChecker:
+      ({ consistencyModels }) =>
+      (run, options) =>
+        checkRwRegister(run, { ...options, consistencyModels }),
+    examples: { txn: "[[:r 1 nil] [:w 1 5]]" },
+    conflictingOperations: listConflictingTransactions("w"),
+  }),
+  "unique-ids": toWorkload("unique-ids", {
+    createClients: () => uniqueIdsWorkload,
+    createChecker: () => checkUniqueIds,
+    examples: { generate: "nil" },
+    conflictingOperations: ["generate", "generate"],
+  }),
+};

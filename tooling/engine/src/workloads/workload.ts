@@ -1,0 +1,37 @@
+/**
+ * A workload is a value: the operations that clients perform, and the checker that judges them. Maelstrom's
+ * ten (`maelstrom.ts`), the examples and a user's file (`define/`) all have this type.
+ */
+import type { Checker, ReplyContract } from "@gossip-glomers/checkers";
+import type { Datum, Operation } from "@gossip-glomers/history";
+import type { Workload as Clients } from "@gossip-glomers/simulator";
+import type { TestOptions } from "../options/read-options.ts";
+
+export interface Workload {
+  readonly kind: "workload";
+  /** Names the workload in reports, and its folder in the store. */
+  readonly name: string;
+  /** The functions (`:f`) that its histories may contain. */
+  readonly functions: readonly string[];
+  /** Creates the simulator's part: generators of operations, and clients that turn them into requests. */
+  createClients(options: TestOptions): Clients;
+  createChecker(options: Pick<TestOptions, "consistencyModels">): Checker;
+  /**
+   * Validates an operation of a script.
+   * @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape
+   */
+  validateOperation(f: string, value: Datum): void;
+  /**
+   * Lists a few operations in the notation of scripts, such as `add 1`. Sent to the nodes in turn, they are
+   * enough to make two nodes conflict.
+   */
+  listConflictingOperations(nodeCount: number): readonly string[];
+  /** The expected replies. Maelstrom's workloads omit them: diagnostics recognises those by their requests. */
+  readonly replies?: ReplyContract;
+  /** Whether a failed operation got a regular answer, such as "already locked", which the checker verifies. */
+  readonly isAnswer?: (completion: Operation) => boolean;
+}
+
+export function isWorkload(value: unknown): value is Workload {
+  return Object(value).kind === "workload" && typeof Object(value).createClients === "function";
+}

@@ -1,0 +1,15 @@
+/** Resolves the value of `-w` to a workload. */
+import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
+
+/**
+ * If `reference` is a file, this runs its code. So pass only what the user typed on this command line, and
+ * never a path from a stored run.
+ *
+ * @throws {OptionError} if the file cannot be loaded, or is not a valid workload
+ */
+export async function resolveWorkload(reference: string, directory: string): Promise<Workload> {
+  if (!isWorkloadFile(reference)) return selectWorkload(reference);
+  // The compiler is large, and most commands do not need it.
+  const { loadWorkloadFile } = await import("./load-file.ts");
+  return loadWorkloadFile(reference, directory);
+}

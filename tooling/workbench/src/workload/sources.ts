@@ -1,0 +1,56 @@
+/** The source files of a workload, in which the lines of its mistakes are looked up. */
+import { type PartPath, parseStack, type SourceLocation } from "@gossip-glomers/engine/data";
+import { displayPath } from "../files.ts";
+
+export class Sources {
+  readonly #directory: string;
+  readonly #linesByPath = new Map<string, readonly string[]>();
+
+  /** @param directory - paths are shown relative to it */
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  add(path: string, text: string): void {
+    this.#linesByPath.set(path, text.split(/\r?\n/));
+  }
+
+  /** @param line - counts from 1 */
+  locateLine(path: string, line: number): SourceLocation {
+    const text = this.#linesByPath.get(path)?.[line - 1] ?? "";
+    return { file: displayPath(path, this.#directory), line, ...(text.trim() !== "" && { text }) };
+  }
+
+  /** Returns the first line that contains a text. */
+  locateText(path: string, text: string): SourceLocation {
+    const index = this.#linesByPath.get(path)?.findIndex((line) => line.includes(text)) ?? 0;
+    return this.locateLine(path, Math.max(index, 0) + 1);
+  }
+
+  /** Returns the innermost frame of a stack that is in these files, or null if there is none. */
+  locateThrown(stack: string): SourceLocation | null {
+    const frame = parseStack(stack).find(({ file }) => this.#linesByPath.has(file));
+    return frame === undefined ? null : this.locateLine(frame.file, frame.line);
+  }
+
+  /**
+   * Finds a part of the definition by its keys, each at or below the previous one. If a key is missing, or is
+   * defined elsewhere, the result is the line of the enclosing part.
+   */
+  locatePart(path: string, part: PartPath): SourceLocation {
+    const lines = this.#linesByPath.get(path) ?? [];
+    const findFrom = (start: number, pattern: RegExp): number =>
+      lines.findIndex(
+        (line, index) => index >= start && !/^\s*(\/\/|\/?\*\s)/.test(line) && pattern.test(line),
+      );
+    const callIndex = findFrom(0, /defineWorkload\s*[(<]/);
+    let found = callIndex >= 0 ? callIndex : Math.max(findFrom(0, /\bexport\b/), 0);
+    for (const key of part) {
+      const escaped = key.replaceAll(/[^\w-]/g, ".");
+      const next = findFrom(found, new RegExp(String.raw`(?<![\w.-])${escaped}["']?\s*[:(,]`));
+      if (next < 0) break;
+      found = next;
+    }
+    return this.locateLine(path, found + 1);
+  }
+}

@@ -1,0 +1,23 @@
+/** The `-w` of commands that work on a stored run. */
+import { option, parseWorkloadReference, type Workload } from "@gossip-glomers/engine/data";
+import { resolveWorkload } from "./resolve-workload.ts";
+
+export const storedRunWorkloadOption = option({
+  flags: "-w, --workload <file>",
+  parse: parseWorkloadReference,
+  description: "the run's workload, if it is a file; a path in a stored run is never loaded",
+});
+
+/** A workload, and the value of `-w` that named it. */
+export interface NamedWorkload {
+  readonly reference: string;
+  readonly workload: Workload;
+}
+
+/** Returns null if the option was not given. */
+export async function resolveNamedWorkload(
+  reference: string | null,
+  directory: string,
+): Promise<NamedWorkload | null> {
+  return reference === null ? null : { reference, workload: await resolveWorkload(reference, directory) };
+}
