@@ -1,5 +1,6 @@
 /** What diagnostics make of an anomaly. */
 import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Linearization } from "./model/linearization.ts";
 import { plainStory, type Story } from "./story.ts";
 import type { Claim } from "./wording/claim.ts";
 import type { Phrase } from "./wording/phrase.ts";
@@ -14,6 +15,8 @@ export interface Finding {
   /** The headline of the story and its reason, as one text. */
   readonly summary: string;
   readonly story: Story;
+  /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
+  readonly linearization?: Linearization;
   /** When the promise was broken, if that is one moment. */
   readonly at?: Nanoseconds;
   readonly node?: string;

@@ -1,6 +1,8 @@
 export { tellUnheard } from "./answers/unheard-answers.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
+export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
+export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";
 export { explainMessageCost, isEmptyRequest } from "./performance/message-cost.ts";
 export {
   explainLatency,

@@ -83,8 +83,8 @@ export function describeDeadEnd(
   };
 }
 
-export function describeEntry({ call, op }: ModelEntry): DescribedCall {
-  return describeCall(call, op);
+export function describeEntry({ call, op, isReadOnly }: ModelEntry): DescribedCall {
+  return describeCall(call, op, isReadOnly);
 }
 
 /** Puts the most completed operations first, and then the fewest indeterminate ones. */

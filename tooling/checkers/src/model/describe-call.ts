@@ -12,15 +12,18 @@ export type DescribedOutcome =
 export interface DescribedCall extends Pick<RecordedCall, "invocation" | "completion"> {
   readonly text: string;
   readonly outcome: DescribedOutcome;
+  /** Whether the operation is known to change nothing. */
+  readonly isReadOnly: boolean;
 }
 
 /** @param op the operation as the model's `parse` returned it */
 export function describeCall(
   { invocation, completion, recorded }: RecordedCall,
   op: AnyOperation,
+  isReadOnly = false,
 ): DescribedCall {
   const text = `${op.f}(${op.input === null ? "" : printFields(op.input)})`;
-  return { invocation, completion, text, outcome: describeOutcome(recorded, op) };
+  return { invocation, completion, text, outcome: describeOutcome(recorded, op), isReadOnly };
 }
 
 function describeOutcome({ type, error }: RecordedCall["recorded"], op: AnyOperation): DescribedOutcome {

@@ -8,6 +8,7 @@ import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainKafka } from "../kafka/findings.ts";
 import { explainLinearizability } from "../linearizability/findings.ts";
+import { explainModelError, explainSpecification } from "../model/findings.ts";
 import { explainNodeFaults } from "../node-faults/findings.ts";
 import { explainSet } from "../set-full/findings.ts";
 import { explainStats } from "../stats/findings.ts";
@@ -36,12 +37,13 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
     case "malformed-operation":
       return explainMalformedOperation(run, analysis.error);
     case "model-error":
-    case "specification":
-      return [];
+      return explainModelError(run, analysis.error);
     case "node-faults":
       return explainNodeFaults(run, analysis);
     case "set-full":
       return explainSet(run, analysis.history, analysis.outcomes);
+    case "specification":
+      return explainSpecification(run, analysis);
     case "stats":
       // A bare history is valid even if a function never succeeded.
       return explainStats(run, analysis, valid === true ? "warning" : "error");

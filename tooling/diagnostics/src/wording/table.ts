@@ -7,6 +7,7 @@ import { ECHO_WORDING } from "../echo/wording.ts";
 import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
 import { KAFKA_WORDING } from "../kafka/wording.ts";
 import { REGISTER_WORDING } from "../linearizability/wording.ts";
+import { MODEL_WORDING } from "../model/wording.ts";
 import { FAULT_WORDING } from "../node-faults/wording.ts";
 import { PERFORMANCE_WORDING } from "../performance/wording.ts";
 import { RESULT_WORDING } from "../results/wording.ts";
@@ -29,6 +30,7 @@ export type Wording = ClaimWording &
   typeof STEP_WORDING &
   typeof KAFKA_WORDING &
   typeof REGISTER_WORDING &
+  typeof MODEL_WORDING &
   typeof FAULT_WORDING &
   typeof PERFORMANCE_WORDING &
   typeof TRIAGE_WORDING &
@@ -50,6 +52,7 @@ export const WORDING: Wording = {
   ...STEP_WORDING,
   ...KAFKA_WORDING,
   ...REGISTER_WORDING,
+  ...MODEL_WORDING,
   ...FAULT_WORDING,
   ...PERFORMANCE_WORDING,
   ...TRIAGE_WORDING,

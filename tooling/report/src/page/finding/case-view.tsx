@@ -5,6 +5,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";
 import { StepDetails } from "../details.tsx";
+import { LinearizationView } from "../linearization/linearization-view.tsx";
 import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
 import type { Case } from "./cases.ts";
@@ -47,10 +48,15 @@ export function CaseView(props: Props): JSX.Element {
   // The indexes may still refer to a previous case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
   const activeStep = steps[activeIndex];
-  // A finding's quotes belong to its first case.
-  const quotes = shownCase.index === 0 ? (data.findings[shownCase.finding]?.story.quotes ?? []) : [];
+  // A finding's quotes and its linearization belong to its first case.
+  const finding = shownCase.index === 0 ? data.findings[shownCase.finding] : undefined;
+  const linearization = finding?.linearization;
+  const quotes = finding === undefined ? [] : listQuotes(finding);
   return (
     <div ref={ref}>
+      {linearization !== undefined && (
+        <LinearizationView key={shownCase.finding} linearization={linearization} />
+      )}
       {width > 0 && activeStep !== undefined && (
         <div class="telling">
           <SequenceDiagram
@@ -78,6 +84,12 @@ export function CaseView(props: Props): JSX.Element {
       {quotes.length > 0 && <pre class="quotes">{quotes.join("\n")}</pre>}
     </div>
   );
+}
+
+/** Leaves out the model's possible states, which the linearization shows as a table. */
+function listQuotes({ story }: Finding): readonly string[] {
+  const { quotes = [], phrases } = story;
+  return quotes.filter((_, index) => phrases.quotes?.[index]?.id !== "detail-model-allows");
 }
 
 /** Returns the index of the step to select first: the root cause, else the wrong reply, else the first. */

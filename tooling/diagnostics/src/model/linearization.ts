@@ -1,0 +1,135 @@
+/**
+ * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so a
+ * stored run can show it without the model.
+ */
+import type { DeadEnd, DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+import type { StepRole } from "../story.ts";
+import { phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import { abbreviateMiddle } from "./abbreviate.ts";
+
+/** A thousand rows with a large state each would dominate a page or `--json`. */
+const MAX_ROW_VALUE_CHARS = 160;
+const MAX_STATE_CHARS = 2000;
+const MAX_STATES = 10;
+
+export type Linearization = {
+  /** The printed key, or null if the model has no keys. */
+  readonly key: string | null;
+  /** False if the search gave up, so that a longer order may exist. */
+  readonly isLongest: boolean;
+  /** How many linearized operations precede the rows, and the state after them. */
+  readonly omittedCount: number;
+  readonly startState: string;
+  /** In the order of their positions. */
+  readonly rows: readonly (OperationRow | FaultRow)[];
+  /** The result of the blocked operation, with more room than its row has. */
+  readonly blockedResult: string;
+  /** The states that the blocked operation could have met, and the results that the model allows there. */
+  readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];
+  readonly hasMoreStates: boolean;
+};
+
+export type OperationRow = {
+  /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
+  readonly kind: "linearized" | "blocked" | "unplaced";
+  /** The row's place among the indices of the history. For a linearized operation, its linearization point. */
+  readonly position: number;
+  /** The time of the invocation. */
+  readonly at: Nanoseconds;
+  /** Indices in the history. The completion is null if the outcome is unknown. */
+  readonly invocation: number;
+  readonly completion: number | null;
+  readonly process: number;
+  readonly node: string | null;
+  readonly call: string;
+  readonly result: string;
+  /** The state after a linearized operation, and otherwise null. */
+  readonly state: string | null;
+  readonly hasChangedState: boolean;
+  /** Whether it is one of the few operations that contradict each other. */
+  readonly isWitness: boolean;
+};
+
+export type FaultRow = {
+  readonly kind: "fault";
+  readonly position: number;
+  readonly at: Nanoseconds;
+  readonly role: StepRole;
+  readonly sentence: string;
+};
+
+/** @param witness null if the search gave up */
+export function buildLinearization(
+  run: Run,
+  key: string | null,
+  deadEnd: DeadEnd,
+  witness: readonly DescribedCall[] | null,
+): Linearization {
+  const { blocked, linearization, omittedCount, unplaced, states } = deadEnd;
+  const witnessIndices = new Set(witness?.map(({ invocation }) => invocation.index));
+  function toRow(call: DescribedCall, kind: OperationRow["kind"], position: number): OperationRow {
+    const { invocation, completion, text, outcome } = call;
+    return {
+      kind,
+      position,
+      at: invocation.time,
+      invocation: invocation.index,
+      completion: outcome.type === "info" ? null : (completion?.index ?? null),
+      process: Number(invocation.process),
+      node: run.operationEvents.get(invocation.index)?.node ?? null,
+      call: abbreviateMiddle(text, MAX_ROW_VALUE_CHARS),
+      result: printResult(outcome, MAX_ROW_VALUE_CHARS),
+      state: null,
+      hasChangedState: false,
+      isWitness: witnessIndices.has(invocation.index),
+    };
+  }
+
+  // Each operation takes effect as early as it can: just after its own invocation and all earlier points.
+  const rows: OperationRow[] = [];
+  let point = 0;
+  for (const call of linearization) {
+    point = Math.max(point, call.invocation.index + 0.5);
+    const state = abbreviateMiddle(call.stateAfter, MAX_ROW_VALUE_CHARS);
+    rows.push({ ...toRow(call, "linearized", point), state, hasChangedState: call.hasChangedState });
+  }
+  const start = omittedCount === 0 ? 0 : (rows[0]?.position ?? 0);
+  const deadline = blocked.completion?.index ?? point;
+  rows.push(toRow(blocked, "blocked", deadline - 0.5));
+  for (const call of unplaced) {
+    const position = call.outcome.type === "info" ? call.invocation.index + 0.5 : deadline + 0.5;
+    if (position >= start) rows.push(toRow(call, "unplaced", position));
+  }
+  const faults = listFaultRows(run).filter(({ position }) => position >= start && position < deadline);
+  return {
+    key,
+    isLongest: witness !== null,
+    omittedCount,
+    startState: abbreviateMiddle(deadEnd.startState, MAX_ROW_VALUE_CHARS),
+    rows: [...rows, ...faults].sort((a, b) => a.position - b.position),
+    blockedResult: printResult(blocked.outcome, MAX_STATE_CHARS),
+    states: states.slice(0, MAX_STATES).map(({ state, allowed }) => ({
+      state: abbreviateMiddle(state, MAX_STATE_CHARS),
+      allowed: allowed.map((outcome) => printResult(outcome, MAX_STATE_CHARS)),
+    })),
+    hasMoreStates: deadEnd.hasMoreStates || states.length > MAX_STATES,
+  };
+}
+
+function printResult(outcome: DescribedOutcome, maxChars: number): string {
+  return abbreviateMiddle(render(phrase("model-result", { outcome })), maxChars);
+}
+
+function listFaultRows(run: Run): readonly FaultRow[] {
+  return allFaultSteps(run).map(({ role, phrase: sentence, at, operation }) => ({
+    kind: "fault",
+    // A node that exits by itself has no operation in the history.
+    position: operation ?? (run.history.findLast(({ time }) => time <= at)?.index ?? 0) + 0.75,
+    at,
+    role,
+    sentence: render(sentence),
+  }));
+}

@@ -1,0 +1,71 @@
+/** Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed. */
+import type { DescribedOutcome } from "@gossip-glomers/checkers";
+import { pluralize } from "../wording/english.ts";
+
+interface CallOutcome {
+  readonly call: string;
+  readonly outcome: DescribedOutcome;
+}
+
+/** The subject is a call: `returned 3`. */
+function printOutcome(outcome: DescribedOutcome): string {
+  if (outcome.type === "info") return "has an unknown outcome";
+  if (outcome.type === "ok") return outcome.output === null ? "succeeded" : `returned ${outcome.output}`;
+  return outcome.error === null ? "failed" : `failed with the error ${outcome.error}`;
+}
+
+/** `3`, `success or the error locked` */
+function printAlternatives(outcomes: readonly DescribedOutcome[]): string {
+  const nouns = outcomes.map((outcome) => {
+    if (outcome.type === "fail") return `the error ${outcome.error}`;
+    return (outcome.type === "ok" ? outcome.output : null) ?? "success";
+  });
+  const last = nouns.pop() ?? "nothing";
+  return nouns.length === 0 ? last : `${nouns.join(", ")} or ${last}`;
+}
+
+function printResult(outcome: DescribedOutcome): string {
+  if (outcome.type === "info") return "unknown";
+  if (outcome.type === "ok") return outcome.output ?? "ok";
+  return outcome.error === null ? "error" : `error ${outcome.error}`;
+}
+
+export const MODEL_WORDING = {
+  "model-allows-only": (p: CallOutcome & { readonly allowed: readonly DescribedOutcome[] }): string =>
+    `${p.call} ${printOutcome(p.outcome)}, but the model allows only ${printAlternatives(p.allowed)}.`,
+  "model-forbids": (p: CallOutcome): string =>
+    `${p.call} ${printOutcome(p.outcome)}, which the model does not allow at that point.`,
+  "model-state-after": (p: { call: string; state: string }): string =>
+    `After ${p.call}, the state is ${p.state}.`,
+  "model-state-unchanged": (p: { state: string }): string => `The state is still ${p.state}.`,
+  "model-several-states": (p: { count: number; hasMore: boolean }): string =>
+    p.hasMore ? "No state that is possible there allows it." : `The state there is one of ${p.count}.`,
+  "model-witness": (p: { count: number }): string =>
+    p.count === 1
+      ? "No choice of the other operations explains it."
+      : `These ${p.count} operations contradict each other, whichever others took effect.`,
+  "model-witness-with-earlier": (p: { count: number }): string =>
+    `No order explains it, given the ${pluralize(p.count, "earlier operation")}.`,
+  "model-killed-after-reply": (p: { node: string; call: string }): string =>
+    `${p.node} confirmed ${p.call} and was then killed.`,
+  "advice-save-before-reply": "Does it save each change before it replies?",
+  "detail-model-allows": (p: { state: string; allowed: readonly DescribedOutcome[] }): string =>
+    `In the state ${p.state}, the model allows ${printAlternatives(p.allowed)}.`,
+  "label-model-key": (p: { key: string }): string => `key ${p.key}`,
+  "model-result": (p: { outcome: DescribedOutcome }): string => printResult(p.outcome),
+
+  "model-undecided": (p: CallOutcome): string =>
+    `The search found no order in which ${p.call} ${printOutcome(p.outcome)}, and gave up.`,
+  "model-undecided-progress": (p: { steps: number; unknownCount: number }): string =>
+    `It took ${p.steps} steps, with ${pluralize(p.unknownCount, "operation")} of unknown outcome. ` +
+    "The history is linearizable before that reply.",
+  "advice-smaller-search": "Fewer clients, fewer timeouts or more keys make the search smaller.",
+
+  /** The invariant's own words. */
+  "invariant-violated": (p: { message: string }): string => p.message,
+  "model-error": (p: { problem: string }): string => `There is no verdict, because ${p.problem}.`,
+
+  "step-model-request": (p: { client: string; node: string | null; call: string }): string =>
+    p.node === null ? `${p.client} calls ${p.call}` : `${p.client} calls ${p.call} on ${p.node}`,
+  "step-model-reply": (p: CallOutcome): string => `${p.call} ${printOutcome(p.outcome)}`,
+} as const;
