@@ -15,6 +15,7 @@ import {
   requireGoFiles,
   requireMainPackage,
 } from "./build-failure.ts";
+import { optimizeGoBinary } from "./optimize/optimize.ts";
 import { type Overlay, writeOverlay } from "./overlay.ts";
 import {
   COMMAND_LINE_PACKAGE,
@@ -32,6 +33,9 @@ import { GoCommandError, runGo } from "./toolchain.ts";
 
 /** The settings of `go env` that can change a binary. */
 const BUILD_SETTINGS = ["GOVERSION", "GOROOT", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "GOWASM"];
+
+/** Increase this with any change to the build that `hashInputs` does not see, such as one to the optimizer. */
+const CACHE_VERSION = 1;
 
 /** Rewrites the program's source before it is compiled. */
 export interface Instrumenter {
@@ -108,7 +112,7 @@ async function loadOrCompile(build: Build): Promise<WasmModule> {
   } catch {
     // The entry is damaged, and is replaced below.
   }
-  const binary = await compile(build);
+  const binary = optimizeGoBinary(await compile(build));
   // If a file was saved meanwhile, nobody knows which version of it the compiler read.
   const packages = await listPackages(build.project);
   if (hashInputs({ ...build, packages }) === key) cache.write(key, binary);
@@ -120,7 +124,14 @@ function hashInputs({ project, packages, patches, instrumenter }: Build): string
   const settings = BUILD_SETTINGS.map((name) => project.toolchain.settings[name]);
   const compilerFlags = listCompilerFlags(project, packages);
   hash.update(
-    JSON.stringify([settings, compilerFlags, packages, [...patches.values()], instrumenter?.version]),
+    JSON.stringify([
+      CACHE_VERSION,
+      settings,
+      compilerFlags,
+      packages,
+      [...patches.values()],
+      instrumenter?.version,
+    ]),
   );
   for (const file of packages.flatMap(listInputFiles)) {
     const content = readIfPresent(file);

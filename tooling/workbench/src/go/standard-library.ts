@@ -22,6 +22,19 @@ interface Patch {
 /** Go 1.21 added `go:wasmimport`, and made the event handler tell whether there was an event. */
 const WASMIMPORT_MINOR_VERSION = 21;
 
+/**
+ * A handler that decodes JSON outgrows Go's 2 KiB several times, and each time its stack is copied and its
+ * frames are looked up. That took a sixth of a typical node's time.
+ */
+const STARTING_STACK_BYTES = 16 * 1_024;
+
+const STACK_SIZE_SOURCE = `package runtime
+
+func init() {
+	startingStackSize = ${STARTING_STACK_BYTES}
+}
+`;
+
 function listPatches(minorVersion: number): Patch[] {
   const result = minorVersion >= WASMIMPORT_MINOR_VERSION ? "event != eventTimer" : "";
   return [
@@ -41,6 +54,11 @@ function listPatches(minorVersion: number): Patch[] {
       statement:
         `if fd == Stdout { return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
         `if fd == Stderr { return js.CallHost(${HOST_CALLS.writeStderr}, b), nil }`,
+    },
+    {
+      file: "runtime/stack.go",
+      declaration: "func gcComputeStartingStackSize(",
+      statement: `if startingStackSize == ${STARTING_STACK_BYTES} { return }`,
     },
     // Go refuses O_SYNC on this target, but on the simulated disk every write is durable.
     {
@@ -157,6 +175,7 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   if (minorVersion < WASMIMPORT_MINOR_VERSION)
     overlay.set(locate("syscall/js/glomers.s"), HOST_IMPORT_ASSEMBLY);
   overlay.set(locate("syscall/glomers.go"), createSignalSource(read("syscall/syscall_js.go")));
+  overlay.set(locate("runtime/glomers.go"), STACK_SIZE_SOURCE);
   overlay.set(locate("net/glomers.go"), DIAL_SOURCE);
   return overlay;
 }
