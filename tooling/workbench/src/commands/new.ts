@@ -40,6 +40,10 @@ Exit codes:
     const paragraphs = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`];
     if (project.playCommand !== null)
       paragraphs.push(`Watch it in your browser with\n${project.playCommand}`);
+    if (project.virtualTestCommand !== null)
+      paragraphs.push(
+        `Test it in virtual time, where a seed repeats the run, with\n${project.virtualTestCommand}`,
+      );
     paragraphs.push(`Test it with\n${project.testCommand}`);
     context.output.print(paragraphs.join("\n\n"));
     return exitCode.valid;

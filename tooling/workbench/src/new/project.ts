@@ -24,6 +24,8 @@ interface Language {
   /** Null if the source file is the program. */
   readonly buildCommand: string | null;
   readonly unitTestCommand: string;
+  /** What to pass to `--module`. Null if the language cannot run in virtual time. */
+  readonly module: string | null;
 }
 
 /** Defines a language that needs no build. */
@@ -42,23 +44,29 @@ function scriptLanguage(
     program: source,
     buildCommand: null,
     unitTestCommand,
+    module: null,
   };
 }
 
 const TYPESCRIPT_FILES = ["node.test.js", ".gitignore", "package.json", "tsconfig.json"];
 
+const GO_LIBRARY_FILES = ["node.go", "message.go", "errors.go", "kv.go", "go.mod"].map(
+  (name) => `maelstrom/${name}`,
+);
+
 const LANGUAGES: { readonly [name in LanguageName]: Language } = {
-  js: scriptLanguage("JavaScript", "mjs", ["node.test.mjs"], "node --test"),
-  ts: scriptLanguage("TypeScript", "ts", TYPESCRIPT_FILES, "node --test"),
+  js: { ...scriptLanguage("JavaScript", "mjs", ["node.test.mjs"], "node --test"), module: "node.mjs" },
+  ts: { ...scriptLanguage("TypeScript", "ts", TYPESCRIPT_FILES, "node --test"), module: "node.ts" },
   python: scriptLanguage("Python", "py", ["node_test.py"], "python3 node_test.py"),
   go: {
     title: "Go",
     source: "main.go",
     templatePath: (nodeName) => `${nodeName}/main.go`,
-    supportFiles: ["maelstrom/maelstrom.go", "main_test.go", "go.mod", ".gitignore"],
+    supportFiles: [...GO_LIBRARY_FILES, "main_test.go", "go.mod", ".gitignore"],
     program: "node",
     buildCommand: "go build -o node .",
     unitTestCommand: "go test",
+    module: "",
   },
   ruby: scriptLanguage("Ruby", "rb", ["node_test.rb"], "ruby node_test.rb"),
   rust: {
@@ -69,6 +77,7 @@ const LANGUAGES: { readonly [name in LanguageName]: Language } = {
     program: "target/release/node",
     buildCommand: "cargo build --release",
     unitTestCommand: "cargo test",
+    module: null,
   },
 };
 
@@ -88,13 +97,15 @@ function stripsTypes(nodeVersion: string): boolean {
 /** The path of a file in `templates/`, or generated text. */
 type FileContent = { readonly template: string } | { readonly text: string };
 
-/** Both commands run in the current working directory, and build the node first if necessary. */
+/** The commands run in the current working directory, and build the node first if necessary. */
 export interface Project {
   /** The key is the path in the new folder. */
   readonly files: ReadonlyMap<string, FileContent>;
   readonly testCommand: string;
   /** Shows the node in the playground. Null if no challenge uses the workload. */
   readonly playCommand: string | null;
+  /** The same test in virtual time. Null if the language cannot run there. */
+  readonly virtualTestCommand: string | null;
 }
 
 /**
@@ -114,6 +125,10 @@ export function planProject(
     buildCommand === null ? "" : `(cd ${shellQuote(folderWithSlash)} && ${buildCommand}) && `;
   const subjectOptions = `-w ${workload} --bin ${shellQuote(folderWithSlash + language.program)}`;
   const testCommand = `${buildPrefix}${cliName} test ${subjectOptions} ${exercises[workload].options}`;
+  const virtualTestCommand =
+    language.module === null
+      ? null
+      : `${cliName} test -w ${workload} --module ${shellQuote(folderWithSlash + language.module)} ${exercises[workload].options}`;
   const hasChallenge = CHALLENGES.some((challenge) => getWorkload(challenge) === workload);
   const playCommand = hasChallenge ? `${buildPrefix}${cliName} play ${subjectOptions}` : null;
 
@@ -125,12 +140,21 @@ export function planProject(
     files.set(file, { template: `${name}/${file.replace(/^\./, "")}` });
   }
   files.set("conversation.json", { template: `conversations/${workload}.json` });
-  files.set("README.md", { text: renderReadme(language, workload, testCommand) });
-  return { files, testCommand, playCommand };
+  files.set("README.md", { text: renderReadme(language, workload, testCommand, virtualTestCommand) });
+  return { files, testCommand, playCommand, virtualTestCommand };
 }
 
-function renderReadme(language: Language, workload: WorkloadName, testCommand: string): string {
+function renderReadme(
+  language: Language,
+  workload: WorkloadName,
+  testCommand: string,
+  virtualTestCommand: string | null,
+): string {
   const trigger = language.buildCommand === null ? "change" : "build";
+  const virtualTime =
+    virtualTestCommand === null
+      ? ""
+      : `In virtual time, a run does not wait for the clock, and its seed repeats it exactly:\n\n    ${virtualTestCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
 \`${language.source}\` is the node. To test it, run this command where you created it:
@@ -139,6 +163,6 @@ function renderReadme(language: Language, workload: WorkloadName, testCommand: s
 
 Add \`--watch\` to test again after each ${trigger}. In this folder, \`${language.unitTestCommand}\` runs the node's first test.
 
-${exercises[workload].next}
+${virtualTime}${exercises[workload].next}
 `;
 }

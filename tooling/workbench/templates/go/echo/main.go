@@ -1,14 +1,31 @@
 // A node for Maelstrom's workload echo.
 package main
 
-import "node/maelstrom"
+import (
+	"encoding/json"
+	"log"
 
-type object = maelstrom.Object
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
 
-var handlers = maelstrom.Handlers{
-	"echo": func(body object, src string) object {
-		return object{"type": "echo_ok", "echo": body["echo"]}
-	},
+func main() {
+	if err := newNode().Run(); err != nil {
+		log.Fatal(err)
+	}
 }
 
-func main() { maelstrom.Run(handlers) }
+func newNode() *maelstrom.Node {
+	n := maelstrom.NewNode()
+
+	n.Handle("echo", func(msg maelstrom.Message) error {
+		var body struct {
+			Echo any `json:"echo"`
+		}
+		if err := json.Unmarshal(msg.Body, &body); err != nil {
+			return err
+		}
+		return n.Reply(msg, map[string]any{"type": "echo_ok", "echo": body.Echo})
+	})
+
+	return n
+}

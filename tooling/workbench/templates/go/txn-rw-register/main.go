@@ -1,27 +1,48 @@
 // A node for Maelstrom's workload txn-rw-register.
 package main
 
-import "node/maelstrom"
+import (
+	"encoding/json"
+	"log"
+	"sync"
 
-type object = maelstrom.Object
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
 
-var store = map[any]any{}
+func main() {
+	if err := newNode().Run(); err != nil {
+		log.Fatal(err)
+	}
+}
 
-var handlers = maelstrom.Handlers{
-	"txn": func(body object, src string) object {
-		done := []any{}
-		for _, operation := range body["txn"].([]any) {
-			o := operation.([]any)
-			f, key, value := o[0], o[1], o[2]
+func newNode() *maelstrom.Node {
+	n := maelstrom.NewNode()
+
+	// Handlers run concurrently, so the state needs a lock.
+	var mu sync.Mutex
+	store := map[any]any{}
+
+	n.Handle("txn", func(msg maelstrom.Message) error {
+		var body struct {
+			Txn [][3]any `json:"txn"`
+		}
+		if err := json.Unmarshal(msg.Body, &body); err != nil {
+			return err
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		done := [][3]any{}
+		for _, operation := range body.Txn {
+			f, key, value := operation[0], operation[1], operation[2]
 			if f == "r" {
 				value = store[key]
 			} else {
 				store[key] = value
 			}
-			done = append(done, []any{f, key, value})
+			done = append(done, [3]any{f, key, value})
 		}
-		return object{"type": "txn_ok", "txn": done}
-	},
-}
+		return n.Reply(msg, map[string]any{"type": "txn_ok", "txn": done})
+	})
 
-func main() { maelstrom.Run(handlers) }
+	return n
+}

@@ -3,18 +3,32 @@ package main
 
 import (
 	"fmt"
-	"node/maelstrom"
+	"log"
+	"sync"
+
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
 
-type object = maelstrom.Object
-
-var count int
-
-var handlers = maelstrom.Handlers{
-	"generate": func(body object, src string) object {
-		count++
-		return object{"type": "generate_ok", "id": fmt.Sprintf("%s-%d", maelstrom.ID, count)}
-	},
+func main() {
+	if err := newNode().Run(); err != nil {
+		log.Fatal(err)
+	}
 }
 
-func main() { maelstrom.Run(handlers) }
+func newNode() *maelstrom.Node {
+	n := maelstrom.NewNode()
+
+	// Handlers run concurrently, so the state needs a lock.
+	var mu sync.Mutex
+	count := 0
+
+	n.Handle("generate", func(msg maelstrom.Message) error {
+		mu.Lock()
+		defer mu.Unlock()
+		count++
+		id := fmt.Sprintf("%s-%d", n.ID(), count)
+		return n.Reply(msg, map[string]any{"type": "generate_ok", "id": id})
+	})
+
+	return n
+}
