@@ -5,15 +5,15 @@
 import { perRun } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { has, oldAnswer } from "../causes/service.ts";
+import { listHandlerReads } from "../evidence/handler-activity.ts";
 import { listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
-import { readsFor } from "../transactions/holder.ts";
-import { whyUntold } from "../transactions/told.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { offsetIn } from "./exchanges.ts";
 import { type Entry, type Logs, named, UNKNOWN } from "./logs.ts";
 import { shown } from "./shown.ts";
+import { whyUntold } from "./told.ts";
 
 /** @param than an offset behind the message's that the poll showed; undefined if it showed none */
 export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: number | undefined): Cause {
@@ -31,7 +31,7 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
     return { claims: [{ kind: "answered-before", ...before }], advice, isInternal: true };
   };
   const put = putBy(logs, entry);
-  const read = readsFor(logs.run, asked).findLast(({ key }) => key === put?.key);
+  const read = listHandlerReads(logs.run, asked).findLast(({ key }) => key === put?.key);
   if (put !== undefined)
     return journal.arrivalPosition(put.request) > began
       ? early(put.service, "received", put.request.id, put.reply.id)

@@ -91,6 +91,18 @@ export const KAFKA_CLAIMS = {
     renderer: Renderer,
   ): string =>
     `${p.node} answered before it sent ${p.service} the request that stored ${formatOperand(p.value, renderer)}.`,
+  "told-and-lost": (
+    p: { from: string; to: string; value: number | Operand; key: string; times: number },
+    renderer: Renderer,
+  ): string =>
+    `${p.from} told ${p.to} of ${formatOperand(p.value, renderer)} in key ${p.key} ${formatTimes(p.times)}, but no such message arrived.`,
+  "told-others": (
+    p: { from: string; value: number | Operand; key: string; to: string },
+    renderer: Renderer,
+  ): string =>
+    `${p.from} told other nodes of ${formatOperand(p.value, renderer)} in key ${p.key}, but never ${p.to}.`,
+  "told-no-node": (p: { from: string; value: number | Operand; key: string }, renderer: Renderer): string =>
+    `${p.from} told no other node of ${formatOperand(p.value, renderer)} in key ${p.key}.`,
   "each-count": (p: { nodes: readonly string[]; key: string }): string =>
     `${listNodes(p.nodes)} each number the messages of key ${p.key} for themselves.`,
   "both-own": (p: { nodes: readonly string[]; key: string }): string =>

@@ -3,12 +3,11 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
 import { overwriting } from "../causes/service.ts";
+import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
 import { namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
-import { consultedFor } from "../linearizability/copies.ts";
-import { callsFor } from "../transactions/holder.ts";
 import { phrase } from "../wording/phrase.ts";
 import { abbreviateJson } from "../wording/values.ts";
 import { storedLater } from "./absent.ts";
@@ -34,7 +33,7 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
   const [first, second] = takers;
   if (first === undefined || second === undefined) return UNKNOWN;
   // Who takes offsets from a service need not know of other nodes' messages.
-  const calls = [second, first].flatMap((taker) => callsFor(run, taker));
+  const calls = [second, first].flatMap((taker) => listHandlerCalls(run, taker));
   const stored = whyAtService(first, calls);
   if (stored !== UNKNOWN) return stored;
   if (calls.length > 0) return storedLater(logs, first) ?? storedLater(logs, second) ?? UNKNOWN;
@@ -57,8 +56,7 @@ export function whyTwice(logs: Logs, entries: readonly Entry[]): Cause {
       isInternal: true,
     };
   const isAlone = takers.every(
-    ({ node, began, handlerReplyPosition: done }) =>
-      consultedFor(run, { node, asked: began, done }).length === 0,
+    ({ node, began, handlerReplyPosition: done }) => listRoundTripPeers(run, node, began, done).length === 0,
   );
   return {
     claims: isAlone ? [{ kind: "each-count", nodes, key }] : [],

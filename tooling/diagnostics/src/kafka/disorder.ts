@@ -2,9 +2,9 @@
 
 import { type LogCase, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
+import { listHandlerCalls } from "../evidence/handler-activity.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { type Cause, cause } from "../finding/cause.ts";
-import { callsFor } from "../transactions/holder.ts";
 import { phrase } from "../wording/phrase.ts";
 import { storedLater } from "./absent.ts";
 import { whyAtService, whyTwice } from "./clash.ts";
@@ -90,7 +90,7 @@ function movedStory(logs: Logs, place: Entry): FindingCase | undefined {
   const begun = { key: headline.key, offset: offsetIn(first), than: asked ?? 0 };
   if (begun.offset < begun.than)
     return tell(cause({ kind: "begins-elsewhere", ...begun }, phrase("advice-show-own-offset")));
-  const stored = whyAtService(entry, callsFor(logs.run, sender));
+  const stored = whyAtService(entry, listHandlerCalls(logs.run, sender));
   const advice =
     sender.node === to
       ? phrase("advice-store-at-returned-offset", { node: to })

@@ -13,6 +13,7 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Operation, printExactJson } from "@gossip-glomers/history";
 import { carrierStep } from "../causes/missing-value-steps.ts";
+import { listHandlerPeerCalls } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
@@ -24,7 +25,6 @@ import type { Cause } from "../finding/cause.ts";
 import { formatBody, quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { questionsFor } from "../transactions/holder.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Operand, type Phrase, phrase } from "../wording/phrase.ts";
 import { type Exchange, exchangesIn, offsetIn } from "./exchanges.ts";
@@ -125,7 +125,7 @@ export class Logs {
     const handling = findHandling(run, operation);
     if (handling === null || handling.forwards.length > 0) return handling;
     const offset = operation.f === "send" ? this.entryOf(it)?.offset : undefined;
-    const asked = questionsFor(run, handling).flatMap(([question, reply]) => {
+    const asked = listHandlerPeerCalls(run, handling).flatMap(({ request: question, reply }) => {
       if (reply === undefined || !mentions(question, `${it.key}`)) return [];
       // A node that tells only how long a log is does not serve the poll.
       const hasList = printExactJson(reply.body).includes("[");

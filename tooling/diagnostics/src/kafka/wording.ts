@@ -68,4 +68,5 @@ export const KAFKA_WORDING = {
   },
   "polled-many": (p: { count: number; lacking: number | null }): string =>
     `${p.count} offsets${p.lacking === null ? "" : `, but not ${p.lacking}`}`,
+  "advice-tell-all-or-ask": "Tell all nodes, or ask the one that has it.",
 } as const;

@@ -180,18 +180,6 @@ export const TRANSACTION_CLAIMS = {
     renderer: Renderer,
   ): string =>
     `Meanwhile ${p.node} carried out ${p.client}'s transaction, which wrote ${formatOperand(p.value, renderer)}.`,
-  "told-and-lost": (
-    p: { from: string; to: string; value: number | Operand; key: string; times: number },
-    renderer: Renderer,
-  ): string =>
-    `${p.from} told ${p.to} of ${formatOperand(p.value, renderer)} in key ${p.key} ${formatTimes(p.times)}, but no such message arrived.`,
-  "told-others": (
-    p: { from: string; value: number | Operand; key: string; to: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.from} told other nodes of ${formatOperand(p.value, renderer)} in key ${p.key}, but never ${p.to}.`,
-  "told-no-node": (p: { from: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.from} told no other node of ${formatOperand(p.value, renderer)} in key ${p.key}.`,
   "given-away": (p: { by: string; value: number | Operand; node: string }, renderer: Renderer): string =>
     `${p.by} had already sent ${formatOperand(p.value, renderer)} to ${p.node}.`,
 } as const;

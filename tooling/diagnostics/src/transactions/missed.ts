@@ -21,6 +21,7 @@ import { findHandling, type Handling, wereHandledConcurrently } from "../evidenc
 import { listServiceCalls, mayStoreKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { type Cause, cause } from "../finding/cause.ts";
+import { TELL_ALL } from "../kafka/told.ts";
 import { phrase } from "../wording/phrase.ts";
 import { whyGrown, whyNeverFound } from "./always.ts";
 import { triesOf, whyFirstTry } from "./first-try.ts";
@@ -28,7 +29,6 @@ import { type Holder, holderOf, locksIn, questionsFor, readsFor } from "./holder
 import { whyNameTaken } from "./name-taken.ts";
 import { whyNotKept } from "./not-kept.ts";
 import type { Scene } from "./scene.ts";
-import { TELL_ALL } from "./told.ts";
 import { elementsFor, isShared, type Version, versionsAtNode, versionsAtServices } from "./versions.ts";
 
 const AT_ONCE = phrase("advice-one-transaction-at-a-time");

@@ -152,7 +152,6 @@ export const TRANSACTION_WORDING = {
   "only-own-writes-shown": "So each of them shows only what its own clients wrote.",
   "advice-repeat-every-step":
     "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
-  "advice-tell-all-or-ask": "Tell all nodes, or ask the one that has it.",
   "phantom-element": (p: { node: string; got: string; key: string }): string =>
     `${p.node} showed ${p.got} in key ${p.key}, which nobody had appended there.`,
   "duplicate-append": (p: { content: string; key: string }): string =>

@@ -6,7 +6,7 @@ import type { Operand } from "../../src/wording/phrase.ts";
 import { abbreviateJson } from "../../src/wording/values.ts";
 import { logsOf, type RawPoll, type RawSend } from "./log-trace.ts";
 import type { ProofsOf } from "./proofs.ts";
-import { containsNumber, isClient, type RawTrace } from "./raw-trace.ts";
+import { containsNumber, isClient, isNode, type RawMessage, type RawTrace } from "./raw-trace.ts";
 import { pair } from "./transaction-messages.ts";
 
 /** What a claim is about, though its words do not say it. */
@@ -187,6 +187,24 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       (reply?.sent ?? END) < change.sent
     );
   },
+  "told-and-lost": ({ from, to, times, key, value }, raw) => {
+    const tries = told(raw, from, to, pair(key, value));
+    return tries.length === times && tries.every(({ arrived }) => arrived === END);
+  },
+  "told-others": ({ from, to, key, value }, raw) =>
+    raw.nodes.includes(to) &&
+    told(raw, from, null, pair(key, value)).length > 0 &&
+    told(raw, from, to, pair(key, value)).length === 0,
+  "told-no-node": ({ from, key, value }, raw) =>
+    raw.nodes.includes(from) &&
+    told(raw, from, null, pair(key, value)).length === 0 &&
+    raw.messages.some(
+      ({ src, dest, body }) =>
+        isClient(src) &&
+        dest === from &&
+        containsNumber(body.txn ?? [body.key, body.msg], value) &&
+        containsNumber(body, key),
+    ),
   "each-count": ({ nodes, key }, raw) =>
     nodes.every((node) =>
       logsOf(raw).sends.some(
@@ -227,3 +245,9 @@ function isDisordered(
     return isThere && offset > than && isSorted === isText;
   });
 }
+
+const told = (raw: RawTrace, from: string, to: string | null, value: number): readonly RawMessage[] =>
+  raw.messages.filter(
+    ({ src, dest, values }) =>
+      src === from && isNode(dest) && dest === (to ?? dest) && values.includes(value),
+  );

@@ -476,24 +476,6 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       txnsIn(raw).some((reader) => shows(reader, key, claim.value) && message.sent < reader.answered)
     );
   },
-  "told-and-lost": ({ from, to, times, key, value }, raw) => {
-    const tries = told(raw, from, to, pair(key, value));
-    return tries.length === times && tries.every(({ arrived }) => arrived === END);
-  },
-  "told-others": ({ from, to, key, value }, raw) =>
-    raw.nodes.includes(to) &&
-    told(raw, from, null, pair(key, value)).length > 0 &&
-    told(raw, from, to, pair(key, value)).length === 0,
-  "told-no-node": ({ from, key, value }, raw) =>
-    raw.nodes.includes(from) &&
-    told(raw, from, null, pair(key, value)).length === 0 &&
-    raw.messages.some(
-      ({ src, dest, body }) =>
-        isClient(src) &&
-        dest === from &&
-        containsNumber(body.txn ?? [body.key, body.msg], value) &&
-        containsNumber(body, key),
-    ),
 };
 
 /** What a claim is about, though its words do not say it. */
@@ -506,11 +488,6 @@ const about = (
   readonly client: string;
   readonly other: string;
 } => Object(claim);
-const told = (raw: RawTrace, from: string, to: string | null, value: number): readonly RawMessage[] =>
-  raw.messages.filter(
-    ({ src, dest, values }) =>
-      src === from && isNode(dest) && dest === (to ?? dest) && values.includes(value),
-  );
 const writerOf = (raw: RawTrace, { key, value }: { readonly key: string; readonly value: unknown }) =>
   txnsIn(raw).find((txn) => wrote(txn, key, value));
 const isShownBy = (

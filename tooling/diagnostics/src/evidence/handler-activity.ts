@@ -1,0 +1,81 @@
+/**
+ * Lists what a node sent and received while it handled a request.
+ *
+ * No message says for which request it was sent. If the node was handling several at once, the results include
+ * the messages of all of them.
+ */
+import { countBefore, type Run } from "@gossip-glomers/checkers";
+import { isClient, type SendEvent } from "@gossip-glomers/history";
+import type { Handling } from "./handling.ts";
+import { isBetweenNodes, Journal, type TracePosition } from "./journal.ts";
+import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
+
+/** A request to another node. */
+export interface PeerCall {
+  readonly request: SendEvent;
+  /** Undefined unless the reply arrived before the handler replied. */
+  readonly reply: SendEvent | undefined;
+}
+
+/** The service calls that the handler began before it replied. */
+export function listHandlerCalls(run: Run, handling: Handling): readonly ServiceCall[] {
+  const journal = Journal.of(run);
+  const start = journal.arrivalPosition(handling.request);
+  return listServiceCalls(run).filter(({ node, request }) => {
+    const sent = journal.sendPosition(request);
+    return node === handling.node && sent > start && sent < handling.handlerReplyPosition;
+  });
+}
+
+/** The service reads whose results the handler had when it replied. */
+export function listHandlerReads(run: Run, handling: Handling): readonly ServiceCall[] {
+  const journal = Journal.of(run);
+  return listHandlerCalls(run, handling).filter(
+    ({ type, reply }) => type === "read" && journal.arrivalPosition(reply) < handling.handlerReplyPosition,
+  );
+}
+
+/** The requests that the handler sent to other nodes before it replied. */
+export function listHandlerPeerCalls(run: Run, handling: Handling): readonly PeerCall[] {
+  const journal = Journal.of(run);
+  const end = handling.handlerReplyPosition;
+  const calls: PeerCall[] = [];
+  for (const request of journal.sentBetween(handling.node, journal.arrivalPosition(handling.request), end)) {
+    if (!isBetweenNodes(request) || journal.requestOf(request) !== undefined) continue;
+    const reply = journal.replyTo(request);
+    const isInTime = reply !== undefined && journal.arrivalPosition(reply) <= end;
+    calls.push({ request, reply: isInTime ? reply : undefined });
+  }
+  return calls;
+}
+
+/**
+ * The nodes and services to which `node` made a round trip between two positions: one of its messages reached
+ * them, and a message that they sent afterwards came back. This needs no knowledge of the node's protocol.
+ */
+export function listRoundTripPeers(
+  run: Run,
+  node: string,
+  start: TracePosition,
+  end: TracePosition,
+): readonly string[] {
+  const journal = Journal.of(run);
+  const firstArrivals = new Map<string, TracePosition>();
+  for (const message of journal.sentBetween(node, start, end)) {
+    if (isClient(message.dest) || message.dest === node) continue;
+    const arrival = journal.arrivalPosition(message);
+    if (arrival < (firstArrivals.get(message.dest) ?? end)) firstArrivals.set(message.dest, arrival);
+  }
+
+  const deliveries = journal.deliveriesTo(node);
+  const countUntil = (bound: TracePosition) => countBefore(deliveries, ({ position }) => position, bound);
+  const received = deliveries.slice(countUntil(start), countUntil(end));
+  const peers: string[] = [];
+  for (const [peer, arrival] of firstArrivals) {
+    const cameBack = received.some(
+      ({ message }) => message.src === peer && journal.sendPosition(message) > arrival,
+    );
+    if (cameBack) peers.push(peer);
+  }
+  return peers;
+}
