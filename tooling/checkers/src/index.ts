@@ -24,8 +24,9 @@ export type { MaelstromFailure, MaelstromFailureKind } from "./maelstrom/kafka-f
 export { checkLinearizableByKey, type LinearizabilityAnalysis } from "./maelstrom/lin-kv.ts";
 export { checkUniqueIds } from "./maelstrom/unique-ids.ts";
 export type { ViolatedInvariant } from "./model/check-invariant.ts";
-export type { DescribedWitness, KeyResult } from "./model/check-model.ts";
+export type { KeyResult } from "./model/check-model.ts";
 export { checkSpecification, type SpecificationAnalysis } from "./model/check-specification.ts";
+export type { Counterexample } from "./model/counterexample.ts";
 export type { DeadEnd } from "./model/dead-end.ts";
 export type { DescribedCall, DescribedOutcome } from "./model/describe-call.ts";
 export type {

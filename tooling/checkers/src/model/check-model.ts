@@ -4,16 +4,14 @@
  * One invalid key decides the verdict, and it may be much cheaper to refute than the others are to search. So
  * the keys take turns, and the check ends with the round in which a key is refuted.
  */
-import { lazily } from "../lazily.ts";
 import { SearchRunner, type SearchStatus } from "../linearizability/search-runner.ts";
 import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
-import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
-import type { DescribedCall } from "./describe-call.ts";
-import type { AnyModel, ModelEntry, Partition } from "./partitions.ts";
+import { type Counterexample, deferCounterexample } from "./counterexample.ts";
+import { type DeadEnd, describeDeadEnd } from "./dead-end.ts";
+import type { AnyModel, Partition } from "./partitions.ts";
 import { ModelSearch } from "./search.ts";
 import { StateMachine } from "./state-machine.ts";
-import { findWitness } from "./witness.ts";
 
 /** The default budget of a key is this many steps, plus `DEFAULT_STEPS_PER_OP` for each operation. */
 const DEFAULT_STEPS = 3_000_000;
@@ -36,14 +34,8 @@ export interface KeyResult extends Pick<Partition, "key"> {
   readonly steps: number;
   /** Where the search ended. Null if the key is valid, or if its search was left for another key's verdict. */
   readonly deadEnd: DeadEnd | null;
-  /** Searches for the operations that contradict each other. Null unless the key is invalid. */
-  readonly witness: (() => DescribedWitness) | null;
-}
-
-/** See `ModelWitness`. */
-export interface DescribedWitness {
-  readonly calls: readonly DescribedCall[];
-  readonly assumedCount: number;
+  /** Runs the further searches that only a report needs. Null unless the key is invalid. */
+  readonly counterexample: (() => Counterexample) | null;
 }
 
 interface Task {
@@ -96,21 +88,15 @@ function summarize({ partition, search, runner }: Task, status: SearchStatus, mo
   const { blocked } = search;
   const { steps } = runner;
   if (status === "reached-goal" || blocked === null)
-    return { key, valid: true, steps, deadEnd: null, witness: null };
+    return { key, valid: true, steps, deadEnd: null, counterexample: null };
   const hasEnded = status === "exhausted" || runner.isStopped;
   const deadEnd = hasEnded ? describeDeadEnd(model, entries, search) : null;
-  if (status === "paused") return { key, valid: "unknown", steps, deadEnd, witness: null };
-  return { key, valid: false, steps, deadEnd, witness: deferWitness(model, entries, blocked) };
-}
-
-/** This is a function of its own so that the closure does not keep the search's memory alive. */
-function deferWitness(
-  model: AnyModel,
-  entries: readonly ModelEntry[],
-  blocked: ModelEntry,
-): () => DescribedWitness {
-  return lazily(() => {
-    const witness = findWitness(model, entries, blocked);
-    return { calls: witness.entries.map(describeEntry), assumedCount: witness.assumedCount };
-  });
+  if (status === "paused") return { key, valid: "unknown", steps, deadEnd, counterexample: null };
+  return {
+    key,
+    valid: false,
+    steps,
+    deadEnd,
+    counterexample: deadEnd && deferCounterexample(model, entries, blocked, deadEnd),
+  };
 }

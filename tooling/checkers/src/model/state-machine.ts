@@ -24,7 +24,7 @@ export class StateMachine {
   /** The work done so far, in the search's steps. */
   steps = 0;
   readonly initial: InternedState;
-  /** Whether the model has `leadsTo`. */
+  /** Whether the search should use the model's `leadsTo`. */
   readonly hasLookahead: boolean;
   readonly #model: AnyModel;
   /** Primitive states are their own fingerprints. They are kept apart, since "[]" is not []. */
@@ -32,9 +32,9 @@ export class StateMachine {
   readonly #fingerprintedStates = new Map<unknown, InternedState>();
   #stateCount = 0;
 
-  constructor(model: AnyModel) {
+  constructor(model: AnyModel, options?: { readonly hasLookahead: boolean }) {
     this.#model = model;
-    this.hasLookahead = model.leadsTo !== undefined;
+    this.hasLookahead = options?.hasLookahead ?? model.leadsTo !== undefined;
     this.initial = this.#intern(model.initial, null);
   }
 

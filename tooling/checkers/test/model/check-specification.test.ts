@@ -99,14 +99,14 @@ describe("an invalid history", () => {
       ],
       unplaced: [{ text: "write(3)", outcome: { type: "info" } }],
     });
-    expect(result?.witness?.().calls.map(({ text }) => text)).toEqual(["write(2)", "read()"]);
+    expect(result?.counterexample?.().witness.map(({ text }) => text)).toEqual(["write(2)", "read()"]);
   });
 
   test("has a witness that says how many operations it assumes, if they give too many states", () => {
     const enqueues = Array.from({ length: 30 }, (_, value): Line => ["enqueue", value, "ok"]);
     const run = sequential(...enqueues, ["dequeue", null, "ok", 99]);
     const [result] = checkSpecification(run, { model: TEST_OBJECTS.queue.model }).analysis.keys;
-    expect(result?.witness?.()).toMatchObject({ calls: [{ text: "dequeue()" }], assumedCount: 20 });
+    expect(result?.counterexample?.()).toMatchObject({ witness: [{ text: "dequeue()" }], assumedCount: 20 });
   });
 });
 

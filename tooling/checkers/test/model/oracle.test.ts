@@ -73,11 +73,11 @@ describe.each(Object.entries<TestObject>(TEST_OBJECTS))("under the model of a %s
     expect(invalid).toHaveLength(WITNESS_COUNT);
     for (const { seed, history } of invalid) {
       const [result] = check(history).analysis.keys;
-      const witness = result?.witness?.();
-      expect(witness?.assumedCount).toBe(0);
+      const counterexample = result?.counterexample?.();
+      expect(counterexample?.assumedCount).toBe(0);
       const calls = pairCalls(history);
       const members = calls.filter((call) =>
-        witness?.calls.some(({ invocation }) => invocation === call.invocation),
+        counterexample?.witness.some(({ invocation }) => invocation === call.invocation),
       );
       const until = Math.max(...members.map(endOf));
       const isContradictory = (required: readonly Call[]) =>

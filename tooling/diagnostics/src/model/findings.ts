@@ -3,10 +3,10 @@
  * checker supplies the states, what they allow, and a few operations that contradict each other.
  */
 import type {
+  Counterexample,
   DeadEnd,
   DescribedCall,
   DescribedOutcome,
-  DescribedWitness,
   KeyResult,
   ModelError,
   Run,
@@ -42,10 +42,10 @@ export function explainSpecification(
   const violationCases = violations.map((violation) => () => explainViolation(run, violation));
   const errors = [
     ...buildFindings(run, "invariant-violated", "error", violationCases),
-    ...explainKeys(run, "not-linearizable", "error", invalid, explainInvalidKey),
+    ...explainKeys(run, "not-linearizable", "error", invalid),
   ];
   const severity = errors.length === 0 ? "error" : "warning";
-  return [...errors, ...explainKeys(run, "undecided", severity, undecided, explainUndecidedKey)];
+  return [...errors, ...explainKeys(run, "undecided", severity, undecided)];
 }
 
 export function explainModelError(run: Run, { message, operation }: ModelError): readonly Finding[] {
@@ -60,29 +60,33 @@ function explainKeys(
   kind: string,
   severity: Finding["severity"],
   keys: readonly StuckKey[],
-  explain: (run: Run, key: StuckKey) => FindingCase,
 ): readonly Finding[] {
   const [first] = keys;
   if (first === undefined) return [];
   const cases = keys.map((result) => (): FindingCase => {
     const { key, deadEnd } = result;
     const label = key === null ? {} : { label: phrase("label-model-key", { key }) };
-    return { ...explain(run, result), ...label, at: endTime(deadEnd.blocked) };
+    const counterexample = result.counterexample?.();
+    const explained = counterexample
+      ? explainCounterexample(run, counterexample)
+      : explainUndecidedKey(run, result);
+    return { ...explained, ...label, at: endTime(deadEnd.blocked) };
   });
-  const linearization = buildLinearization(run, first.key, first.deadEnd, first.witness?.().calls ?? null);
+  const { deadEnd, witness = null } = first.counterexample?.() ?? { deadEnd: first.deadEnd };
+  const linearization = buildLinearization(run, first.key, deadEnd, witness);
   // A spread would evaluate the finding's lazy fields.
   return buildFindings(run, kind, severity, cases).map((finding) =>
     Object.assign(finding, { linearization }),
   );
 }
 
-function explainInvalidKey(run: Run, { deadEnd, witness: findWitness }: StuckKey): FindingCase {
+function explainCounterexample(run: Run, counterexample: Counterexample): FindingCase {
+  const { deadEnd, witness, assumedCount } = counterexample;
   const { blocked, states, linearization } = deadEnd;
-  const witness = findWitness?.() ?? { calls: [blocked], assumedCount: 0 };
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
   // A witness that rests on earlier operations may lack the one that set the state.
-  const needsUpdate = lastUpdate !== undefined && witness.calls.length === 1 && witness.assumedCount > 0;
-  const calls = sortByCompletion(needsUpdate ? [lastUpdate, blocked] : witness.calls, blocked);
+  const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
+  const calls = sortByCompletion(needsUpdate ? [lastUpdate, blocked] : witness, blocked);
 
   const outputs = [blocked.outcome, ...states.flatMap(({ allowed }) => allowed)].flatMap(outputOf);
   const abbreviateOutput = abbreviateToDifference(outputs, MAX_VALUE_CHARS);
@@ -103,7 +107,7 @@ function explainInvalidKey(run: Run, { deadEnd, witness: findWitness }: StuckKey
     because: fitWordLimit(
       describeState(deadEnd, lastUpdate),
       describeKill(run, calls),
-      describeWitness(witness),
+      describeWitness(counterexample),
     ),
     steps: listCallSteps(run, calls),
     operations: calls.map(endIndex),
@@ -134,9 +138,9 @@ function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: Described
   return phrase("model-state-after", { call: abbreviateCall(lastUpdate), state });
 }
 
-function describeWitness({ calls, assumedCount }: DescribedWitness): Phrase {
-  if (assumedCount === 0) return phrase("model-witness", { count: calls.length });
-  return phrase("model-witness-with-earlier", { count: assumedCount + calls.length - 1 });
+function describeWitness({ witness, assumedCount }: Counterexample): Phrase {
+  if (assumedCount === 0) return phrase("model-witness", { count: witness.length });
+  return phrase("model-witness-with-earlier", { count: assumedCount + witness.length - 1 });
 }
 
 /** Names a node that confirmed one of the earlier calls, and was killed before the last one completed. */

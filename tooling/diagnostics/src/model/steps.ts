@@ -11,6 +11,9 @@ import { abbreviateMiddle } from "./abbreviate.ts";
 /** The longest call, result or state in a sentence. */
 export const MAX_VALUE_CHARS = 48;
 
+/** A step has more room than a headline. */
+const MAX_REPLY_CHARS = 100;
+
 /** A story has room for twelve steps. Requests are left out before replies, and replies before faults. */
 const MAX_FAULT_STEPS = 4;
 const MAX_SIDE_EFFECTS = 2;
@@ -73,7 +76,10 @@ function describeReply(
 ): readonly Step[] {
   if (completion === null) return [];
   const call = abbreviateMiddle(text, MAX_VALUE_CHARS);
-  const sentence = phrase("step-model-reply", { call, outcome: abbreviateOutcome(outcome) });
+  const sentence = phrase("step-model-reply", {
+    call,
+    outcome: abbreviateOutcome(outcome, (output) => abbreviateMiddle(output, MAX_REPLY_CHARS)),
+  });
   return [replyStep(run, completion, { phrase: sentence, ...(isWrong && { isWrong }) })];
 }
 

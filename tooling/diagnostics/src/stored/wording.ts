@@ -64,6 +64,7 @@ export const STORED_RUN_WORDING = {
     `The history is invalid if registers start at nil, as glomers assumes, but they seem to start at ${renderer.value(p.initialValue)}.`,
   "invalid-from-either-start": (p: InitialValue, renderer: Renderer): string =>
     `This report assumes that registers start at nil. The history is also invalid if they start at ${renderer.value(p.initialValue)}.`,
+  "advice-use-register-workload": "To check it as a register that starts at 0, use -w register.",
   "advice-write-initial-value": (p: InitialValue, renderer: Renderer): string =>
     `To check it with that initial value, begin the history with a completed write of ${renderer.value(p.initialValue)} to each register.`,
   "fields-ignored": ({ fields }: { readonly fields: readonly string[] }): string =>

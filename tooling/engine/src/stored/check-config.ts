@@ -13,7 +13,12 @@ import { InvalidValue, oneOf, type Parse } from "../options/parsers.ts";
 import { parseAvailability, parseModels, workloadNames } from "../options/test-options.ts";
 import { WORKLOAD_FILE_OPTION } from "../options/write-options.ts";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
-import { describeWorkloadChoices, findWorkload, isTransactional } from "../workloads/registry.ts";
+import {
+  describeWorkloadChoices,
+  findExample,
+  findWorkload,
+  isTransactional,
+} from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { inferWorkload } from "./infer-workload.ts";
 import { UnknownWorkloadError } from "./workload-errors.ts";
@@ -105,6 +110,8 @@ function createMissingWorkloadError({ directory, history }: StoredRun): OptionEr
   const unsupported = history.find(({ process, f }) => process !== "nemesis" && !knownFunctions.has(f));
   if (unsupported === undefined) return new UnknownWorkloadError(directory);
   const problem = `none of Maelstrom's workloads has the function ${unsupported.f}`;
+  const example = findExample(history.filter(({ process }) => process !== "nemesis").map(({ f }) => f));
+  if (example !== null) return new OptionError(`${directory}: ${problem}; use -w ${example.name}`);
   return new OptionError(`${directory}: ${problem}; set -w to one of ${describeWorkloadChoices()}`);
 }
 

@@ -29,9 +29,14 @@ export function checkAlternativeStart(
   if (alternative === null) return null;
   const valid = check(alternative.history);
   const initialValue = historyValue(alternative.initialValue);
+  const fitsExample = workload === "lin-kv" && alternative.initialValue === 0 && !history.some(hasKey);
   const finding = plainFinding("initial-value", "warning", {
     headline: phrase(valid === false ? "invalid-from-either-start" : "depends-on-start", { initialValue }),
-    because: [phrase("advice-write-initial-value", { initialValue })],
+    because: [
+      fitsExample
+        ? phrase("advice-use-register-workload")
+        : phrase("advice-write-initial-value", { initialValue }),
+    ],
   });
   return { valid, finding };
 }

@@ -41,6 +41,10 @@ function optional(test: Test): Test {
   return (value) => value === undefined || value === null || test(value);
 }
 
+function nullable(test: Test): Test {
+  return (value) => value === null || test(value);
+}
+
 function listOf(test: Test): Test {
   return (value) => Array.isArray(value) && value.every(test);
 }
@@ -66,6 +70,35 @@ const isStep = objectWith({
   message: optional(isNumber),
 });
 
+const isOperationRow = objectWith({
+  kind: (value) => value === "linearized" || value === "blocked" || value === "unplaced",
+  position: isNumber,
+  at: isNumber,
+  invocation: isNumber,
+  completion: nullable(isNumber),
+  process: isNumber,
+  node: nullable(isText),
+  call: isText,
+  result: isText,
+  state: nullable(isText),
+});
+
+const isFaultRow = objectWith({
+  kind: (value) => value === "fault",
+  position: isNumber,
+  at: isNumber,
+  sentence: isText,
+});
+
+const isLinearization = objectWith({
+  key: nullable(isText),
+  omittedCount: isNumber,
+  startState: isText,
+  rows: listOf((row) => isOperationRow(row) || isFaultRow(row)),
+  blockedResult: isText,
+  states: listOf(objectWith({ state: isText, allowed: listOf(isText) })),
+});
+
 const CASE_FIELDS = { headline: isText, because: isText, steps: listOf(isStep) };
 
 const hasFindingShape = objectWith({
@@ -77,6 +110,7 @@ const hasFindingShape = objectWith({
   operations: listOf(isNumber),
   messages: listOf(isNumber),
   details: listOf(isText),
+  linearization: (value) => value === undefined || isLinearization(value),
   story: objectWith({
     ...CASE_FIELDS,
     count: isNumber,

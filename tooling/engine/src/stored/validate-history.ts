@@ -147,7 +147,9 @@ function findChangedArguments(history: readonly Operation[]): HistoryProblem | n
       position,
       field: "value",
       message: `this ${op.f} was invoked with ${quoteValue(invoked)}, but completes with ${quoteValue(op.value)}`,
-      advice: "a completion must repeat the arguments; registers that return versions are not supported",
+      advice:
+        "a completion must repeat the arguments; for registers that return versions, write a model of them " +
+        "and pass its file with -w",
     };
   }
   return null;

@@ -25,6 +25,11 @@ export function findWorkload(name: string): Workload | null {
   return workloadsByName.get(name) ?? null;
 }
 
+/** Returns the first example that has all of these functions, or null. */
+export function findExample(functions: readonly string[]): Workload | null {
+  return examples.find((example) => functions.every((f) => example.functions.includes(f))) ?? null;
+}
+
 export function isMaelstromWorkload(name: string): name is WorkloadName {
   return Object.hasOwn(maelstromWorkloads, name);
 }

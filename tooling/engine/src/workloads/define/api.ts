@@ -177,6 +177,10 @@ export type Step<M, State> = (
   observed: ReplyFields<M> | undefined,
 ) => Transition<M, State> | readonly Transition<M, State>[];
 
+type ReadReply<M extends Messages> = {
+  [Type in keyof M]: M[Type] extends { readonly readOnly: true } ? ReplyFields<M[Type]> : never;
+}[keyof M];
+
 /** The service as if it handled one request at a time. A history is correct if it is linearizable. */
 export interface Model<M extends Messages, State> {
   /** A state is made of JSON values, Maps and Sets. */
@@ -186,6 +190,12 @@ export interface Model<M extends Messages, State> {
   readonly step: { readonly [Type in keyof M]: Step<M[Type], NoInfer<State>> };
   /** States count as equal if their fingerprints are. By default, they are compared by content. */
   readonly fingerprint?: (state: NoInfer<State>) => string | number;
+  /**
+   * Whether later updates could build on the state to give a read-only request this reply, as a log leads to
+   * every read that starts with it. States that lead to no read count as equal, which makes concurrent appends
+   * much faster to check. It is only correct if updates always succeed, and their replies reveal nothing.
+   */
+  readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /** Prints a state for the report. */
   readonly describeState?: (state: NoInfer<State>) => string;
 }

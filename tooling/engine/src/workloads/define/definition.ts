@@ -26,6 +26,7 @@ export interface ModelDefinition {
   readonly key: UncheckedFunction | null;
   readonly steps: readonly { readonly message: Message; readonly step: UncheckedFunction }[];
   readonly fingerprint: UncheckedFunction | null;
+  readonly leadsTo: UncheckedFunction | null;
   readonly describeState: UncheckedFunction | null;
 }
 
@@ -168,10 +169,14 @@ function parseErrors(input: unknown, part: PartPath): Message["errors"] {
   return errors;
 }
 
-const MODEL_KEYS = ["initial", "key", "step", "fingerprint", "describeState"];
+const MODEL_KEYS = ["initial", "key", "step", "fingerprint", "leadsTo", "describeState"];
 
 function parseModel(input: unknown, messages: Messages): ModelDefinition {
-  const { initial, key, step, fingerprint, describeState } = parseObject(input, ["model"], MODEL_KEYS);
+  const { initial, key, step, fingerprint, leadsTo, describeState } = parseObject(
+    input,
+    ["model"],
+    MODEL_KEYS,
+  );
   if (initial === undefined) throw unexpected(["model", "initial"], "the first state, such as null", initial);
   if (typeof initial === "function")
     throw unexpected(["model", "initial"], "the first state itself", initial);
@@ -188,6 +193,7 @@ function parseModel(input: unknown, messages: Messages): ModelDefinition {
       step: parseFunction(steps[type], ["model", "step", type]),
     })),
     fingerprint: parseOptionalFunction(fingerprint, ["model", "fingerprint"]),
+    leadsTo: parseOptionalFunction(leadsTo, ["model", "leadsTo"]),
     describeState: parseOptionalFunction(describeState, ["model", "describeState"]),
   };
 }

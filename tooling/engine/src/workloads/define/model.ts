@@ -19,7 +19,7 @@ export function createModel(
   model: ModelDefinition,
 ): Model<unknown, MessageOperation> {
   const { messages, locate } = definition;
-  const { initial, key, fingerprint, describeState } = model;
+  const { initial, key, fingerprint, leadsTo, describeState } = model;
   const steps = new Map(
     model.steps.map(({ message, step }) => [message.type, adaptStep(message, step, locate)]),
   );
@@ -32,6 +32,10 @@ export function createModel(
     ...(key !== null && { key: ({ f, input }) => findKey(definition, f, input) }),
     ...(fingerprint !== null && {
       fingerprint: (state) => callForScalar(fingerprint, state, "fingerprint", locate),
+    }),
+    ...(leadsTo !== null && {
+      // An error has no reply. Only a plain false merges states, so a forgotten return cannot change a verdict.
+      leadsTo: (state, { output }) => output === undefined || leadsTo(state, output) !== false,
     }),
     ...(describeState !== null && { describeState: (state) => String(describeState(state)) }),
   };

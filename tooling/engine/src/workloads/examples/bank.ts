@@ -7,6 +7,7 @@ import { defineWorkload, t } from "../define/index.ts";
 const ACCOUNTS = [0, 1, 2, 3, 4, 5, 6, 7];
 const TOTAL = 100;
 const MAX_AMOUNT = 5;
+const ALLOWS_OVERDRAFT = false;
 
 export default defineWorkload({
   name: "bank",
@@ -26,16 +27,29 @@ export default defineWorkload({
   },
   final: () => [{ type: "read" }],
   *invariant(history) {
-    for (const call of history) {
-      if (call.type !== "read" || call.outcome !== "ok") continue;
-      let total = 0;
-      for (const [account, balance] of Object.entries(call.reply.balances)) {
-        if (balance === null) yield { message: `Account ${account} has no balance.`, calls: [call] };
-        else if (balance < 0)
-          yield { message: `Account ${account} is overdrawn: ${balance}.`, calls: [call] };
-        total += balance ?? 0;
+    const reads = history.filter((call) => call.type === "read").filter((call) => call.outcome === "ok");
+    // Other tools start with other totals. Their histories lack our final reads, and the first read has to tell.
+    const first = history.some(({ isFinal }) => isFinal) ? undefined : reads[0];
+    const expected = first === undefined ? TOTAL : sum(first.reply.balances);
+    for (const read of reads) {
+      const { balances } = read.reply;
+      for (const [account, balance] of Object.entries(balances)) {
+        if (balance === null) {
+          yield { message: `Account ${account} has no balance.`, calls: [read] };
+        } else if (balance < 0 && !ALLOWS_OVERDRAFT) {
+          yield { message: `Account ${account} is overdrawn: ${balance}.`, calls: [read] };
+        }
       }
-      if (total !== TOTAL) yield { message: `The balances add up to ${total}, not ${TOTAL}.`, calls: [call] };
+      const total = sum(balances);
+      if (total === expected) continue;
+      const calls = first === undefined ? [read] : [first, read];
+      yield { message: `The balances add up to ${total}, not ${expected}.`, calls };
     }
   },
 });
+
+function sum(balances: { readonly [account: string]: number | null }): number {
+  let total = 0;
+  for (const balance of Object.values(balances)) total += balance ?? 0;
+  return total;
+}

@@ -21,6 +21,7 @@ export default defineWorkload({
   model: {
     initial: "",
     key: ({ key }) => key,
+    leadsTo: (text, { value }) => value.startsWith(text),
     step: {
       get: (value) => ({ reply: { value } }),
       put: (_, { value }) => ({ state: value }),

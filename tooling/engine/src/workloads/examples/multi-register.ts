@@ -1,10 +1,12 @@
 /**
  * Several registers that a transaction reads and writes atomically, as in Knossos' `multi-register` model. A
  * transaction is a list of `["read", key, null]` and `["write", key, value]`. The reply fills in the reads.
+ * Every register holds 0 at first.
  */
 import { defineWorkload, type Json, t } from "../define/index.ts";
 
 const KEYS = ["x", "y", "z"];
+const INITIAL_VALUE = 0;
 const VALUE_COUNT = 5;
 
 const transaction = t.list(t.tuple(t.oneOf("read", "write"), t.json, t.json));
@@ -24,13 +26,15 @@ export default defineWorkload({
     };
   },
   model: {
-    initial: {} as { readonly [key: string]: Json },
+    initial: new Map<string, Json>(),
     step: {
       txn(before, { txn }) {
-        const registers = { ...before };
+        const registers = new Map(before);
         const results = txn.map(([f, key, value]) => {
-          if (f === "write") registers[String(key)] = value;
-          return [f, key, registers[String(key)] ?? null] as const;
+          const name = typeof key === "string" ? key : JSON.stringify(key);
+          if (f === "write") registers.set(name, value);
+          const current = registers.get(name);
+          return [f, key, current === undefined ? INITIAL_VALUE : current] as const;
         });
         return { state: registers, reply: { txn: results } };
       },
