@@ -57,6 +57,20 @@ export class RunBuilder {
     this.events.push({ kind: "fault", at: this.#now, node, fault });
   }
 
+  /** Records what the nemesis did, such as a `kill` of `{"n0" :killed}`. */
+  nemesis(f: string, value: Datum): void {
+    this.wait(1);
+    const op: Operation = {
+      index: this.#operationCount++,
+      time: this.#now,
+      type: "info",
+      process: "nemesis",
+      f,
+      value,
+    };
+    this.events.push({ kind: "op", at: this.#now, op });
+  }
+
   /** A new client sends a request. */
   call(node: string, body: ExactRecord & { readonly type: string }, value: Datum = null): Call {
     this.wait(1);

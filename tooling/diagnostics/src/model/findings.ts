@@ -166,11 +166,14 @@ function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCas
     ({ outcome }) => outcome.type === "info",
   ).length;
   return {
-    headline: phrase("model-undecided", {
+    headline: phrase("model-search-undecided", {
       call: abbreviateCall(blocked),
       outcome: abbreviateOutcome(blocked.outcome),
     }),
-    because: [phrase("model-undecided-progress", { steps, unknownCount }), phrase("advice-smaller-search")],
+    because: [
+      phrase("model-search-undecided-progress", { steps, unknownCount }),
+      phrase("advice-smaller-search"),
+    ],
     operations: [endIndex(blocked)],
     node: nodeOf(run, blocked) ?? null,
   };

@@ -54,9 +54,9 @@ export const MODEL_WORDING = {
   "label-model-key": (p: { key: string }): string => `key ${p.key}`,
   "model-result": (p: { outcome: DescribedOutcome }): string => printResult(p.outcome),
 
-  "model-undecided": (p: CallOutcome): string =>
+  "model-search-undecided": (p: CallOutcome): string =>
     `The search found no order in which ${p.call} ${printOutcome(p.outcome)}, and gave up.`,
-  "model-undecided-progress": (p: { steps: number; unknownCount: number }): string =>
+  "model-search-undecided-progress": (p: { steps: number; unknownCount: number }): string =>
     `It took ${p.steps} steps, with ${pluralize(p.unknownCount, "operation")} of unknown outcome. ` +
     "The history is linearizable before that reply.",
   "advice-smaller-search": "Fewer clients, fewer timeouts or more keys make the search smaller.",

@@ -1,0 +1,160 @@
+import { checkSpecification, type Model, runOfHistory, type Specification } from "@gossip-glomers/checkers";
+import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { RunBuilder, summarize } from "../../test/run-builder.ts";
+import type { Finding } from "../finding.ts";
+import { explainSpecification } from "./findings.ts";
+
+const log: Model<string> = {
+  initial: "",
+  isReadOnly: ({ f }) => f === "get",
+  leadsTo: (text, { output }) => String(output).startsWith(text),
+  step: (text, { f, input }) => (f === "get" ? { output: text } : { state: text + String(input) }),
+};
+
+/** A run of a log service. */
+class LogRun extends RunBuilder {
+  append(node: string, text: string): this {
+    this.reply(this.call(node, { type: "append" }, text), { type: "append_ok" });
+    return this;
+  }
+
+  get(node: string, text: string): this {
+    this.reply(this.call(node, { type: "get" }), { type: "get_ok" }, { type: "ok", value: text });
+    return this;
+  }
+
+  restart(node: string): this {
+    this.nemesis("kill", new Map([[node, keyword("killed")]]));
+    this.nemesis("start", new Map([[node, keyword("started")]]));
+    return this;
+  }
+
+  explain(specification: Specification = { model: log }, configurations = 100_000): readonly Finding[] {
+    return this.diagnose((run) => checkSpecification(run, specification, { configurations }));
+  }
+}
+
+function sentences(finding: Finding | undefined): readonly string[] {
+  return finding?.story.steps.map(({ sentence }) => sentence) ?? [];
+}
+
+describe("a history that contradicts a model", () => {
+  const lostAppend = () =>
+    new LogRun().append("n0", "a").append("n0", "b").get("n0", "ab").restart("n0").get("n0", "a");
+
+  test("shows the update, the kill and the read if a node forgets what it confirmed", () => {
+    const findings = lostAppend().explain();
+    expect(summarize(findings)).toEqual([
+      'error not-linearizable: get() returned "a", but the model allows only "ab". After append("b"), the state is "ab". ' +
+        'n0 confirmed append("b") and was then killed. Does it save each change before it replies? ' +
+        "These 2 operations contradict each other, whichever others took effect.",
+    ]);
+    expect(sentences(findings[0])).toEqual([
+      'c2 calls append("b") on n0',
+      'append("b") succeeded',
+      "n0 is killed",
+      expect.stringContaining("n0 starts again"),
+      "c8 calls get() on n0",
+      'get() returned "a"',
+    ]);
+  });
+
+  test("has the longest order with its states and faults, as plain JSON", () => {
+    const linearization = lostAppend().explain()[0]?.linearization;
+    expect(JSON.parse(JSON.stringify(linearization))).toStrictEqual(linearization);
+    expect(linearization).toMatchObject({
+      startState: '""',
+      rows: [
+        { kind: "linearized", call: 'append("a")', result: "ok", state: '"a"', isWitness: false },
+        { kind: "linearized", call: 'append("b")', state: '"ab"', isWitness: true },
+        { kind: "linearized", call: "get()", result: '"ab"', hasChangedState: false },
+        { kind: "fault", role: "killed" },
+        { kind: "fault", role: "restarted" },
+        { kind: "blocked", result: '"a"', node: "n0", isWitness: true },
+      ],
+      states: [{ state: '"ab"', allowed: ['"ab"'] }],
+    });
+  });
+
+  test("does not blame a kill of another node, or one before the update", () => {
+    const run = new LogRun().restart("n0").append("n0", "a").restart("n1").get("n1", "");
+    expect(run.explain()[0]?.summary).not.toContain("killed");
+  });
+
+  test("quotes the message that should have carried the update", () => {
+    const run = new LogRun();
+    const append = run.call("n0", { type: "append" }, "a");
+    run.send("n0", "n1", { type: "copy", text: "a" });
+    run.reply(append, { type: "append_ok" });
+    expect(sentences(run.get("n1", "").explain()[0])).toContain('n0 sends n1 "copy": text "a"');
+  });
+
+  test("lists each possible state, also those that the search merged", () => {
+    const run = new LogRun();
+    const appends = ["a", "b"].map((text) => run.call("n0", { type: "append" }, text));
+    for (const append of appends) run.reply(append, { type: "append_ok" });
+    const [finding] = run.get("n0", "c").explain();
+    expect(finding?.story.headline).toBe('get() returned "c", but the model allows only "ab" or "ba".');
+    expect(finding?.story.quotes).toEqual([
+      'In the state "ab", the model allows "ab".',
+      'In the state "ba", the model allows "ba".',
+    ]);
+  });
+
+  test("cuts long results down to where they differ", () => {
+    const [start, end] = ["x".repeat(300), "y".repeat(300)];
+    const [finding] = new LogRun().append("n0", `${start}1${end}`).get("n0", `${start}2${end}`).explain();
+    expect(finding?.story.headline).toMatch(
+      /^get\(\) returned …x{10}2y+…, but the model allows only …x{10}1y+…/,
+    );
+  });
+
+  test("of thousands of operations keeps the last thousand, and finds a witness before them", () => {
+    const calls: [string, Datum][] = [["append", "a"], ...Array(2500).fill(["get", "a"]), ["get", ""]];
+    const history = calls.flatMap(([f, value], number): Operation[] => [
+      { index: 2 * number, time: 0, type: "invoke", process: 0, f, value: f === "get" ? null : value },
+      { index: 2 * number + 1, time: 0, type: "ok", process: 0, f, value },
+    ]);
+    const run = runOfHistory(history);
+    const [finding] = explainSpecification(run, checkSpecification(run, { model: log }).analysis);
+    expect(finding?.operations).toEqual([1, 5003]);
+    expect(finding?.linearization).toMatchObject({ omittedCount: 1501, startState: '"a"' });
+    expect(finding?.linearization?.rows).toHaveLength(1001);
+  });
+});
+
+test("a search that gives up says how far it got, and claims no contradiction", () => {
+  const run = new LogRun();
+  const appends = [..."abcdefgh"].map((text) => run.call("n0", { type: "append" }, text));
+  for (const append of appends) run.reply(append, { type: "append_ok" });
+  const { leadsTo: _, ...model } = log;
+  const [finding] = run.get("n0", "z").explain({ model }, 1000);
+  expect(finding).toMatchObject({ kind: "undecided", linearization: { isLongest: false } });
+  expect(finding?.story.headline).toBe('The search found no order in which get() returned "z", and gave up.');
+});
+
+test("a violated invariant is reported in its own words, with the operations that it names", () => {
+  const [finding] = new LogRun()
+    .append("n0", "a")
+    .get("n0", "a")
+    .get("n1", "")
+    .explain({ invariant: (history) => [{ message: "The log shrank.", operations: history.slice(1) }] });
+  expect(finding).toMatchObject({
+    kind: "invariant-violated",
+    summary: "The log shrank.",
+    operations: [3, 5],
+  });
+  expect(sentences(finding)).toHaveLength(4);
+});
+
+test("a step that throws is reported as the model's mistake, at no node", () => {
+  function step(): never {
+    throw new RangeError("oops");
+  }
+  const [finding] = new LogRun().append("n0", "a").explain({ model: { ...log, step } });
+  expect(finding?.summary).toContain(
+    "There is no verdict, because the model's `step` threw RangeError: oops",
+  );
+  expect(finding).not.toHaveProperty("node");
+});
