@@ -2,5 +2,10 @@ import { library } from "@gossip-glomers/config/tsup";
 import { defineConfig } from "tsup";
 
 export default defineConfig(
-  library({ index: "src/index.ts", node: "src/node.ts", vocabulary: "src/vocabulary.ts" }),
+  library({
+    index: "src/index.ts",
+    node: "src/node.ts",
+    javascript: "src/javascript.ts",
+    vocabulary: "src/vocabulary.ts",
+  }),
 );

@@ -30,9 +30,10 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
 };
 
 export default defineConfig({
-  // The command line and the entry points `simulate` and `workload` share chunks.
+  // The command line, the guests' worker thread and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
+    "guest-worker": "src/guest/worker.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),

@@ -14,5 +14,11 @@ export {
   inVirtualTime,
   type Server,
 } from "./run/environment.ts";
-export { createCrashedOutcome, runAndJudge } from "./run/run-and-judge.ts";
+export {
+  createCrashedOutcome,
+  judgeRecording,
+  type Recording,
+  recordRun,
+  runAndJudge,
+} from "./run/run-and-judge.ts";
 export type { RunConfig } from "./run/simulation-config.ts";

@@ -155,7 +155,7 @@ describe.concurrent("a Node that cannot run TypeScript gets advice to upgrade, f
 
   it("a module", async () => {
     const { path } = createDirectory();
-    writeFileSync(join(path, "server.ts"), "");
+    writeFileSync(join(path, "server.ts"), "export function server(): void {}");
     const { code, err } = await glomersInChild(oldNode, path, ...echo, "--module", "server.ts");
     expect(err).toContain(`--module server.ts": ${advice}`);
     expect(code).toBe(254);

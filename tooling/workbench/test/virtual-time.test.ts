@@ -106,7 +106,7 @@ describe.concurrent("a module exits with 255, not 0,", () => {
   it.each<[when: string, text: string, message: RegExp]>([
     [
       "if it calls process.exit on import",
-      "process.exit(0);",
+      "export function server() {} process.exit(0);",
       /^glomers: the process exited before there was a verdict/,
     ],
     [
@@ -116,7 +116,7 @@ describe.concurrent("a module exits with 255, not 0,", () => {
     ],
     [
       "if its import never settles",
-      "await new Promise(() => {});",
+      "export function server() {} await new Promise(() => {});",
       /the process exited before there was a verdict/,
     ],
   ])("%s", async (_, text, message) => {

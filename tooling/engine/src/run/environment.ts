@@ -49,10 +49,16 @@ export function inVirtualTime(server: Server, guard?: NodeGuard): CreateEnvironm
   };
 }
 
-/** Runs each node as a whole program, in this thread and in virtual time. */
-export function asGuests(createGuest: CreateGuest): CreateEnvironment {
+/**
+ * Runs each node as a whole program, in this thread and in virtual time.
+ * @param onStep - called whenever a node is about to run
+ */
+export function asGuests(
+  createGuest: CreateGuest,
+  onStep: (node: string) => void = () => {},
+): (options: EnvironmentOptions) => Environment & { readonly host: GuestHost } {
   return ({ random, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
-    return { clock, host: new GuestHost({ clock, random, muteOnFault, createGuest }) };
+    return { clock, host: new GuestHost({ clock, random, muteOnFault, createGuest, onStep }) };
   };
 }

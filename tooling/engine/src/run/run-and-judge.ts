@@ -18,16 +18,25 @@ import type { RunOutcome, RunResult } from "./outcome.ts";
 import { detectSharedState } from "./shared-state.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
 
+/** What a simulation leaves behind. It can be judged in another thread. */
+export interface Recording {
+  readonly events: readonly TraceEvent[];
+  /** Why the run could not be completed. Null if it was, or if it was interrupted. */
+  readonly crash: { readonly reason: string; readonly isNodesFault: boolean } | null;
+}
+
+type JudgeConfig = Omit<RunConfig, "environment">;
+
 /** @throws {WorkloadError} if the workload's own code is at fault, in which case there is no verdict */
 export async function runAndJudge(config: RunConfig): Promise<RunOutcome> {
-  const outcome = await execute(config);
+  const outcome = await judgeRecording(config, await recordRun(config));
   // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
   const shared =
     config.mayShareState === true ? detectSharedState(outcome.events, config.options.nodes) : null;
   return shared === null ? outcome : createCrashedOutcome(outcome.events, shared);
 }
 
-async function execute(config: RunConfig): Promise<RunOutcome> {
+export async function recordRun(config: RunConfig): Promise<Recording> {
   const events: TraceEvent[] = [];
   const simulation = buildSimulationConfig(config, {
     write(event) {
@@ -43,16 +52,24 @@ async function execute(config: RunConfig): Promise<RunOutcome> {
     // The abort probably caused this error, so the run counts as interrupted.
     if (config.signal?.aborted !== true) {
       const run = runOfEvents(events);
-      return createCrashedOutcome(events, explainCrash(error, run), !mayBeSlowStart(error, run));
+      return {
+        events,
+        crash: { reason: explainCrash(error, run), isNodesFault: !mayBeSlowStart(error, run) },
+      };
     }
   }
+  return { events, crash: null };
+}
+
+export async function judgeRecording(config: JudgeConfig, { events, crash }: Recording): Promise<RunOutcome> {
+  if (crash !== null) return createCrashedOutcome(events, crash.reason, crash.isNodesFault);
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
   const judged = judgeEvents(config, events, monitor);
   return { kind: "judged", events, results: judged.results, judged };
 }
 
-function judgeEvents(config: RunConfig, events: readonly TraceEvent[], monitor: SearchMonitor): RunResult {
+function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor: SearchMonitor): RunResult {
   const { options, seed, signal } = config;
   const run = runOfEvents(events);
   const machineLoad = config.machineLoad?.() ?? null;

@@ -44,7 +44,7 @@ export interface RunConfig {
   readonly scheduler?: MessageScheduler;
 }
 
-export function getWorkload({ options, workload }: RunConfig): Workload {
+export function getWorkload({ options, workload }: Pick<RunConfig, "options" | "workload">): Workload {
   return selectWorkload(options.workloadFile ?? options.workload, workload);
 }
 

@@ -1,6 +1,5 @@
 /** `glomers sweep`: runs many seeds with random faults, and reports and shrinks the failures. */
 
-import { availableParallelism } from "node:os";
 import {
   InvalidValue,
   integerFrom,
@@ -84,7 +83,7 @@ export const sweep = defineCommand({
     jobs: option({
       flags: "--jobs <n>",
       parse: integerFrom(1),
-      description: "number of parallel runs with --bin; six per processor by default",
+      description: "number of parallel runs of a program; one per processor by default, six with --bin",
     }),
     nodeCounts: option({
       flags: "--node-counts <list>",
@@ -146,15 +145,13 @@ export const sweep = defineCommand({
 Exit codes:
   0 all runs were valid   1 a run was invalid   2 a run was unknown   254 bad arguments
   255 a run crashed, or a node exited`,
-  read({ reader, programArgs, values: { module: _, bin, ...values } }): SweepOptions {
+  read({ reader, programArgs, values: { module: _module, bin: _bin, ...values } }): SweepOptions {
     const subject = readSubject(reader, programArgs);
     const defaults = DEFAULTS[subject.kind];
     const isUniqueIdsModule = subject.kind === "module" && values.workload === "unique-ids";
     return {
       ...values,
       subject,
-      // A run in virtual time never waits, so running several on one thread gains nothing.
-      jobs: bin === null ? 1 : (values.jobs ?? 6 * availableParallelism()),
       nodeCounts: values.nodeCounts ?? defaults.nodeCounts,
       // A killed node loses its memory. Most solutions keep their data there, as the challenges allow, so
       // `kill` would fail them for a guarantee that they were not asked to give.

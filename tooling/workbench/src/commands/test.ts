@@ -107,7 +107,11 @@ async function testSeed(
     ...setup,
     signal: interruption.signal,
     again: buildRepeatCommand(context.argv, context.programArgs, seed, getCliName()),
-    observer: createProgressObserver(output, seconds(options.timeLimitSeconds)),
+    // In a pipe, a line for every few seconds of virtual time would be noise.
+    observer:
+      setup.subject.kind === "bin" || output.interactive
+        ? createProgressObserver(output, seconds(options.timeLimitSeconds))
+        : {},
     trace: createEventLogger(options, (line) => output.print(line)),
     async beforeJudging() {
       // One turn of the event loop flushes the store, and delivers any signal that has already arrived.

@@ -11,13 +11,15 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { exploreGuests } from "../guest/run-guests.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { runCase } from "../run/run-case.ts";
+import { runCase, type TestCase } from "../run/run-case.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
-import { type ExploreResult, explore, replayAsScript } from "./explore.ts";
+import { type ExploreProgress, type ExploreResult, explore, type ScheduleHooks } from "./explore.ts";
+import { replayAsScript } from "./replay-as-script.ts";
 
 const SHRINK_BUDGET_MS = 30_000;
 
@@ -51,25 +53,33 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
 
-  // A scenario that is too short for a verdict is too short in every order.
+  // A scenario that is too short for a verdict is too short in every order. A guest that has crashed may
+  // have used up its limit on time, which each further run would do again.
   const baseline = await runCase(scenario, setup);
-  if (exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
+  const isGuestCrash = setup.subject.kind === "guest" && baseline.outcome.kind === "crashed";
+  if (isGuestCrash || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
     printRun(baseline, storeRun(baseline, storage), context);
-    return exitCode.unknown;
+    return exitCodeForOutcome(baseline.outcome);
   }
 
   const again = buildRepeatCommand(context.argv, context.programArgs, seed, getCliName());
-  const target = { ...scenario, workload, subject: setup.subject, again };
-  const result = await explore(target, { steps, losses }, ({ states, runs }) => {
+  const { subject, signal } = setup;
+  const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
+  const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-    return elapsedSeconds() > budgetSeconds || interruption.cause !== null;
-  });
+  const runSchedule = (testCase: TestCase, hooks: ScheduleHooks) =>
+    runCase(testCase, { subject, workload, again, ...hooks });
+  const result =
+    subject.kind === "guest"
+      ? await exploreGuests(subject.pool, { ...scenario, workload, again, signal }, limits, showProgress)
+      : await explore({ ...scenario, runSchedule }, limits, signal, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   const { failure } = result;
   if (failure === null) return interruption.cause?.code ?? exitCode.valid;
 
-  const scriptedFailure = await replayAsScript(failure, setup);
+  const isWorthShrinking = subject.kind !== "guest" || failure.outcome.kind !== "crashed";
+  const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, setup) : null;
   if (scriptedFailure === null) {
     printRun(failure, storeRun(failure, storage), context);
     return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);

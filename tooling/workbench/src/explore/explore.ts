@@ -7,29 +7,27 @@
  *
  * A run is pruned when it reaches a state that was visited before, since its successors are already covered.
  */
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { RunOutcome, TestOptions, Workload } from "@gossip-glomers/engine";
+import type { RunOutcome, TestOptions } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
-import {
-  type CompletedRun,
-  type ResolvedSubject,
-  runCase,
-  type SharedRunConfig,
-  type TestCase,
-} from "../run/run-case.ts";
-import { getScript, withScript } from "../shrink/changes.ts";
-import { extractMessageFaults, extractScript } from "../shrink/extract-script.ts";
+import type { CompletedRun, SharedRunConfig, TestCase } from "../run/run-case.ts";
+import { getScript } from "../shrink/changes.ts";
 import { failureCause } from "../sweep/cause.ts";
 import { type Bounds, Schedule } from "./schedule.ts";
 import { StateSet } from "./state-set.ts";
 
 /** The run to explore. Its script gives the clients' operations. */
 export interface ExploreTarget extends TestCase {
-  readonly subject: ResolvedSubject;
-  readonly workload: Workload;
-  /** The `glomers explore` command, which a stored failure records as its replay command. */
-  readonly again: string;
+  /** Runs a test case in this thread. No abort signal is passed: a pruned run would never remove its listener. */
+  runSchedule(testCase: TestCase, hooks: ScheduleHooks): Promise<CompletedRun>;
+}
+
+/** The hooks through which a schedule observes and steers a run. */
+export type ScheduleHooks = Required<Pick<SharedRunConfig, "trace" | "scheduler" | "ready">>;
+
+export interface ExploreLimits extends Omit<Bounds, "horizon"> {
+  /** The real time after which no further schedule is tried. */
+  readonly budgetMs: number;
 }
 
 export interface ExploreProgress {
@@ -47,9 +45,11 @@ export interface ExploreResult extends ExploreProgress {
 /** Stops at the first failure. */
 export async function explore(
   target: ExploreTarget,
-  { steps, losses }: Omit<Bounds, "horizon">,
-  shouldStop: (progress: ExploreProgress) => boolean,
+  { steps, losses, budgetMs }: ExploreLimits,
+  signal: AbortSignal,
+  onProgress: (progress: ExploreProgress) => void,
 ): Promise<ExploreResult> {
+  const deadline = performance.now() + budgetMs;
   const times = getScript(target.options).operations.map(({ at }) => at);
   const bounds = { steps, losses, horizon: Math.max(0, ...times) + seconds(2) };
   const states = new StateSet();
@@ -58,7 +58,8 @@ export async function explore(
   // The loop also visits the schedules that it appends.
   for (const choices of queue) {
     const deviations = choices.filter((choice) => choice > 0).length - 1;
-    if (runs > 0 && shouldStop({ states: states.count, runs }))
+    onProgress({ states: states.count, runs });
+    if (runs > 0 && (signal.aborted || performance.now() > deadline))
       return { states: states.count, runs, deviations, failure: null };
     const schedule = new Schedule(choices, bounds, states);
     const result = await runSchedule(schedule, target);
@@ -75,10 +76,7 @@ export async function explore(
 
 async function runSchedule(schedule: Schedule, target: ExploreTarget): Promise<CompletedRun> {
   const ready = async (): Promise<void> => schedule.begin();
-  // No abort signal is passed: a pruned run never removes its listener, so a shared signal would leak every
-  // run.
-  const { subject, workload, again } = target;
-  return runCase(target, { subject, workload, again, trace: schedule, scheduler: schedule, ready });
+  return target.runSchedule(target, { trace: schedule, scheduler: schedule, ready });
 }
 
 /**
@@ -121,20 +119,4 @@ function withLastRead(options: TestOptions, thread: number, at: Nanoseconds): Te
     ...options,
     script: { faults, operations: [...operations, read] },
   };
-}
-
-/**
- * Reruns a failing schedule as a script, which `glomers test` can replay and the shrinker can reduce. Returns
- * null if the script does not fail: it cannot distinguish two messages sent on one link at the same instant.
- */
-export async function replayAsScript(
-  found: CompletedRun,
-  setup: SharedRunConfig,
-): Promise<CompletedRun | null> {
-  const { options, seed, outcome } = found;
-  const run = runOfEvents(outcome.events);
-  const { operations } = extractScript(run, options);
-  const faults = extractMessageFaults(run, options.latencyMs);
-  const result = await runCase({ options: withScript(options, { faults, operations }), seed }, setup);
-  return failureCause(result.outcome) === null ? null : result;
 }

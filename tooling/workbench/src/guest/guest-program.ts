@@ -2,24 +2,27 @@
  * The languages whose programs run as guests, in virtual time. Each has two steps:
  *
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
- * 2. `loadGuestProgram` runs in each thread that simulates, and gets a structured clone of the build's result.
+ * 2. `load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
  */
-import type { TestOptions } from "@gossip-glomers/engine";
-import { type CreateGuest, type GoProgram, loadGoProgram } from "@gossip-glomers/simulator";
+import { InvalidValue } from "@gossip-glomers/engine";
+import type { GoProgram } from "@gossip-glomers/simulator";
+import type { JavaScriptProgram } from "@gossip-glomers/simulator/javascript";
+import { readHead } from "../files.ts";
 import { isGoProgram } from "../go/target.ts";
 
 /**
  * A built program. It must survive `structuredClone`: plain data, typed arrays and a `WebAssembly.Module` do,
  * functions and instances of classes do not.
  */
-export type GuestProgram =
-  | ({ readonly language: "go" } & GoProgram)
-  | { readonly language: "javascript"; readonly args: readonly string[] };
+export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram;
+
+/** Enough of a file for its shebang, or to see that it is an executable. */
+const HEAD_BYTES = 200;
 
 /**
- * Builds the program at `path`. Returns null if that is not the source of a guest.
+ * Builds the program at `path`. Returns null if that is a module which exports a server.
  *
- * @param path - the absolute path that `--module` names, a file or a folder, which exists
+ * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`
  * @throws {InvalidValue} with the reason and a remedy, if the program cannot be built
  */
@@ -28,15 +31,27 @@ export async function buildGuestProgram(path: string, args: readonly string[]): 
     const { buildGoProgram } = await import("../go/build.ts");
     return { language: "go", ...(await buildGoProgram(path, args)) };
   }
-  return null;
+  if (!(await isJavaScriptProgram(path))) return null;
+  const { buildJavaScriptProgram } = await import("../javascript/build.ts");
+  return buildJavaScriptProgram(path, args);
 }
 
-/** Called once per run. */
-export function loadGuestProgram(program: GuestProgram, _options: TestOptions): CreateGuest {
-  switch (program.language) {
-    case "go":
-      return loadGoProgram(program);
-    case "javascript":
-      throw new Error("JavaScript programs cannot be loaded");
+/**
+ * Whether the file is a plain program, as opposed to a module that exports a server.
+ * @throws {InvalidValue} if it is neither JavaScript nor TypeScript
+ */
+export async function isJavaScriptProgram(path: string): Promise<boolean> {
+  if (!mayBeJavaScript(path)) {
+    throw new InvalidValue(
+      "Must be source code in Go, JavaScript or TypeScript. Any other program runs in real time, with --bin",
+    );
   }
+  const { exportsServer } = await import("../javascript/exports-server.ts");
+  return !(await exportsServer(path));
+}
+
+/** Judges by the extension, or else by the shebang. */
+export function mayBeJavaScript(path: string): boolean {
+  if (/\.[cm]?[jt]sx?$/.test(path)) return true;
+  return /^#!.*\b(node|tsx|deno|bun)\b/.test(readHead(path, HEAD_BYTES));
 }

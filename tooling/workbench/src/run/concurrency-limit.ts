@@ -21,3 +21,44 @@ export async function forEachConcurrently<Item>(
   };
   await Promise.all(Array.from({ length: concurrency }, runWorker));
 }
+
+/**
+ * Like `forEachConcurrently`, but passes the results to `consume` in the order of the items, and none after
+ * `shouldStop` has returned true. So what is consumed does not depend on `concurrency`.
+ *
+ * @param task - gets a signal that aborts once its result is no longer needed
+ */
+export async function mapConcurrentlyInOrder<Item, Result>(
+  items: readonly Item[],
+  concurrency: number,
+  shouldStop: () => boolean,
+  task: (item: Item, signal: AbortSignal) => Promise<Result>,
+  consume: (result: Result) => void,
+): Promise<void> {
+  const controllers = new Set<AbortController>();
+  const waiting = new Map<number, { readonly result: Result }>();
+  let nextIndex = 0;
+  let hasFailed = false;
+  const isOver = (): boolean => hasFailed || shouldStop();
+  await forEachConcurrently([...items.entries()], concurrency, isOver, async ([index, item]) => {
+    const controller = new AbortController();
+    controllers.add(controller);
+    try {
+      waiting.set(index, { result: await task(item, controller.signal) });
+      for (
+        let next = waiting.get(nextIndex);
+        next !== undefined && !isOver();
+        next = waiting.get(nextIndex)
+      ) {
+        waiting.delete(nextIndex++);
+        consume(next.result);
+      }
+    } catch (error) {
+      hasFailed = true;
+      throw error;
+    } finally {
+      controllers.delete(controller);
+      if (isOver()) for (const other of controllers) other.abort("no longer needed");
+    }
+  });
+}

@@ -1,9 +1,9 @@
 /**
- * Runs one test case, for every command. A program (`--bin`) runs as child processes in real time, and a
- * module (`--module`) runs in this process in virtual time. The engine does the rest, the same way for both.
+ * Runs one test case, for every command. An executable (`--bin`) runs as child processes in real time. `--module`
+ * runs in virtual time: a server in this thread, and a whole program as a guest in a worker thread. The engine
+ * does the rest, the same way for all three.
  */
 import {
-  asGuests,
   buildTestCommand,
   type CreateEnvironment,
   inVirtualTime,
@@ -16,7 +16,8 @@ import {
 import type { SavedFile } from "@gossip-glomers/history";
 import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
-import { type GuestProgram, loadGuestProgram } from "../guest/guest-program.ts";
+import type { GuestPool } from "../guest/guest-worker.ts";
+import { runGuests } from "../guest/run-guests.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { watchRun } from "./watchdog.ts";
 
@@ -24,11 +25,11 @@ import { watchRun } from "./watchdog.ts";
 export type ResolvedSubject =
   | Program
   | { readonly kind: "module"; readonly server: Server }
-  | { readonly kind: "guest"; readonly program: GuestProgram };
+  | { readonly kind: "guest"; readonly pool: GuestPool };
 type Program = { readonly kind: "bin"; readonly file: string; readonly args: readonly string[] };
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
-type BaseRunConfig = Omit<RunConfig, "environment" | "machineLoad" | "mayShareState">;
+export type BaseRunConfig = Omit<RunConfig, "environment" | "machineLoad" | "mayShareState">;
 
 /** The part of a `RunConfig` that varies between the runs of one command. */
 export type TestCase = Pick<RunConfig, "options" | "seed">;
@@ -61,23 +62,18 @@ export async function runCase(
   return { options, seed, again, ...(await execute(subject, config)) };
 }
 
-function execute(subject: ResolvedSubject, config: BaseRunConfig): Promise<Execution> {
+function execute(
+  subject: ResolvedSubject,
+  config: BaseRunConfig & { readonly again: string },
+): Promise<Execution> {
   switch (subject.kind) {
     case "bin":
       return runProcesses(subject, config);
     case "module":
       return runModule(subject.server, config);
     case "guest":
-      return runGuests(subject.program, config);
+      return runGuests(subject.pool, config);
   }
-}
-
-async function runGuests(
-  program: GuestProgram,
-  { observer: _, ...config }: BaseRunConfig,
-): Promise<Execution> {
-  const environment = asGuests(loadGuestProgram(program, config.options));
-  return { outcome: await runAndJudge({ ...config, environment }), machineLoad: null, files: [] };
 }
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */

@@ -1,5 +1,6 @@
 /**
- * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a server.
+ * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a server
+ * or to a guest program.
  *
  * Commands do this before they create a store or start a node, so that a wrong path is reported as a bad
  * argument (254), and not as a crash of the test.
@@ -16,33 +17,33 @@ import {
   type Subject,
 } from "@gossip-glomers/engine";
 import { resolveProgram } from "@gossip-glomers/simulator/node";
-import { buildGuestProgram, type GuestProgram } from "../guest/guest-program.ts";
+import { isGoProgram } from "../go/target.ts";
+import { buildGuestProgram } from "../guest/guest-program.ts";
+import { GuestPool } from "../guest/guest-worker.ts";
+import { readGuestLimits } from "../guest/limits.ts";
 import type { ResolvedSubject } from "../run/run-case.ts";
 import { createModuleServer } from "./module-server.ts";
-import { findMainModule } from "./package-manifest.ts";
+import { findBin, findMainModule } from "./package-manifest.ts";
+
+/** The JavaScript and TypeScript nodes that `glomers new` writes. */
+const GENERATED_NODES = ["node.mjs", "node.ts"];
 
 /**
- * Finds the program, or imports the module.
+ * Finds the executable, builds the guest, or imports the module.
  *
  * @throws {OptionError} with a remedy, if the subject cannot be run
  */
 export async function resolveSubject(subject: Subject, directory: string): Promise<ResolvedSubject> {
   const { kind, file, args } = subject;
   if (kind === "bin") return { kind, file: await resolveBin(file, directory), args };
-  const program = await buildGuest(file, args, directory);
-  if (program !== null) return { kind: "guest", program };
-  return { kind, server: await importServer(file, args, directory) };
-}
-
-/** Returns null if `file` is not the source of a guest. */
-async function buildGuest(
-  file: string,
-  args: readonly string[],
-  directory: string,
-): Promise<GuestProgram | null> {
-  const path = resolve(directory, file);
+  const path = resolveModule(file, directory);
   try {
-    return existsSync(path) ? await buildGuestProgram(path, args) : null;
+    const program = await buildGuestProgram(path, args);
+    if (program === null) return { kind, server: await importServer(path, args) };
+    return {
+      kind: "guest",
+      pool: new GuestPool({ program, directory, limits: readGuestLimits(process.env) }),
+    };
   } catch (error) {
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
     throw error;
@@ -96,41 +97,40 @@ function adviseOnShellCommand(file: string): string | null {
 }
 
 /** @param args - the arguments after `--`, which configure the server */
-async function importServer(file: string, args: readonly string[], directory: string): Promise<Server> {
-  const path = resolveModule(file, directory);
+async function importServer(path: string, args: readonly string[]): Promise<Server> {
   let exports: unknown;
   try {
     exports = await import(pathToFileURL(path).href);
   } catch (error) {
     const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    const reason =
+    throw new InvalidValue(
       adviseOnTypeScript(stack) ??
-      `Must be a module that can be imported, but importing ${path} threw\n${stack}`;
-    throw invalidOptionError("--module", file, reason);
+        `Must be a module that can be imported, but importing ${path} threw\n${stack}`,
+    );
   }
-  try {
-    return await createModuleServer(exports, args);
-  } catch (error) {
-    if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
-    throw error;
-  }
+  return createModuleServer(exports, args);
 }
 
-/** @param file - a module, or the folder of a package, which stands for its main module */
+/**
+ * @param file - a source file, or a folder. That of a Go package stands for itself. Any other stands for its
+ *   package's main module, or else for its bin or the node that `glomers new` has written.
+ */
 function resolveModule(file: string, directory: string): string {
   const invalid = (reason: string): OptionError => invalidOptionError("--module", file, reason);
   const path = resolve(directory, file);
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw invalid(`Must be a module that exists, and ${path} does not`);
-  if (!stats.isDirectory()) return path;
+  if (!stats.isDirectory() || isGoProgram(path)) return path;
 
-  const manifest = join(path, "package.json");
-  if (!existsSync(manifest)) throw invalid("Must be a module, or a directory with a package.json");
-  const main = findMainModule(JSON.parse(readFileSync(manifest, "utf8")));
+  const manifestPath = join(path, "package.json");
+  const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
+  const main = findMainModule(manifest);
+  const candidates = [main, findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
+  const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
+  if (found !== undefined) return found;
+  if (manifest === null) throw invalid("Must be a module, or a directory with a package.json or Go files");
   if (main === null) throw invalid('Must be a package whose "exports" offer "." to an import');
-  const mainPath = join(path, main);
-  if (!existsSync(mainPath)) throw invalid(`Must be a built package: ${mainPath} does not exist`);
-  return mainPath;
+  throw invalid(`Must be a built package: ${join(path, main)} does not exist`);
 }
 
 function invalidOptionError(flag: string, value: string, reason: string): OptionError {

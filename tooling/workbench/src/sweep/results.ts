@@ -1,5 +1,5 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
-import { readReportedMetrics } from "@gossip-glomers/engine";
+import { type ReportedMetrics, type RunOutcome, readReportedMetrics } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import type { CompletedRun } from "../run/run-case.ts";
@@ -8,6 +8,22 @@ import { type SweepWarning, statusForExitCode, Tally } from "./tally.ts";
 
 /** What the sweep does with a run. Every run that is printed is also stored. */
 export type Disposition = "discard" | "store" | "print";
+
+/** All that a sweep needs of a valid run. Unlike the run, it is cheap to send from a worker thread. */
+export interface PassedRun {
+  readonly metrics: ReportedMetrics;
+  readonly duration: Nanoseconds;
+  /** The headline of the first warning of each kind. */
+  readonly warnings: ReadonlyMap<string, string>;
+}
+
+/** Returns null unless the run is plainly valid. */
+export function summarizePassedRun(outcome: RunOutcome): PassedRun | null {
+  const hasPassed = exitCodeForOutcome(outcome) === exitCode.valid && failureCause(outcome) === null;
+  if (outcome.kind === "crashed" || !hasPassed) return null;
+  const { results, duration } = outcome.judged;
+  return { metrics: readReportedMetrics(results), duration, warnings: notableWarnings(outcome) };
+}
 
 export class SweepResults {
   readonly tally = new Tally();
@@ -22,6 +38,12 @@ export class SweepResults {
 
   constructor(maxFailures: number) {
     this.#maxFailures = maxFailures;
+  }
+
+  /** @param again - the command that repeats the run */
+  addPassed({ metrics, duration, warnings }: PassedRun, again: string): void {
+    this.tally.add("valid", metrics, duration);
+    this.#addWarnings(warnings, again);
   }
 
   /** Counts a run. Returns what to do with it. */
@@ -42,7 +64,7 @@ export class SweepResults {
     // One inconclusive run is enough to show why they are.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
-      this.#addWarnings(run);
+      this.#addWarnings(notableWarnings(outcome), run.again);
       return isFirstUnknown ? "print" : "discard";
     }
     const isNewCause = !this.firstFailures.has(cause);
@@ -65,8 +87,8 @@ export class SweepResults {
     return { first: this.#firstUnavailable, otherSeeds: this.#unavailable.slice(1).map(({ seed }) => seed) };
   }
 
-  #addWarnings({ outcome, again }: CompletedRun): void {
-    for (const [kind, headline] of notableWarnings(outcome)) {
+  #addWarnings(headlines: ReadonlyMap<string, string>, again: string): void {
+    for (const [kind, headline] of headlines) {
       const warning = this.warnings.get(kind) ?? { headline, again, count: 0 };
       this.warnings.set(kind, { ...warning, count: warning.count + 1 });
     }

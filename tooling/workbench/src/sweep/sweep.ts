@@ -4,16 +4,16 @@ import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
-import { forEachConcurrently } from "../run/concurrency-limit.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, runCase } from "../run/run-case.ts";
+import type { CompletedRun, TestCase } from "../run/run-case.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { failureCause } from "./cause.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
 import { SweepResults } from "./results.ts";
+import { runSeeds } from "./run-seeds.ts";
 import { drawRun, type SweepRange } from "./swarm.ts";
 import { failureText, stopText, sweepProgressLine, sweepSummary, warningText } from "./tally.ts";
 
@@ -30,8 +30,8 @@ export interface SweepOptions extends SweepRange {
   /** The first seed. */
   readonly from: number;
   readonly shard: Shard;
-  /** The number of concurrent runs. */
-  readonly jobs: number;
+  /** The number of concurrent runs, or null for the default of the subject's kind. */
+  readonly jobs: number | null;
   readonly maxFailures: number;
   /** The total time for shrinking, which is divided equally among the causes. */
   readonly budgetSeconds: number;
@@ -62,17 +62,24 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
   const print = (run: CompletedRun, folder: string): void =>
     output.print(failureText({ ...run, store: displayPath(folder, directory) }, output.colours));
 
-  await forEachConcurrently(seeds, options.jobs, shouldStop, async (seed) => {
-    const testOptions = parseTestArguments(drawRun(options, seed), options.subject.args, undefined, workload);
-    const run = await runCase({ options: testOptions, seed }, setup);
-    if (interruption.cause !== null) return;
+  const record = (run: CompletedRun): void => {
     const disposition = results.add(run);
-    if (disposition !== "discard") {
-      const folder = storeRun(run, storage);
-      // An inconclusive run is stored too, but is not a failure.
-      if (failureCause(run.outcome) !== null) writeFailureRecord(folder, { ...describeFailure(run), seed });
-      if (disposition === "print") print(run, folder);
-    }
+    if (disposition === "discard") return;
+    const folder = storeRun(run, storage);
+    // An inconclusive run is stored too, but is not a failure.
+    if (failureCause(run.outcome) !== null)
+      writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed });
+    if (disposition === "print") print(run, folder);
+  };
+  const drawCase = (seed: number): TestCase => ({
+    options: parseTestArguments(drawRun(options, seed), options.subject.args, undefined, workload),
+    seed,
+  });
+
+  await runSeeds(seeds, { ...setup, jobs: options.jobs, drawCase, shouldStop }, (result) => {
+    if (interruption.cause !== null) return;
+    if ("outcome" in result) record(result);
+    else results.addPassed(result, result.again);
     if (!shouldStop()) showProgress(() => sweepProgressLine(tally, seeds.length, performance.now() - start));
   });
 

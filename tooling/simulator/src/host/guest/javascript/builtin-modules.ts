@@ -1,0 +1,135 @@
+/** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
+import { posix } from "node:path";
+import { createCryptoModule, createWebCrypto, type WebCrypto } from "./crypto.ts";
+import { createFileSystem, type FileSystemModules } from "./file-system.ts";
+import { createConsole, createOs, createPerformance, createProcess, type ProcessParts } from "./process.ts";
+import { overrideReal, requireReal } from "./real-modules.ts";
+import { createTimers, type Timers } from "./timers.ts";
+import { REASONS } from "./unsupported.ts";
+
+/** These depend on neither time nor chance, and reach nothing outside. All nodes share them. */
+const PURE_MODULES =
+  /^(_stream_\w+|assert|async_hooks|buffer|constants|diagnostics_channel|events|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
+
+const NETWORK_MODULES = /^(dgram|dns|http|http2|https|net|tls)(\/|$)/;
+
+export class BuiltinModules {
+  readonly timers: Timers;
+  /** The globals that are also modules. */
+  readonly globals: {
+    readonly process: object;
+    readonly console: object;
+    readonly performance: object;
+    readonly crypto: WebCrypto;
+  };
+  readonly #parts: ProcessParts;
+  readonly #timerPromises: object;
+  readonly #createRequire: (from: string | URL) => unknown;
+  readonly #cache = new Map<string, unknown>();
+  #fileSystem: FileSystemModules | null = null;
+
+  /** @param argv - the program's path and its arguments */
+  constructor(parts: ProcessParts, argv: readonly string[], createRequire: (from: string | URL) => unknown) {
+    this.#parts = parts;
+    this.#createRequire = createRequire;
+    const { timers, promises } = createTimers(parts.loop);
+    this.timers = timers;
+    this.#timerPromises = promises;
+    this.globals = {
+      process: createProcess(parts, argv, (name) => this.get(name)),
+      console: createConsole(parts),
+      performance: createPerformance(parts),
+      crypto: createWebCrypto(parts),
+    };
+  }
+
+  /** @param specifier - the name of a built-in module, with or without `node:` */
+  get(specifier: string): unknown {
+    const name = specifier.replace(/^node:/, "");
+    if (!this.#cache.has(name)) this.#cache.set(name, this.#create(name));
+    return this.#cache.get(name);
+  }
+
+  #create(name: string): unknown {
+    const { unsupported } = this.#parts;
+    switch (name) {
+      case "process":
+      case "console":
+        return this.globals[name];
+      case "timers":
+        return { ...this.timers, promises: this.#timerPromises };
+      case "timers/promises":
+        return this.#timerPromises;
+      case "fs":
+        return this.#getFileSystem().fs;
+      case "fs/promises":
+        return this.#getFileSystem().promises;
+      case "crypto":
+        return createCryptoModule(this.#parts, this.globals.crypto);
+      case "os":
+        return createOs(this.#parts);
+      case "path":
+      case "path/posix":
+        return this.#createPath();
+      case "util":
+        return this.#createUtil();
+      case "perf_hooks":
+        return unsupported.completeModule(name, REASONS.missing, { performance: this.globals.performance });
+      case "module":
+        return unsupported.completeModule(name, REASONS.missing, { createRequire: this.#createRequire });
+      case "tty":
+        return unsupported.completeModule(name, REASONS.missing, { isatty: () => false });
+      case "v8":
+        return unsupported.completeModule(name, REASONS.missing, pickReal(name, /^(de)?serialize$/));
+      case "zlib":
+        return unsupported.completeModule(name, REASONS.background, pickReal(name, /Sync$|^crc32$/));
+      case "worker_threads":
+        return unsupported.completeModule(name, REASONS.process, {
+          isMainThread: true,
+          parentPort: null,
+          workerData: null,
+          threadId: 0,
+        });
+      case "child_process":
+      case "cluster":
+        return unsupported.completeModule(name, REASONS.process);
+      default:
+        if (PURE_MODULES.test(name)) return requireReal(name);
+        return unsupported.completeModule(
+          name,
+          NETWORK_MODULES.test(name) ? REASONS.network : REASONS.missing,
+        );
+    }
+  }
+
+  #getFileSystem(): FileSystemModules {
+    this.#fileSystem ??= createFileSystem(this.#parts);
+    return this.#fileSystem;
+  }
+
+  /** The real functions would start from the real working directory. */
+  #createPath(): object {
+    const resolve = (...paths: string[]): string =>
+      posix.resolve(this.#parts.system.files.getcwd(), ...paths);
+    return {
+      ...posix,
+      resolve,
+      relative: (from: string, to: string) => posix.relative(resolve(from), resolve(to)),
+    };
+  }
+
+  /** The real `parseArgs` would default to the real arguments. */
+  #createUtil(): object {
+    const parseRealArgs = Reflect.get(requireReal("util"), "parseArgs");
+    const getArgs = (): unknown => Reflect.get(this.globals.process, "argv").slice(2);
+    return overrideReal("util", {
+      parseArgs: (config?: object) => parseRealArgs({ args: getArgs(), ...config }),
+    });
+  }
+}
+
+function pickReal(moduleName: string, pattern: RegExp): object {
+  const real = requireReal(moduleName);
+  const names = Object.keys(real).filter((name) => pattern.test(name));
+  return Object.fromEntries(names.map((name) => [name, Reflect.get(real, name)]));
+}

@@ -1,0 +1,90 @@
+/**
+ * Runs a program that was written for Node as a guest.
+ *
+ * Each process gets its own global scope and its own instances of the program's modules. Everything in Node's API
+ * that involves time, chance or the outside world is simulated, or else ends the run with an explanation.
+ *
+ * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
+ */
+import type { CreateGuest, Guest, GuestSystem } from "../guest.ts";
+import { DiskError } from "../memory-disk.ts";
+import { BuiltinModules } from "./builtin-modules.ts";
+import { EventLoop } from "./event-loop.ts";
+import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
+import type { ProcessParts } from "./process.ts";
+import type { JavaScriptProgram } from "./program.ts";
+import { Realm } from "./realm.ts";
+import { SourceLocator } from "./source-locator.ts";
+import { StandardStreams } from "./standard-streams.ts";
+import { Unsupported } from "./unsupported.ts";
+
+/** An error's stack has at most as many frames as in Node. */
+const MAX_PRINTED_FRAMES = 10;
+
+export interface LoadedJavaScript {
+  readonly createGuest: CreateGuest;
+  /** Formats the program's frames on the current stack, innermost first. */
+  describeStack(): readonly string[];
+}
+
+export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
+  const scripts = program.modules.map(compileModule);
+  const locator = new SourceLocator(program.modules);
+  const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
+  // Node uses this for every context that does not have its own.
+  Error.prepareStackTrace = (error, sites) => {
+    const ownFrames = locator.formatFrames(sites);
+    // An error of the simulator or of a workload keeps its frames.
+    const isForeign = ownFrames.length === 0 && error instanceof Error && !(error instanceof DiskError);
+    const frames = isForeign ? sites : ownFrames.slice(0, MAX_PRINTED_FRAMES);
+    return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
+  };
+  return {
+    createGuest: (system) => new JavaScriptGuest(system, scripts, locator, argv),
+    describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
+  };
+}
+
+class JavaScriptGuest implements Guest {
+  readonly #realm = new Realm();
+  readonly #streams: StandardStreams;
+  readonly #loop: EventLoop;
+  readonly #loader: ModuleLoader;
+
+  constructor(
+    system: GuestSystem,
+    scripts: readonly ModuleScript[],
+    locator: SourceLocator,
+    argv: readonly string[],
+  ) {
+    const streams = new StandardStreams(system, locator);
+    const loop = new EventLoop(system, () => streams.isReading);
+    streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
+    const unsupported = new Unsupported(system, () => {
+      const caller = locator.locateCaller();
+      return caller === undefined ? "" : ` at ${caller.file}:${caller.line}`;
+    });
+    const parts: ProcessParts = { system, loop, streams, unsupported, startedAt: system.now() };
+    const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));
+    this.#realm.install(parts, builtins.timers, builtins.globals);
+    this.#streams = streams;
+    this.#loop = loop;
+    this.#loader = new ModuleLoader(scripts, {
+      realm: this.#realm,
+      getBuiltin: (name) => builtins.get(name),
+    });
+  }
+
+  start(): void {
+    this.#loop.enter(() => this.#loader.runEntryPoint());
+  }
+
+  input(line: string): void {
+    this.#loop.enter(() => this.#streams.receive(line));
+  }
+
+  dispose(): void {
+    this.#loop.dispose();
+    this.#realm.dispose();
+  }
+}

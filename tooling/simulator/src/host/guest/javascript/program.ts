@@ -1,0 +1,35 @@
+/** A JavaScript program as its builder hands it over: every module that it can load, compiled to CommonJS. */
+
+export interface JavaScriptProgram {
+  readonly language: "javascript";
+  /** The first module is the entry point. */
+  readonly modules: readonly CompiledModule[];
+  readonly args: readonly string[];
+}
+
+export interface CompiledModule {
+  /** Relative to the program's folder, with forward slashes. */
+  readonly path: string;
+  /**
+   * - `module`: an ES module. It imports the `module.exports` of a CommonJS module as the default, as in Node.
+   * - `transpiled`: has `import` or `export`, but is meant to be compiled to CommonJS, as by `tsc`. It also has
+   *   `require`, and honours `__esModule`.
+   */
+  readonly format: "commonjs" | "module" | "transpiled" | "json";
+  /** The body of a function, on the same lines as the source. See `MODULE_HELPERS` for what it may refer to. */
+  readonly code: string;
+  /** Whether the module belongs to a library, as opposed to the program's author. */
+  readonly isDependency: boolean;
+  /** The specifiers of its `import` and `export … from` statements, in order. */
+  readonly staticImports: readonly string[];
+  /** The modules that its specifiers resolve to, as indexes in `modules`. Built-in modules are not listed. */
+  readonly imports: ReadonlyMap<string, number>;
+  readonly requires: ReadonlyMap<string, number>;
+}
+
+/** The identifiers that replace the syntax of ES modules. The last two keep the columns of what they replace. */
+export const MODULE_HELPERS = {
+  staticImport: "$importStatic",
+  dynamicImport: "$mport",
+  importMeta: "$importMeta",
+} as const;

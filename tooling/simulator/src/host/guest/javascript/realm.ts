@@ -1,0 +1,143 @@
+/**
+ * The global scope of one process: a `vm` context, so that nodes share neither variables nor prototypes. This
+ * keeps nodes apart and runs repeatable. It is no security boundary.
+ */
+import vm from "node:vm";
+import {
+  MessageChannel,
+  type MessagePort,
+  moveMessagePortToContext,
+  receiveMessageOnPort,
+} from "node:worker_threads";
+import type { ProcessParts } from "./process.ts";
+import type { Timers } from "./timers.ts";
+import { REASONS } from "./unsupported.ts";
+
+/**
+ * Node's globals that depend on neither time nor chance. The binary types are among them, so that a `Buffer` is
+ * an instance of the program's `Uint8Array`.
+ */
+const SHARED_GLOBALS = [
+  "AbortController",
+  "ArrayBuffer",
+  "Buffer",
+  "CustomEvent",
+  "DOMException",
+  "Event",
+  "EventTarget",
+  "ReadableStream",
+  "TextDecoder",
+  "TextDecoderStream",
+  "TextEncoder",
+  "TextEncoderStream",
+  "TransformStream",
+  "URL",
+  "URLSearchParams",
+  "Uint8Array",
+  "WritableStream",
+  "atob",
+  "btoa",
+];
+
+/** The program's errors show at most this many frames, of which those of Node and the simulator are dropped. */
+const STACK_TRACE_LIMIT = 30;
+
+const GET_GLOBAL = new vm.Script("globalThis");
+
+export class Realm {
+  readonly global: typeof globalThis;
+  readonly #context: vm.Context;
+  /** A channel that ends in this realm. It is opened by the first `structuredClone`. */
+  #channel: { readonly sender: MessagePort; readonly receiver: MessagePort } | null = null;
+
+  constructor() {
+    // An ordinary global object, which Node has since 20.18, is much faster to access than a contextified one.
+    this.#context = vm.createContext(Object(Reflect.get(vm, "constants")).DONT_CONTEXTIFY);
+    this.global = GET_GLOBAL.runInContext(this.#context);
+  }
+
+  run(script: vm.Script): unknown {
+    return script.runInContext(this.#context);
+  }
+
+  /** Adds Node's globals, and replaces the language's own sources of time and chance. */
+  install(parts: ProcessParts, timers: Timers, nodeGlobals: object): void {
+    const { system, loop, streams, unsupported } = parts;
+    const { global } = this;
+    for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
+    Object.assign(global, timers, nodeGlobals, {
+      global,
+      Date: createDate(global.Date, () => Math.floor(system.startWallTimeMs + system.readClock() / 1e6)),
+      AbortSignal: createAbortSignal(timers),
+      queueMicrotask: (task: () => void) => queueMicrotask(() => loop.guard(task)),
+      structuredClone: (value: unknown) => this.#clone(value),
+      fetch: unsupported.createFunction("fetch", REASONS.network),
+      WebSocket: unsupported.createFunction("WebSocket", REASONS.network),
+      MessageChannel: unsupported.createFunction("MessageChannel", REASONS.background),
+      BroadcastChannel: unsupported.createFunction("BroadcastChannel", REASONS.background),
+    });
+
+    const random = system.random.split("Math.random");
+    global.Math.random = () => random.float();
+    global.Error.stackTraceLimit = STACK_TRACE_LIMIT;
+    const { stringify } = global.JSON;
+    global.JSON.stringify = (value: unknown, ...rest: unknown[]): string => {
+      const text = Reflect.apply(stringify, undefined, [value, ...rest]);
+      streams.noteSerialized(value, text);
+      return text;
+    };
+    for (const name of ["wait", "waitAsync"]) {
+      Reflect.set(global.Atomics, name, unsupported.createFunction(`Atomics.${name}`, REASONS.background));
+    }
+    const temporal: unknown = Reflect.get(global, "Temporal");
+    if (temporal !== undefined)
+      Reflect.set(Object(temporal), "Now", unsupported.createObject("Temporal.Now", REASONS.missing));
+  }
+
+  dispose(): void {
+    this.#channel?.sender.close();
+    this.#channel?.receiver.close();
+  }
+
+  /** The thread's own `structuredClone` would return objects for which the program's `instanceof` is false. */
+  #clone(value: unknown): unknown {
+    if (this.#channel === null) {
+      const { port1, port2 } = new MessageChannel();
+      this.#channel = { sender: port1, receiver: moveMessagePortToContext(port2, this.#context) };
+    }
+    this.#channel.sender.postMessage(value);
+    return receiveMessageOnPort(this.#channel.receiver)?.message;
+  }
+}
+
+/** Node loads some of its globals on first use, and most programs need few of them. */
+function defineLazily(target: object, name: string, load: () => unknown): void {
+  const set = (value: unknown): unknown => {
+    Object.defineProperty(target, name, { value, writable: true, configurable: true });
+    return value;
+  };
+  Object.defineProperty(target, name, { get: () => set(load()), set, configurable: true });
+}
+
+function createDate(original: DateConstructor, now: () => number): DateConstructor {
+  original.now = now;
+  const simulated = new Proxy(original, {
+    apply: () => new original(now()).toString(),
+    construct: (target, args, self) => Reflect.construct(target, args.length === 0 ? [now()] : args, self),
+  });
+  original.prototype.constructor = simulated;
+  return simulated;
+}
+
+function createAbortSignal(timers: Timers): typeof AbortSignal {
+  const timeout = (delayMs: number): AbortSignal => {
+    const controller = new AbortController();
+    const abort = (): void =>
+      controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
+    timers.setTimeout(abort, delayMs).unref();
+    return controller.signal;
+  };
+  return new Proxy(AbortSignal, {
+    get: (target, key) => (key === "timeout" ? timeout : Reflect.get(target, key)),
+  });
+}

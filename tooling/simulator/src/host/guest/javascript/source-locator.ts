@@ -1,0 +1,149 @@
+/**
+ * Finds the author's line behind a message, from the stack.
+ *
+ * The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`,
+ * or through a library. And a reply that a handler returns is written when the handler's frame is gone.
+ */
+import type { SourceLocation } from "@gossip-glomers/history";
+import type { CompiledModule } from "./program.ts";
+
+/** The directory in which a program sees its modules. It is the same on every machine, as a trace must be. */
+export const PROGRAM_DIRECTORY = "/app";
+
+/** Enough to get from a write through Node's console and streams, and a library, to the author's code. */
+const MAX_FRAMES = 24;
+
+/** The usual names of functions that only pass a message on, such as `send`, `replyTo` or `retryRPC`. */
+const FORWARDER_NAME =
+  /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
+
+/** Matches `type: "read_ok"` in an object literal. In a type declaration, no comma or brace follows it. */
+const TYPE_PROPERTY = /\btype["']?\s*:\s*["'`]([\w-]+)["'`]\s*[,}]/g;
+
+/** Match the start of a handler: `on("read", …`, and a method or a function-valued property named `read`. */
+const HANDLER_PATTERNS = [
+  /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
+  /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
+];
+
+interface Frame {
+  readonly module: CompiledModule;
+  readonly site: NodeJS.CallSite;
+}
+
+/** Maps a name to the one place that matches it, or to null if there are several. */
+type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
+
+export class SourceLocator {
+  readonly #modulesByPath: ReadonlyMap<string, CompiledModule>;
+  readonly #typeProperties: UniqueLocations;
+  readonly #handlers: UniqueLocations;
+
+  constructor(modules: readonly CompiledModule[]) {
+    this.#modulesByPath = new Map(modules.map((module) => [module.path, module]));
+    const ownModules = modules.filter(({ isDependency, format }) => !isDependency && format !== "json");
+    this.#typeProperties = indexMatches(ownModules, [TYPE_PROPERTY]);
+    this.#handlers = indexMatches(ownModules, HANDLER_PATTERNS);
+  }
+
+  /**
+   * Returns the line that is sending a message now.
+   * @param type - the type in the message's body, if it is known
+   */
+  locateSender(type: string | null): SourceLocation | undefined {
+    const frames = this.#captureFrames();
+    const writer = frames[0]?.module;
+    const caller = findCaller(frames);
+    if (caller !== undefined && caller.module !== writer) return toLocation(caller);
+    const literal = type === null ? undefined : this.#typeProperties.get(type);
+    if (literal && (caller === undefined || literal.file !== writer?.path)) return literal;
+    const handler = type?.endsWith("_ok") ? this.#handlers.get(type.slice(0, -"_ok".length)) : undefined;
+    if (handler && (caller === undefined || handler.file !== writer?.path)) return handler;
+    const ownFrame = caller ?? frames.findLast(({ module }) => !module.isDependency);
+    return ownFrame === undefined ? undefined : toLocation(ownFrame);
+  }
+
+  /** Returns the author's innermost line on the stack. */
+  locateCaller(): SourceLocation | undefined {
+    const frame = this.#captureFrames().find(({ module }) => !module.isDependency);
+    return frame === undefined ? undefined : toLocation(frame);
+  }
+
+  /** Formats the program's frames of a stack. Those of Node and the simulator differ between machines. */
+  formatFrames(sites: readonly NodeJS.CallSite[] = captureCallSites()): string[] {
+    return this.#selectFrames(sites).map(({ module, site }) => {
+      const position = `${module.path}:${site.getLineNumber()}:${site.getColumnNumber()}`;
+      const name = site.getFunctionName();
+      return name === null || name === "" ? position : `${name} (${position})`;
+    });
+  }
+
+  /** Omits the functions that are only waiting, such as the top level with its `await serve()`. */
+  #captureFrames(): Frame[] {
+    return this.#selectFrames(captureCallSites()).filter(({ site }) => !isAwaiting(site));
+  }
+
+  #selectFrames(sites: readonly NodeJS.CallSite[]): Frame[] {
+    const frames: Frame[] = [];
+    for (const site of sites) {
+      const module = this.#modulesByPath.get(site.getFileName() ?? "");
+      if (module !== undefined) frames.push({ module, site });
+    }
+    return frames;
+  }
+}
+
+/** Returns the first of the author's frames beyond the libraries and forwarders at the top of the stack. */
+function findCaller(frames: readonly Frame[]): Frame | undefined {
+  let caller: Frame | undefined;
+  for (const frame of frames) {
+    const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
+    if (frame.module.isDependency || FORWARDER_NAME.test(name)) {
+      if (!frame.module.isDependency) caller = undefined;
+      continue;
+    }
+    caller ??= frame;
+    // An anonymous function in the writing module may be part of a forwarder, as in `new Promise(() => …)`.
+    if (name !== "" || frame.module !== frames[0]?.module) break;
+  }
+  return caller;
+}
+
+function isAwaiting(site: NodeJS.CallSite): boolean {
+  return "isAsync" in site && typeof site.isAsync === "function" && site.isAsync() === true;
+}
+
+function toLocation({ module, site }: Frame): SourceLocation {
+  return { file: module.path, line: site.getLineNumber() ?? 1 };
+}
+
+function captureCallSites(): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
+  Error.prepareStackTrace = (_, sites) => sites;
+  Error.stackTraceLimit = MAX_FRAMES;
+  try {
+    Error.captureStackTrace(holder, captureCallSites);
+    return holder.stack ?? [];
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+/** @param patterns - each captures a name in its first group */
+function indexMatches(modules: readonly CompiledModule[], patterns: readonly RegExp[]): UniqueLocations {
+  const locations = new Map<string, SourceLocation | null>();
+  for (const { path, code } of modules) {
+    for (const pattern of patterns) {
+      let line = 1;
+      let position = 0;
+      for (const { 1: name = "", index } of code.matchAll(pattern)) {
+        line += code.slice(position, index).split("\n").length - 1;
+        position = index;
+        locations.set(name, locations.has(name) ? null : { file: path, line });
+      }
+    }
+  }
+  return locations;
+}

@@ -1,0 +1,108 @@
+/** The descriptors 0, 1 and 2 of a JavaScript process, as streams and for `fs`. */
+import { Readable, Writable } from "node:stream";
+import { StringDecoder } from "node:string_decoder";
+import type { SourceLocation } from "@gossip-glomers/history";
+import type { GuestSystem } from "../guest.ts";
+import type { SourceLocator } from "./source-locator.ts";
+
+/** A program may serialize messages that it never writes. Beyond this many, their lines are forgotten. */
+const MAX_SERIALIZED_MESSAGES = 10_000;
+
+export class StandardStreams {
+  readonly stdin: Readable;
+  readonly stdout: Writable;
+  readonly stderr: Writable;
+  readonly #system: GuestSystem;
+  readonly #locator: SourceLocator;
+  readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
+  /** The senders of the messages that were serialized and not yet written, by their text. */
+  readonly #senders = new Map<string, SourceLocation | undefined>();
+  /** Calls of `fs.read` that wait for input. */
+  readonly #waitingReads: (() => void)[] = [];
+
+  constructor(system: GuestSystem, locator: SourceLocator) {
+    this.#system = system;
+    this.#locator = locator;
+    this.stdin = Object.assign(new Readable({ read() {} }), { fd: 0, ref: returnThis, unref: returnThis });
+    this.stdout = this.#createOutput(1);
+    this.stderr = this.#createOutput(2);
+  }
+
+  /** Whether the program waits for input, which keeps it alive. */
+  get isReading(): boolean {
+    const { stdin } = this;
+    if (this.#waitingReads.length > 0) return true;
+    return !stdin.destroyed && (stdin.readableFlowing === true || stdin.listenerCount("readable") > 0);
+  }
+
+  receive(line: string): void {
+    this.stdin.push(Buffer.from(line));
+    while (this.stdin.readableLength > 0 && this.#waitingReads.length > 0) this.#waitingReads.shift()?.();
+  }
+
+  /** Moves available input into `target`, and returns the number of bytes. */
+  read(target: Uint8Array): number {
+    const length = Math.min(target.length, this.stdin.readableLength);
+    if (length === 0) return 0;
+    const bytes = Buffer.from(this.stdin.read(length));
+    target.set(bytes.subarray(0, target.length));
+    return Math.min(bytes.length, target.length);
+  }
+
+  /** Calls back once, when the next input has arrived. */
+  waitForInput(callback: () => void): void {
+    this.#waitingReads.push(callback);
+  }
+
+  write(descriptor: 1 | 2, data: string | Uint8Array): void {
+    const text = typeof data === "string" ? data : this.#decoders[descriptor].write(Buffer.from(data));
+    if (descriptor === 2) {
+      this.#system.writeStderr(text);
+      return;
+    }
+    for (let start = 0; start < text.length; ) {
+      const newline = text.indexOf("\n", start);
+      const end = newline < 0 ? text.length : newline;
+      this.#system.writeStdout(text.slice(start, end + 1), this.#takeSender(text.slice(start, end)));
+      start = end + 1;
+    }
+  }
+
+  /**
+   * Records who has just serialized `value`, if it is a message. Many programs queue their lines and write them
+   * in a later turn, when the sender is no longer on the stack.
+   */
+  noteSerialized(value: unknown, text: string | undefined): void {
+    if (typeof value !== "object" || value === null || text === undefined) return;
+    if (!("dest" in value && "body" in value)) return;
+    if (this.#senders.size >= MAX_SERIALIZED_MESSAGES) this.#senders.clear();
+    // An incoming message is serialized only to be logged.
+    if (value.dest === this.#system.node && "src" in value && value.src !== value.dest) return;
+    const type: unknown = Object(value.body).type;
+    this.#senders.set(text, this.#locator.locateSender(typeof type === "string" ? type : null));
+  }
+
+  #takeSender(line: string): SourceLocation | undefined {
+    const sender = this.#senders.get(line);
+    if (this.#senders.delete(line) || line === "") return sender;
+    return this.#locator.locateSender(null);
+  }
+
+  #createOutput(descriptor: 1 | 2): Writable {
+    const stream = new Writable({
+      decodeStrings: false,
+      // Every write completes immediately, so there is never a reason to wait for `drain`.
+      highWaterMark: Number.MAX_SAFE_INTEGER,
+      write: (chunk: string | Buffer, encoding, done) => {
+        const isText = typeof chunk !== "string" || encoding === "utf8";
+        this.write(descriptor, isText ? chunk : Buffer.from(chunk, encoding));
+        done();
+      },
+    });
+    return Object.assign(stream, { fd: descriptor });
+  }
+}
+
+function returnThis(this: unknown): unknown {
+  return this;
+}

@@ -1,0 +1,196 @@
+/** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
+import { Worker } from "node:worker_threads";
+import { WorkloadError } from "@gossip-glomers/engine";
+import type { GuestProgram } from "./guest-program.ts";
+import { interruptWorker } from "./interrupt-worker.ts";
+import { describeStop, type GuestLimits, getRunSeconds, type StopCause } from "./limits.ts";
+import { SAMPLE_INTERVAL_MS, Watchdog } from "./watchdog.ts";
+import {
+  type Job,
+  type JobResult,
+  LAST_WORDS_FUNCTION,
+  type Report,
+  type Request,
+  SLOT,
+  type WorkerData,
+} from "./worker-protocol.ts";
+
+/** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */
+const WORKER_URL = new URL(
+  import.meta.url.endsWith(".ts") ? "../../dist/guest-worker.js" : "./guest-worker.js",
+  import.meta.url,
+);
+
+/** How long a stuck worker gets to send its stack and its last events. */
+const LAST_WORDS_TIMEOUT_MS = 3_000;
+
+/** A worker is kept this long for the next job, whose code it has already compiled and optimized. */
+const IDLE_TIMEOUT_MS = 10_000;
+
+/** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
+const YOUNG_GENERATION_MEGABYTES = 96;
+
+export type ReportListener = (report: Report) => void;
+
+export interface PoolOptions {
+  readonly program: GuestProgram;
+  readonly limits: GuestLimits;
+  /** The command's working directory. */
+  readonly directory: string;
+}
+
+let workerCount = 0;
+
+class GuestWorker {
+  readonly #name = `glomers guest ${++workerCount}.`;
+  readonly #status = new Int32Array(
+    new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
+  );
+  readonly #limits: GuestLimits;
+  readonly #thread: Worker;
+  #hasEnded = false;
+
+  constructor({ program, limits, directory }: PoolOptions) {
+    this.#limits = limits;
+    const workerData: WorkerData = { program, directory, status: this.#status };
+    this.#thread = new Worker(WORKER_URL, {
+      name: this.#name,
+      workerData,
+      // The flags of this process, such as --input-type or --import, are not meant for the worker.
+      execArgv: [],
+      resourceLimits: {
+        maxOldGenerationSizeMb: limits.memoryMegabytes,
+        maxYoungGenerationSizeMb: YOUNG_GENERATION_MEGABYTES,
+      },
+    });
+    // Between jobs, nobody else listens for an error. During one, the watchdog's timer keeps the process alive.
+    this.#thread.on("error", () => this.end());
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    void this.#thread.terminate();
+  }
+
+  /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */
+  async perform(job: Job, listener: ReportListener, signal: AbortSignal | undefined): Promise<JobResult> {
+    const abort = (): void => this.#send({ kind: "abort", reason: describeReason(signal?.reason) });
+    this.#send(job);
+    if (signal?.aborted === true) abort();
+    signal?.addEventListener("abort", abort);
+    this.#thread.on("message", listener);
+    try {
+      const ending = await this.#supervise(job, signal);
+      if ("run" in ending) return ending;
+      const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
+      const frames = this.#hasEnded ? [] : await this.#collectLastWords();
+      this.end();
+      const crash = { reason: describeStop(ending, node, frames), isNodesFault: true };
+      return { run: { options: job.options, seed: job.seed, crash, files: [] } };
+    } finally {
+      signal?.removeEventListener("abort", abort);
+      this.#thread.off("message", listener);
+      this.#thread.unref();
+    }
+  }
+
+  #send(request: Request): void {
+    this.#thread.postMessage(request);
+  }
+
+  /** Waits until the job is done or has to be stopped. Rejects if the worker fails for another reason. */
+  #supervise(job: Job, signal: AbortSignal | undefined): Promise<JobResult | StopCause> {
+    const watchdog = new Watchdog(this.#limits, getRunSeconds(this.#limits, job.options));
+    return new Promise((resolve, reject) => {
+      const stopListening = (): void => {
+        clearInterval(timer);
+        this.#thread.off("message", onReport).off("error", onError);
+      };
+      const finish = (ending: JobResult | StopCause): void => {
+        stopListening();
+        resolve(ending);
+      };
+      const onReport = (report: Report): void => {
+        if (report.kind === "result") finish(report.result);
+        if (report.kind !== "failed") return;
+        this.end();
+        onError(report.isWorkloadError ? new WorkloadError(report.message) : new Error(report.message));
+      };
+      const onError = (error: Error): void => {
+        stopListening();
+        const isOutOfMemory = "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
+        if (isOutOfMemory) resolve({ kind: "memory", megabytes: this.#limits.memoryMegabytes });
+        else reject(error);
+      };
+      const timer = setInterval(() => {
+        const cause = watchdog.check({
+          step: Atomics.load(this.#status, SLOT.step),
+          run: Atomics.load(this.#status, SLOT.run),
+          externalMegabytes: Atomics.load(this.#status, SLOT.externalMegabytes),
+          residentMegabytes: process.memoryUsage.rss() / 2 ** 20,
+          isAborted: signal?.aborted === true,
+        });
+        if (cause !== null) finish(cause);
+      }, SAMPLE_INTERVAL_MS);
+      this.#thread.on("message", onReport).on("error", onError);
+    });
+  }
+
+  /** Has the worker send its remaining events, and returns the guest's stack. Both may fail. */
+  async #collectLastWords(): Promise<readonly string[]> {
+    let timer: NodeJS.Timeout | undefined;
+    const frames = new Promise<readonly string[]>((resolve) => {
+      timer = setTimeout(resolve, LAST_WORDS_TIMEOUT_MS, []);
+      this.#thread.once("exit", () => resolve([]));
+      this.#thread.on("message", (report: Report) => {
+        if (report.kind === "last-words") resolve(report.frames);
+      });
+    });
+    const disconnect = await interruptWorker(this.#name, `${LAST_WORDS_FUNCTION}()`);
+    try {
+      return await frames;
+    } finally {
+      clearTimeout(timer);
+      disconnect();
+    }
+  }
+}
+
+function describeReason(reason: unknown): string {
+  return reason instanceof Error ? reason.message : String(reason);
+}
+
+/** The workers of one program. Each job in progress has its own, so the callers decide how many there are. */
+export class GuestPool {
+  readonly #options: PoolOptions;
+  readonly #idle = new Map<GuestWorker, NodeJS.Timeout>();
+
+  constructor(options: PoolOptions) {
+    this.#options = options;
+  }
+
+  async perform(job: Job, listener: ReportListener, signal?: AbortSignal): Promise<JobResult> {
+    const worker = this.#takeIdleWorker() ?? new GuestWorker(this.#options);
+    const result = await worker.perform(job, listener, signal);
+    if (worker.hasEnded) return result;
+    const retire = (): void => {
+      this.#idle.delete(worker);
+      worker.end();
+    };
+    this.#idle.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
+    return result;
+  }
+
+  #takeIdleWorker(): GuestWorker | null {
+    for (const [worker, timer] of this.#idle) {
+      clearTimeout(timer);
+      this.#idle.delete(worker);
+      if (!worker.hasEnded) return worker;
+    }
+    return null;
+  }
+}

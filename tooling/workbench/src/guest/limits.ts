@@ -1,0 +1,81 @@
+/** The limits on real time and memory under which guests run, and the messages for exceeding them. */
+import { OptionError, type TestOptions } from "@gossip-glomers/engine";
+
+export interface GuestLimits {
+  /** How long one node may run without waiting, in real seconds. */
+  readonly stepSeconds: number;
+  /** For all nodes of a run together: the JavaScript heap, and again buffers and WebAssembly memories. */
+  readonly memoryMegabytes: number;
+}
+
+const DEFAULT_STEP_SECONDS = 10;
+const DEFAULT_MEMORY_MEGABYTES = 2_048;
+
+/** Below this, a worker thread cannot even load the simulator. */
+const MIN_MEMORY_MEGABYTES = 64;
+
+/** A whole run may take this many times the limit of a step, plus ten times its `--time-limit`. */
+const STEPS_PER_RUN = 30;
+const MAX_SLOWDOWN = 10;
+
+/** @throws {OptionError} if a variable is set to something other than a sufficient number */
+export function readGuestLimits(env: NodeJS.ProcessEnv): GuestLimits {
+  return {
+    stepSeconds: readVariable(env, "GLOMERS_STEP_SECONDS", 0.1) ?? DEFAULT_STEP_SECONDS,
+    memoryMegabytes: readVariable(env, "GLOMERS_MEMORY_MB", MIN_MEMORY_MEGABYTES) ?? DEFAULT_MEMORY_MEGABYTES,
+  };
+}
+
+function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number | null {
+  const text = env[name];
+  if (text === undefined || text === "") return null;
+  const value = Number(text);
+  if (Number.isFinite(value) && value >= min) return value;
+  throw new OptionError(`${name} must be a number of at least ${min}, but is ${JSON.stringify(text)}`);
+}
+
+/** The real time that a whole run may take. It ends a run whose steps are each just short enough. */
+export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
+  return STEPS_PER_RUN * stepSeconds + MAX_SLOWDOWN * timeLimitSeconds;
+}
+
+/** Why a worker thread was ended in the middle of a run. */
+export type StopCause =
+  | { readonly kind: "step" | "run"; readonly seconds: number }
+  | { readonly kind: "memory"; readonly megabytes: number }
+  | { readonly kind: "interrupted" };
+
+/**
+ * @param node - the node that ran last
+ * @param frames - its stack, innermost first; empty if that is unknown
+ */
+export function describeStop(cause: StopCause, node: string, frames: readonly string[]): string {
+  const [problem, advice] = explainCause(cause, node);
+  const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
+  return [problem, ...stack, advice].join("\n");
+}
+
+function explainCause(cause: StopCause, node: string): readonly [problem: string, advice: string] {
+  const loopAdvice = "Look for an endless loop, or for one that polls instead of waiting.";
+  switch (cause.kind) {
+    case "step":
+      return [
+        `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
+        `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
+          "If it only needs longer, set GLOMERS_STEP_SECONDS.",
+      ];
+    case "run":
+      return [
+        `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
+        "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
+      ];
+    case "memory":
+      return [
+        `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
+        "Look for a collection that grows without bound, or for endless recursion. " +
+          "If they only need more, set GLOMERS_MEMORY_MB.",
+      ];
+    case "interrupted":
+      return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];
+  }
+}

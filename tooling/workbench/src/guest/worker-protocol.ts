@@ -1,0 +1,101 @@
+/** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
+import type { Recording } from "@gossip-glomers/engine";
+import {
+  parseTrace,
+  printExactJson,
+  type SavedFile,
+  type TraceEvent,
+  traceHeaderLine,
+  traceLine,
+} from "@gossip-glomers/history";
+import type { Progress } from "@gossip-glomers/simulator";
+import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/explore.ts";
+import type { TestCase } from "../run/run-case.ts";
+import type { PassedRun } from "../sweep/results.ts";
+import type { GuestProgram } from "./guest-program.ts";
+
+export interface WorkerData {
+  readonly program: GuestProgram;
+  /** The directory that the path of a workload file is relative to. */
+  readonly directory: string;
+  /** Shared memory, indexed by `SLOT`. The main thread can read it while the worker is stuck. */
+  readonly status: Int32Array;
+}
+
+export const SLOT = {
+  /** Counts the steps of all nodes. */
+  step: 0,
+  /** The index of the node whose step began last. */
+  node: 1,
+  /** The number of the run that is being simulated, or 0 between runs and while one is judged. */
+  run: 2,
+  /** The size of the worker's buffers and WebAssembly memories, as of its last measurement. */
+  externalMegabytes: 3,
+} as const;
+
+/** The name of a global function in the worker, which the main thread calls before it ends the worker. */
+export const LAST_WORDS_FUNCTION = "glomersSendLastWords";
+
+export type Job = RunJob | ExploreJob;
+
+export interface RunJob extends TestCase {
+  /** `screen` also judges the run, and sends its events only if it does not pass. */
+  readonly kind: "run" | "screen";
+  readonly endsEarly: boolean;
+  readonly reportsProgress: boolean;
+}
+
+export interface ExploreJob extends TestCase {
+  readonly kind: "explore";
+  readonly limits: ExploreLimits;
+}
+
+export type Request = Job | { readonly kind: "abort"; readonly reason: string };
+
+/** The end of a run whose events the worker has sent. */
+export interface RunEnd extends TestCase, Omit<Recording, "events"> {
+  readonly files: readonly SavedFile[];
+}
+
+export interface JobResult {
+  /** Null if a screened run has passed, or an exploration has found no failure. */
+  readonly run: RunEnd | null;
+  readonly passed?: PassedRun;
+  readonly exploration?: Omit<ExploreResult, "failure">;
+}
+
+export type Report =
+  | { readonly kind: "events"; readonly text: string }
+  | { readonly kind: "progress"; readonly progress: Progress }
+  | { readonly kind: "explored"; readonly progress: ExploreProgress }
+  | { readonly kind: "last-words"; readonly frames: readonly string[] }
+  | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }
+  | { readonly kind: "result"; readonly result: JobResult };
+
+/** `parseTrace` needs a header, whose content does not matter here. */
+const HEADER_LINE = traceHeaderLine({
+  kind: "run",
+  version: 1,
+  workload: "",
+  nodes: [],
+  clock: "virtual",
+  seed: 0,
+  options: {},
+});
+
+/**
+ * Events travel as the text of a trace, because a structured clone would lose the classes of keywords and exact
+ * numbers. Unlike a stored trace, this keeps the order of a body's keys, which is also faster.
+ */
+export function encodeEvents(events: readonly TraceEvent[]): string {
+  const lines = events.map((event) => {
+    if (event.kind !== "send") return traceLine(event);
+    const { source, ...fields } = event;
+    return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
+  });
+  return lines.join("\n");
+}
+
+export function decodeEvents(text: string): readonly TraceEvent[] {
+  return parseTrace(`${HEADER_LINE}\n${text}`).events;
+}

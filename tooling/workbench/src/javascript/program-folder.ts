@@ -1,0 +1,28 @@
+/** Finds the package that a JavaScript file belongs to. */
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+/** Returns the nearest folder above `file` that has a file of this name. */
+export function findFolderWith(name: string, file: string): string | null {
+  for (let folder = dirname(file); ; folder = dirname(folder)) {
+    if (existsSync(join(folder, name))) return folder;
+    if (folder === dirname(folder)) return null;
+  }
+}
+
+/** Returns the folder that a program's source locations are relative to: its package, or else its own folder. */
+export function findProgramFolder(entry: string): string {
+  return findFolderWith("package.json", entry) ?? dirname(entry);
+}
+
+/** Whether Node would take the file for an ES module, whatever its content. */
+export function isDeclaredEsModule(path: string): boolean {
+  if (/\.[cm][jt]s$/.test(path)) return /\.m[jt]s$/.test(path);
+  const folder = findFolderWith("package.json", path);
+  if (folder === null) return false;
+  try {
+    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).type === "module";
+  } catch {
+    return false;
+  }
+}
