@@ -1,5 +1,5 @@
 /**
- * Runs the commands in the docs. Each page gets a folder with its TypeScript examples, in which its `sh`
+ * Runs the commands in the docs. Each page gets a folder with its examples, in which its `sh`
  * blocks run in order, as if a reader typed them. Long commands are shortened (`short-glomers.js`). Commands
  * that need a registry are only checked for their names, and those that need an account belong in `bash`
  * blocks.
@@ -18,7 +18,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
-import { extractExamples } from "../src/examples.ts";
+import { extractExamples, extractPrograms } from "../src/examples.ts";
 import { documents, root } from "./documents.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-pages-"));
@@ -68,7 +68,7 @@ const pages = documents.flatMap(({ path, text }) => {
   // A JSON block after a sentence such as "Add a `tsconfig.json`:" is that file's content.
   const jsonBlocks = [...text.matchAll(/`([\w.]+\.json)`:\n\n```json\n(.*?)```/gs)];
   const configs = Object.fromEntries(jsonBlocks.map(([, name = "", json = ""]) => [name, json]));
-  const files = { ...extractExamples(text), ...configs };
+  const files = { ...extractExamples(text), ...extractPrograms(text), ...configs };
   return blocks.length === 0 ? [] : [{ path, lines: blocks.join("").split("\n"), files }];
 });
 

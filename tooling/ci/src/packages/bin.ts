@@ -22,7 +22,7 @@ import { availableParallelism, tmpdir } from "node:os";
 import { dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { extractExamples } from "../examples.ts";
+import { extractExamples, extractPrograms } from "../examples.ts";
 import {
   consumerEnv,
   findUnwantedFiles,
@@ -84,6 +84,7 @@ const worker = async (): Promise<void> => {
       await install(manager, sources, project);
       await checkPackages(Object.keys(sources), project);
       if ("glomers" in sources) await checkGlomers(project);
+      if ("glomers" in sources) await checkOwnWorkload(project);
       print(`✓ ${title}`);
     } catch (error) {
       failed += 1;
@@ -185,6 +186,28 @@ async function checkGlomers(project: string): Promise<void> {
   await expectOutput("test -w echo --module compiled/server.js --seed 1", "Everything looks good!");
   // Vitest does not support the oldest Node that we test on, so it runs on the toolchain's.
   await run(process.execPath, [join(vitest, "vitest.mjs"), "run"], project);
+}
+
+/** Runs the workload of docs/your-protocol.md in a folder without node_modules, and type-checks the examples. */
+async function checkOwnWorkload(project: string): Promise<void> {
+  const glomers = binPath(project, "glomers");
+  const page = readFileSync(join(root, "docs/your-protocol.md"), "utf8");
+  const files = { ...extractExamples(page), ...extractPrograms(page) };
+  const bareFolder = mkdtempSync(join(folder, "bare-"));
+  writeFiles(bareFolder, files);
+  chmodSync(join(bareFolder, "node.py"), 0o755);
+  await run(
+    glomers,
+    "test -w ./lock.ts --bin node.py --node-count 1 --time-limit 1 --rate 50".split(" "),
+    bareFolder,
+  );
+
+  const sources = {
+    "lock.ts": files["lock.ts"] ?? "",
+    "queue.ts": await run(glomers, ["workloads", "queue"], project),
+  };
+  writeFiles(project, sources);
+  await compile(Object.keys(sources), { module: "nodenext", noEmit: true }, project);
 }
 
 async function compile(files: readonly string[], options: object, project: string): Promise<void> {
