@@ -17,6 +17,8 @@ class LongestFirst extends BaseSequencer {
 
 export default defineConfig({
   ...preset,
+  // The workloads in `test/workloads` import the API as a user does.
+  resolve: { alias: { "glomers/workload": "@gossip-glomers/engine/workload" } },
   test: {
     ...preset.test,
     // Most tests wait for nodes that run in real time.

@@ -9,7 +9,11 @@ import { createRecordedOutput } from "../src/cli/recorded-output.fixture.ts";
 async function readHelp(command: string): Promise<readonly string[]> {
   const output = { ...createRecordedOutput(), columns: 10_000 };
   const words = command.split(" ").filter((word) => word !== "");
-  await runProgram([...words, "--help"], { version: "", output, readFile: () => "" }, () => 0);
+  await runProgram(
+    [...words, "--help"],
+    { version: "", output, directory: "/", readFile: () => "" },
+    () => 0,
+  );
   return output.printed.join("\n").split("\n");
 }
 

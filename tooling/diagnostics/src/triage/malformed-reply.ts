@@ -76,6 +76,9 @@ function adviseOnViolation({ violation, shape }: CheckedReply): readonly Phrase[
   if (violation.problem === "wrong-entry" && entry !== undefined) {
     return [phrase("advice-entry-shape", { text: entry })];
   }
+  if (typeof violation.value === "bigint" && /^(integer|number)/.test(sketch)) {
+    return [phrase("advice-integer-too-large")];
+  }
   const advice = [phrase("advice-field-shape", { text: sketch })];
   if (sketch.startsWith("[") && isExactRecord(violation.value)) {
     advice.push(phrase("advice-convert-set-to-array"));

@@ -33,6 +33,8 @@ export const TRIAGE_WORDING = {
   "advice-reply-type": 'Unless it is an error, a reply has the type of the request followed by "_ok".',
   "advice-field-shape": ({ text }: { text: string }): string =>
     `It must be ${text === "integer" ? "an integer" : text}.`,
+  "advice-integer-too-large":
+    "In this workload, an integer must be below 2^53. Send a larger one as a string.",
   "advice-entry-shape": (p: { text: string }): string => `Each entry must be ${p.text}.`,
   "advice-convert-set-to-array": "Convert a set or a map to a list before it becomes JSON.",
   "advice-maelstrom-cannot-use-reply": "Maelstrom cannot use this reply.",

@@ -34,6 +34,8 @@ export interface CommandLine {
   readonly argv: readonly string[];
   /** The arguments after `--`. */
   readonly programArgs: readonly string[];
+  /** The working directory. */
+  readonly directory: string;
   readonly readFile: ReadFile;
 }
 

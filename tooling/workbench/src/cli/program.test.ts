@@ -49,10 +49,14 @@ async function run(line: string | readonly string[], columns?: number) {
     if (text === undefined) throw new InvalidValue("Must be a file that can be read");
     return text;
   };
-  const code = await runProgram(argv, { version: "1.2.3", output, readFile }, ({ options }, name) => {
-    Reflect.set(found, name.replace("maelstrom install", "install"), options);
-    return codes[name] ?? exitCode.valid;
-  });
+  const code = await runProgram(
+    argv,
+    { version: "1.2.3", output, directory: "/", readFile },
+    ({ options }, name) => {
+      Reflect.set(found, name.replace("maelstrom install", "install"), options);
+      return codes[name] ?? exitCode.valid;
+    },
+  );
   const out = output.printed.join("\n");
   const err = output.errors.join("\n");
   return { ...found, code, out, err };

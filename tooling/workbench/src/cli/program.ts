@@ -39,14 +39,14 @@ type Dispatch = (
  */
 export async function runProgram(
   args: readonly string[],
-  { output, version, readFile }: Pick<Context, "version" | "output" | "readFile">,
+  { output, version, directory, readFile }: Pick<Context, "version" | "output" | "directory" | "readFile">,
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,
 ): Promise<ExitCode> {
   const [argv, programArgs] = splitAtTerminator(args);
   let code: ExitCode = exitCode.valid;
   const program = createRootCommand(output, version);
   await addCommands(program, commands, { argv, programArgs }, async (command, name, parsed) => {
-    const invocation = await command.read({ ...parsed, argv, programArgs, readFile });
+    const invocation = await command.read({ ...parsed, argv, programArgs, directory, readFile });
     code = await invoke(invocation, name);
   });
   try {

@@ -71,13 +71,13 @@ export const explore = defineCommand({
 
 Exit codes:
   0 no order failed   1 an order failed   2 the run was too short to judge   254 bad arguments   255 a run crashed`,
-  async read({ reader, programArgs, values: { module, ...values } }) {
+  async read({ reader, programArgs, directory, values: { module, ...values } }) {
     if (module === null)
       throw new OptionError(
         "Expected a --module: explore can only control the order of events in virtual time",
       );
     const { nodeCount, lines } = values;
-    const workload = await resolveWorkload(values.workload, process.cwd());
+    const workload = await resolveWorkload(values.workload, directory);
     const script = lines.length > 0 ? lines : defaultScript(workload, nodeCount);
     const testArguments = ["-w", values.workload, "--module", module, "--node-count", String(nodeCount)];
     testArguments.push("--recovery", "5");

@@ -55,11 +55,11 @@ export const test = defineCommand({
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`,
-  async read({ reader, operands, programArgs, readFile }): Promise<TestCommandOptions> {
+  async read({ reader, operands, programArgs, directory, readFile }): Promise<TestCommandOptions> {
     // The other options are validated against the workload, so its file is loaded first.
     const reference = clusterOptions.workload.read(reader, {});
     const loadedWorkload = isWorkloadFile(reference)
-      ? await resolveWorkload(reference, process.cwd())
+      ? await resolveWorkload(reference, directory)
       : undefined;
     const options = {
       ...readTestOptions(reader, [...operands, ...programArgs], readFile, loadedWorkload),

@@ -9,11 +9,10 @@ export default defineWorkload({
   },
   generate({ last }) {
     // After a timeout, the client may hold the lock. Unless it releases it, nobody gets it again.
-    const mayHoldLock =
-      last?.type === "acquire"
-        ? last.outcome !== "fail"
-        : last?.outcome !== "ok" && last?.error === undefined;
-    return { type: last !== undefined && mayHoldLock ? "release" : "acquire" };
+    const mayHoldLock = last?.type === "acquire" ? last.outcome !== "fail" : last?.outcome === "info";
+    // A release that failed for an undeclared reason had no effect, so it is repeated.
+    const mustRetry = last?.type === "release" && last.outcome === "fail" && last.error === undefined;
+    return { type: mayHoldLock || mustRetry ? "release" : "acquire" };
   },
   model: {
     initial: { isLocked: false },

@@ -1,0 +1,200 @@
+/** A workload file on its way through the commands, in folders that have no node_modules. */
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { exampleNames } from "@gossip-glomers/engine";
+import { describe, expect, test } from "vitest";
+import type { ExampleName } from "../src/simulate/api.ts";
+import { simulate } from "../src/simulate/simulate.ts";
+import { createServer } from "./fixtures/lock-server.mjs";
+import { fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import lock from "./workloads/lock.ts";
+
+const createDirectory = useTempDirectories();
+const SERVER = ["-w", "./lock.ts", "--module", fixture("lock-server.mjs")];
+const BUG = ["--", "--bug", "read-then-write"];
+const CONTENDED = [
+  "--node-count",
+  "2",
+  "--latency",
+  "50",
+  "--rate",
+  "50",
+  "--time-limit",
+  "3",
+  "--seed",
+  "1",
+];
+
+function createProject(): string {
+  const { path } = createDirectory();
+  copyFileSync(new URL("workloads/lock.ts", import.meta.url), join(path, "lock.ts"));
+  return path;
+}
+
+/** Returns the project of a failed run, and the first line of its report. */
+async function createFailedRun(): Promise<{ readonly path: string; readonly headline: string }> {
+  const path = createProject();
+  const { code, out } = await glomers(path, "test", ...SERVER, ...CONTENDED, ...BUG);
+  expect(code).toBe(1);
+  return { path, headline: out.split("\n")[0] ?? "" };
+}
+
+function findAgain(out: string): readonly string[] {
+  return [...(/^Again +\S*glomers (.*)$/m.exec(out)?.[1] ?? "").matchAll(/'([^']*)'|(\S+)/g)].map(
+    ([, quoted, word]) => quoted ?? word ?? "",
+  );
+}
+
+test("the built command passes a correct node under faults", async () => {
+  const faults = ["--nemesis", "partition", "--faults", "pause", "--nemesis-interval", "1"];
+  const { code, out } = await glomersInChild({}, createProject(), "test", ...SERVER, ...CONTENDED, ...faults);
+  expect(out).toMatch(/^VALID +lock on 2 nodes/);
+  expect(code).toBe(0);
+});
+
+test.each([
+  ["lock.mjs", (source: string) => source],
+  [
+    "lock.cjs",
+    (source: string) =>
+      source
+        .replace(/import (.*) from (.*);/, "const $1 = require($2);")
+        .replace("export default", "module.exports ="),
+  ],
+])("%s is loaded as JavaScript", async (file, convert) => {
+  const path = createProject();
+  const source = readFileSync(join(path, "lock.ts"), "utf8").replace(" as number | null", "");
+  writeFileSync(join(path, file), convert(source));
+  expect((await glomers(path, "test", ...SERVER, ...CONTENDED, "-w", file)).code).toBe(0);
+});
+
+test("sweep finds the bug, and shrinks it to a script that fails until the bug is fixed", async () => {
+  const path = createProject();
+  const { code, out } = await glomers(
+    path,
+    "sweep",
+    ...SERVER,
+    "--max-failures",
+    "1",
+    "--budget",
+    "2",
+    ...BUG,
+  );
+  expect(code).toBe(1);
+  const again = findAgain(out.slice(out.indexOf("Shrunk")));
+  expect(again.join(" ")).toMatch(/-w \.\/lock\.ts .* acquire \{:lock/);
+  expect((await glomers(path, ...again)).code).toBe(1);
+  expect((await glomers(path, ...again.slice(0, again.indexOf("--")))).code).toBe(0);
+});
+
+test("explore finds the bug with its default operations, and none in the correct node", async () => {
+  const path = createProject();
+  expect((await glomers(path, "explore", ...SERVER, "--losses", "0", ...BUG)).code).toBe(1);
+  expect((await glomers(path, "explore", ...SERVER, "--losses", "0")).code).toBe(0);
+});
+
+test("simulate takes the workload itself", async () => {
+  const options = { workload: lock, nodes: 2, latency: 50, rate: 50, timeLimit: 2, seeds: 3 };
+  await simulate(createServer({ bug: "none" }), options);
+  await expect(simulate(createServer({ bug: "read-then-write" }), options)).rejects.toThrow("Seed 1.");
+});
+
+describe("a stored run", () => {
+  test("shows its stored verdict and explanation, and its workload's file is not run", async () => {
+    const { path, headline } = await createFailedRun();
+    writeFileSync(
+      join(path, "lock.ts"),
+      `require("node:fs").writeFileSync(${JSON.stringify(join(path, "ran"))}, "");`,
+    );
+
+    const checked = await glomers(path, "check", "store/latest");
+    expect(checked.out).toContain(headline);
+    expect(checked.out).toContain("are the stored ones");
+    expect(checked.code).toBe(1);
+
+    rmSync(join(path, "store/latest/page.html"));
+    expect((await glomers(path, "open")).code).toBe(0);
+    expect(readFileSync(join(path, "store/latest/page.html"), "utf8")).toContain("are the stored ones");
+
+    for (const command of ["shrink", "debug"]) {
+      const { code, err } = await glomers(path, command, "store/latest");
+      expect(err).toMatch(/needs the workload file \.\/lock\.ts\..* pass it with -w/);
+      expect(code).toBe(254);
+    }
+    expect(existsSync(join(path, "ran"))).toBe(false);
+  });
+
+  test("keeps its verdict if its explanation is damaged", async () => {
+    const { path } = await createFailedRun();
+    writeFileSync(join(path, "store/latest/findings.json"), '[{"kind": "x", "story": 3}]');
+    const { code, out } = await glomers(path, "check", "store/latest");
+    expect(out).toContain("findings.json, is missing");
+    expect(code).toBe(1);
+  });
+
+  test("is checked and shrunk with the file that -w names, wherever that is now", async () => {
+    const { path, headline } = await createFailedRun();
+    copyFileSync(join(path, "lock.ts"), join(path, "moved.ts"));
+    rmSync(join(path, "lock.ts"));
+    const checked = await glomers(path, "check", "-w", "moved.ts", "store/latest");
+    expect(checked.out).toContain(headline);
+    expect(checked.out).not.toContain("the stored ones");
+    expect((await glomers(path, "check", "-w", "moved.ts", "store/latest/history.edn")).code).toBe(1);
+
+    const shrunk = await glomers(path, "shrink", "-w", "moved.ts", "--budget", "1", "store/latest");
+    expect(findAgain(shrunk.out).slice(0, 3)).toEqual(["test", "-w", "moved.ts"]);
+  });
+
+  test("is not judged by an example of the same name", async () => {
+    const path = createProject();
+    writeFileSync(
+      join(path, "lock.ts"),
+      readFileSync(join(path, "lock.ts"), "utf8").replace('"lock"', '"mutex"'),
+    );
+    await glomers(path, "test", ...SERVER, ...CONTENDED);
+    const { code, out } = await glomers(path, "check", "store/latest");
+    expect(out).toContain("are the stored ones");
+    expect(code).toBe(0);
+  });
+});
+
+test.each([
+  [":f :steal", "line 1, column 29", "clients of lock do not steal, only acquire, release"],
+  [":f :acquire, :value 7", "line 1, column 42", "{:lock string, :owner integer}"],
+])("a history with %s is rejected at its line", async (fields, position, problem) => {
+  const path = createProject();
+  writeFileSync(join(path, "history.edn"), `{:process 0, :type :invoke, ${fields}}\n`);
+  const { code, err } = await glomers(path, "check", "-w", "lock.ts", "history.edn");
+  expect(err).toContain(position);
+  expect(err).toContain(problem);
+  expect(code).toBe(254);
+});
+
+describe("the examples", () => {
+  test("are named in the error for an unknown workload, and in the type of simulate", async () => {
+    const typed: Record<ExampleName, true> = {
+      bank: true,
+      kv: true,
+      "multi-register": true,
+      mutex: true,
+      queue: true,
+      register: true,
+    };
+    expect(exampleNames).toEqual(Object.keys(typed));
+    const { code, err } = await glomers(createProject(), "test", "-w", "raft", "--bin", "node");
+    expect(err).toContain(`${exampleNames.join(", ")}; or a workload file`);
+    expect(code).toBe(254);
+  });
+
+  test.each(exampleNames)("print a source for %s that gives the same history as the name", async (name) => {
+    const { path } = createDirectory();
+    writeFileSync(join(path, "copy.ts"), (await glomers(path, "workloads", name)).out);
+    const histories: string[] = [];
+    for (const workload of [name, "copy.ts"]) {
+      await glomers(path, "test", ...SERVER, "-w", workload, "--time-limit", "2", "--seed", "1");
+      histories.push(readFileSync(join(path, "store/latest/history.edn"), "utf8"));
+      rmSync(join(path, "store"), { recursive: true });
+    }
+    expect(histories[1]).toBe(histories[0]);
+  });
+});
