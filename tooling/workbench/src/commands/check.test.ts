@@ -331,7 +331,7 @@ describe("a history file", () => {
 
   test.each([
     [
-      /locks\.edn: no workload has the function acquire/,
+      /locks\.edn: none of Maelstrom's workloads has the function acquire.* mutex/,
       "locks.edn",
       "{:type :invoke, :process 0, :f :acquire}",
       null,
