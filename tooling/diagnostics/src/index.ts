@@ -14,6 +14,7 @@ export {
 export { renderPropagation } from "./performance/render-propagation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
+export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export {
   headlineIncludesCount,
   plainStory,

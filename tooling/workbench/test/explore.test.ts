@@ -41,7 +41,7 @@ describe("explore", () => {
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     expect(out).toMatch(/^Found a failing order after \d+ states in \d+ runs/);
     const [, command = ""] = /^Again +glomers (.*)$/m.exec(out) ?? [];
-    expect((await glomers(createScratch(), ...splitShellWords(command))).code).toBe(exitCode.invalid);
+    expect((await glomers(path, ...splitShellWords(command))).code).toBe(exitCode.invalid);
   });
 
   it("exhausts the bounds for a correct server", async () => {

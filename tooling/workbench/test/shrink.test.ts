@@ -68,14 +68,15 @@ describe("shrinking", () => {
     const [, file = ""] = /until the bug is fixed: node (.*)$/m.exec(out) ?? [];
     const [, store = "", command = ""] = /^Store +(.*)\nAgain +glomers (.*)$/m.exec(out) ?? [];
 
-    const other = createScratch();
     const words = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? "");
-    expect((await glomers(other, ...words)).code).toBe(exitCode.invalid);
-    const trace = (folder: string) => readStoredText(join(folder, "trace.jsonl"));
-    expect(trace(join(other, "store/latest"))).toBe(trace(join(path, store)));
+    expect((await glomers(path, ...words, "--store", "other")).code).toBe(exitCode.invalid);
+    const trace = (folder: string) => readStoredText(join(path, folder, "trace.jsonl"));
+    expect(trace("other/latest")).toBe(trace(store));
 
+    // The summary is read on other machines, so its command has the whole script.
     const summary = await glomers(path, "failures");
-    expect([summary.code, summary.out]).toEqual([exitCode.invalid, expect.stringContaining(command)]);
+    const script = /glomers test -w broadcast .* --at '[^']* broadcast \d+'/;
+    expect([summary.code, summary.out]).toEqual([exitCode.invalid, expect.stringMatching(script)]);
 
     const run = promisify(execFile)(process.execPath, [file], { cwd: path, env: environment });
     await expect(run).rejects.toMatchObject({ stdout: expect.stringMatching(/INVALID .*never/) });

@@ -53,6 +53,20 @@ export function withoutOptions(argv: readonly string[], options: readonly Option
   });
 }
 
+/** Separates the options of `glomers test` from its operands, which it passes to the program. */
+export function splitOperands(argv: readonly string[]): { options: string[]; operands: string[] } {
+  const flagsWithValue = testOptions.filter(takesValue).flatMap(listFlags);
+  const options: string[] = [];
+  const operands: string[] = [];
+  let isValueNext = false;
+  for (const argument of argv) {
+    if (isValueNext || /^-./.test(argument)) options.push(argument);
+    else operands.push(argument);
+    isValueNext = !isValueNext && flagsWithValue.includes(argument);
+  }
+  return { options, operands };
+}
+
 /**
  * Parses the arguments after `glomers test`.
  * @param nodeArgs - the arguments after `--`

@@ -1,7 +1,7 @@
 /** Builds `TestOptions` from a command line: parses each option, then resolves those that interact. */
 import { unknownModels } from "@gossip-glomers/checkers";
 import type { FaultKind, Script } from "@gossip-glomers/simulator";
-import { findUnknownNodes, parseScript } from "../script/notation.ts";
+import { findFaultsWithoutLinks, findUnknownNodes, parseScript } from "../script/notation.ts";
 import {
   isMaelstromWorkload,
   isTransactional,
@@ -166,6 +166,12 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   }
   for (const node of script === null ? [] : findUnknownNodes(script, nodes)) {
     notes.push(`there is no node ${node}, so the script's faults on its links have no effect`);
+  }
+  for (const line of script === null ? [] : findFaultsWithoutLinks(script, nodes)) {
+    notes.push(
+      `"${line}" has no effect: it applies to the links between the named nodes and the others, ` +
+        "and there are no others; name the nodes of one side only",
+    );
   }
   return notes;
 }

@@ -38,6 +38,13 @@ test.each([
   expect(() => parseTestArguments(argv)).toThrow(`Failed to validate "${option}": ${message}`);
 });
 
+test("a scripted partition with all nodes on one side gets a note", () => {
+  const readNotes = (line: string) =>
+    parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2", "--at", line]).notes;
+  expect(readNotes("0-2s cut n0 n1")).toEqual([expect.stringContaining('"0-2s cut n0 n1" has no effect')]);
+  expect(["0-2s cut n0", "0-2s cut n0->n1", "0-2s kill n0 n1"].flatMap(readNotes)).toEqual([]);
+});
+
 test("a scripted link to a node that does not exist gets a note, and one to a service does not", () => {
   const argv = ["-w", "echo", "--bin", "node", "--node-count", "2", "--at", "1s lose n0->n9 n1->lin-kv"];
   expect(parseTestArguments(argv).notes).toEqual([

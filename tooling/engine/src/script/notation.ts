@@ -121,6 +121,14 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
   return [...new Set(ends)].filter((end) => /^n\d+$/.test(end) && !nodes.includes(end));
 }
 
+/** Returns the lines of network faults that name every node. These affect only links to the other nodes. */
+export function findFaultsWithoutLinks({ faults }: Script, nodes: readonly string[]): readonly string[] {
+  return faults
+    .filter(({ verb, targets }) => verb !== "kill" && verb !== "pause" && !targets.some(isLink))
+    .filter(({ targets }) => nodes.every((node) => targets.includes(node)))
+    .map(formatFault);
+}
+
 /** Parses `n0` or `n0/2` to a client thread. Threads are assigned to the nodes round-robin. */
 function parseClient(word: string, nodes: readonly string[]): number {
   const [node = "", client = "1", ...excess] = word.split("/");

@@ -5,8 +5,9 @@ import { option, positiveNumber, textOption } from "@gossip-glomers/engine";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
+import { leadsWith } from "../shrink/same-failure.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
-import { loadStoredCase } from "../shrink/stored-case.ts";
+import { loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
@@ -35,17 +36,22 @@ Exit codes:
   async run(options, context) {
     const { output, directory, interruption, readFile } = context;
     const named = await resolveNamedWorkload(options.workload, directory);
-    const stored = loadStoredCase(options.run, options.store, directory, readFile, named);
+    const { folder, ...stored } = loadStoredCase(options.run, options.store, directory, readFile, named);
     const subject = await resolveSubject(stored.options.subject, directory);
     const setup = {
       subject,
       signal: interruption.signal,
       ...(named !== null && { workload: named.workload }),
     };
-    const found = await reproduceFailure(stored, setup);
+    // Only in real time can the same seed fail in another way.
+    const diagnosis = subject.kind === "bin" ? readLeadingError(folder, named) : null;
+    const found = await reproduceFailure(stored, diagnosis, setup);
     if (found === null) {
       output.print("The run does not fail, so there is nothing to shrink.");
       return interruption.cause?.code ?? exitCode.valid;
+    }
+    if (diagnosis !== null && found.outcome.kind === "judged" && !leadsWith(found.outcome, diagnosis)) {
+      output.printError("note: the stored failure did not recur, so another failure of this seed is shrunk");
     }
     const budgetMs = (options.budgetSeconds ?? (subject.kind === "bin" ? 120 : 30)) * 1000;
     const small = await shrinkAndReport(found, setup, budgetMs, resolve(directory, options.store), context);

@@ -1,21 +1,32 @@
-/** Decides which node a finding blames, from the steps of its explanation. */
-import type { Finding } from "@gossip-glomers/diagnostics";
+/** Decides which node a finding blames, from the reasons and steps of its explanation. */
+import type { Finding, Phrase } from "@gossip-glomers/diagnostics";
 import { type JudgedRun, shellQuote } from "@gossip-glomers/engine/data";
 import { getCliName } from "../cli/cli-name.ts";
 import { findWorkloadFile } from "../shrink/stored-command.ts";
 
-/** Returns the node that the first finding blames, or null. */
+/**
+ * Returns the node that the first finding blames, or null.
+ *
+ * The node that replied wrongly often only shows another's mistake. So the subject of the explanation comes
+ * first: the `node` param of the first reason that has one.
+ */
 export function findBlamedNode([finding]: readonly Finding[], nodes: readonly string[]): string | null {
   if (finding === undefined) return null;
-  const { steps } = finding.story;
+  const { steps, phrases } = finding.story;
+  const subjects = phrases.because.map(findSubject);
   const step =
     steps.find(({ isGuilty }) => isGuilty === true) ?? steps.find(({ isWrong }) => isWrong === true);
   // If the step is a message to the finding's own node, the message was correct and its receiver mishandled
   // it.
   const isReceiverAtFault = step?.role === "told" && step.to !== undefined && step.to === finding.node;
   // A service is never blamed. If it sent the message, the node that received it is next in line.
-  const suspects = [isReceiverAtFault ? step.to : undefined, step?.node, step?.to, finding.node];
+  const suspects = [...subjects, isReceiverAtFault ? step.to : undefined, step?.node, step?.to, finding.node];
   return suspects.find((name) => name !== undefined && nodes.includes(name)) ?? null;
+}
+
+function findSubject({ params }: Phrase): string | undefined {
+  const hasNode = typeof params === "object" && params !== null && "node" in params;
+  return hasNode && typeof params.node === "string" ? params.node : undefined;
 }
 
 /**

@@ -7,6 +7,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { hasSameDiagnosis } from "@gossip-glomers/diagnostics";
 import { type JudgedRun, parseTestArguments, shellQuote, type TestOptions } from "@gossip-glomers/engine";
 import { type CheckedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
 import { isClient, printExactJson } from "@gossip-glomers/history";
@@ -87,14 +88,15 @@ function toWireFormat({ message: { id, src, dest, body } }: Input): string {
   return printExactJson({ id, src, dest, body });
 }
 
-/** Returns the smallest single-node run found with the same kind of finding, or null if there is none. */
+/** Returns the smallest single-node run found with the same diagnosis, or null if there is none. */
 async function findMinimalFailure(
   node: string,
   { run, findings }: Pick<JudgedRun, "run" | "findings">,
   options: TestOptions,
   setup: SharedRunConfig,
 ): Promise<ReplayTarget | null> {
-  const kind = findings[0]?.kind;
+  const [diagnosis] = findings;
+  if (diagnosis === undefined) return null;
   // All clients' requests are included, because the mishandled value may have arrived through another node.
   const requests = extractScript(run, options).operations;
   const singleNode = withReliableNetwork(withLatency({ ...options, nodes: [node] }, 0));
@@ -108,9 +110,10 @@ async function findMinimalFailure(
     const operations = kept.map((request, index) => ({ ...request, at: index * REQUEST_INTERVAL_NS }));
     const candidate = { ...withScript(singleNode, { faults: [], operations }), recoverySeconds: 0 };
     const { outcome } = await runCase({ options: candidate, seed: 0 }, { ...setup, endsEarly });
-    if (outcome.kind !== "judged" || !outcome.judged.findings.some((finding) => finding.kind === kind))
-      return false;
-    smallest = findReplayTarget(node, outcome.judged.run.events, outcome.judged.findings);
+    if (outcome.kind !== "judged") return false;
+    const finding = outcome.judged.findings.find((found) => hasSameDiagnosis(diagnosis, found));
+    if (finding === undefined) return false;
+    smallest = findReplayTarget(node, outcome.judged.run.events, [finding]);
     return true;
   };
 

@@ -50,7 +50,7 @@ const events = run(
 );
 
 test("for a lost value, the node stops before the write and before the read", () => {
-  const story = [finding({ node: "n0", message: 2 }, { node: "n0", message: 6, isGuilty: true })];
+  const story = [finding({ node: "n0", message: 2 }, { node: "n0", message: 6, isWrong: true })];
   expect(findBlamedNode(story, nodes)).toBe("n0");
   const { stopPoints, wrongOutput, transcript } = findReplayTarget("n0", events, story);
   expect(stopPoints.map(({ message }) => message.id)).toEqual([2, 4]);
@@ -65,6 +65,20 @@ test("a node that mishandles a correct message is blamed, not its sender", () =>
   const told = { node: "n1", to: "n0", isGuilty: true };
   expect(findBlamedNode([{ ...finding(told), node: "n0" }], nodes)).toBe("n0");
   expect(findBlamedNode([finding(told)], nodes)).toBe("n1");
+});
+
+test("the node that the reason names is blamed, not the one whose reply shows the effect", () => {
+  const { story, ...rest } = finding({ role: "answer", node: "n1", isWrong: true, isGuilty: true });
+  const because = [{ id: "still-logged", params: { node: "n0" } }] as const;
+  const explained = { ...rest, story: { ...story, phrases: { ...story.phrases, because } } };
+  expect(findBlamedNode([explained], nodes)).toBe("n0");
+});
+
+test("a message that the network lost is not called a mistake", () => {
+  const gossip = run(["c0 > n0", init], ["n0 > n1", { type: "gossip", message: 0 }]);
+  const story = [finding({ role: "lost", node: "n0", to: "n1", message: 1, isGuilty: true })];
+  const { transcript, wrongOutput } = findReplayTarget("n0", gossip, story);
+  expect([transcript.length, wrongOutput]).toEqual([2, null]);
 });
 
 test("among a finding's cases, the one that blames the node is chosen", () => {

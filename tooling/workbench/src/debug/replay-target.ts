@@ -11,7 +11,7 @@
  *     1 out  init_ok       3 out  broadcast_ok     5 out  read_ok []      7 out  broadcast_ok
  *
  *     the finding                              focus   replayed   stops before   wrong output
- *     cites 2, and 5 as guilty (7 is lost)     5       0-5        2 and 4        5
+ *     cites 2, and 5 as wrong (7 is lost)      5       0-5        2 and 4        5
  *     cites 2, then a guilty omission          2       0-3        2              none
  *     does not mention this node               none    0-7        0              none
  */
@@ -28,7 +28,7 @@ export interface ReplayTarget {
    * several, because the trace does not show which of them the program mishandled.
    */
   readonly stopPoints: readonly Input[];
-  /** The mistake, if it is an output rather than an omission. */
+  /** The output that is wrong in itself. Null if the mistake is an omission, or lies in a combination. */
   readonly wrongOutput: Output | null;
 }
 
@@ -122,16 +122,14 @@ function findLastLine(
 }
 
 /**
- * Returns the last replayed line if it is the mistake. It need not be: it can be the correct acknowledgement
- * of a value that is never forwarded.
+ * Returns the last replayed line if it is wrong in itself: a wrong reply, or a violation of the protocol. A
+ * guilty message need not be. If the network lost it, for example, the mistake is that no retry followed.
  */
 function findWrongOutput(replayed: readonly TranscriptLine[], steps: readonly StoryStep[]): Output | null {
   const last = replayed.at(-1);
   if (last?.kind !== "output") return null;
-  // A finding without steps, such as one about a malformed line, has nothing else to point at.
-  if (steps.length === 0) return last;
-  const blamed = steps.filter(({ isGuilty, isWrong }) => isGuilty === true || isWrong === true);
-  return blamed.some((step) => isCitedBy(last, step)) ? last : null;
+  if (isNodeFault(last)) return last;
+  return steps.some((step) => step.isWrong === true && isCitedBy(last, step)) ? last : null;
 }
 
 /** A step cites a message by its id. An output that never entered the network is matched by its time. */

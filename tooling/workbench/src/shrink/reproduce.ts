@@ -1,5 +1,7 @@
+import type { Finding } from "@gossip-glomers/diagnostics";
 import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "../run/run-case.ts";
 import { failureCause } from "../sweep/cause.ts";
+import { leadsWith } from "./same-failure.ts";
 
 const REAL_TIME_ROUNDS = 3;
 const REAL_TIME_RUNS_PER_ROUND = 8;
@@ -7,18 +9,25 @@ const REAL_TIME_RUNS_PER_ROUND = 8;
 /**
  * Reruns a stored case and returns a failing run, or null if none fails. Real time is not deterministic, so
  * it gets several rounds of concurrent runs.
+ *
+ * @param diagnosis - the stored run's leading error. A run with another is returned only if none has this one.
  */
 export async function reproduceFailure(
   stored: TestCase,
+  diagnosis: Finding | null,
   setup: SharedRunConfig,
 ): Promise<CompletedRun | null> {
   const isRealTime = setup.subject.kind === "bin";
   const rounds = isRealTime ? REAL_TIME_ROUNDS : 1;
   const runsPerRound = isRealTime ? REAL_TIME_RUNS_PER_ROUND : 1;
+  let otherFailure: CompletedRun | null = null;
   for (let round = 0; round < rounds; round += 1) {
     const runs = await Promise.all(Array.from({ length: runsPerRound }, () => runCase(stored, setup)));
-    const failure = runs.find(({ outcome }) => failureCause(outcome) !== null);
-    if (failure !== undefined) return failure;
+    for (const run of runs.filter(({ outcome }) => failureCause(outcome) !== null)) {
+      if (diagnosis === null || run.outcome.kind === "crashed" || leadsWith(run.outcome, diagnosis))
+        return run;
+      otherFailure ??= run;
+    }
   }
-  return null;
+  return otherFailure;
 }

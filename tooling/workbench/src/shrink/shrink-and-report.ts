@@ -8,6 +8,7 @@ import type { CompletedRun, SharedRunConfig } from "../run/run-case.ts";
 import { describeFailure, writeFailureRecord } from "../sweep/failure-record.ts";
 import { FINAL_REPEATS } from "./real-time.ts";
 import { REGRESSION_TEST_FILE, regressionTestSource, runsToCatch } from "./regression-test.ts";
+import { shortenReplayCommand } from "./script-file.ts";
 import { formatRunSize, measureRun, shrink } from "./shrink.ts";
 import { Trials } from "./trials.ts";
 
@@ -32,6 +33,7 @@ export async function shrinkAndReport(
   const trials = new Trials(found, setup, searchMs);
   const { run: shrunk, failures } = await shrink(found, trials);
   const { outcome, again } = shrunk;
+  // The stored command and the regression test keep the whole script, so that they work wherever they move.
   const folder = storeRun(shrunk, { root, version });
   if (outcome.kind === "judged" && found.outcome.kind === "judged") {
     const record = describeFailure(shrunk);
@@ -53,6 +55,12 @@ export async function shrinkAndReport(
     lines.push(`This test fails until the bug is fixed: node ${displayPath(testFile, directory)}`);
     output.print(`${lines.join("\n")}\n`);
   }
-  printRun(shrunk, folder, context);
+  printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
   return shrunk;
+}
+
+function withCommand(run: CompletedRun, again: string): CompletedRun {
+  const { outcome } = run;
+  if (outcome.kind === "crashed") return { ...run, again };
+  return { ...run, again, outcome: { ...outcome, judged: { ...outcome.judged, again } } };
 }

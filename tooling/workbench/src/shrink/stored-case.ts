@@ -2,11 +2,17 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Finding } from "@gossip-glomers/diagnostics";
 import { OptionError, parseTestArguments, type ReadFile } from "@gossip-glomers/engine";
-import { findRuns } from "@gossip-glomers/history/store";
+import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { disk, findRuns } from "@gossip-glomers/history/store";
 import type { TestCase } from "../run/run-case.ts";
 import type { NamedWorkload } from "../workload/stored-run-option.ts";
 import { splitStoredCommand } from "./stored-command.ts";
+
+interface StoredCase extends TestCase {
+  readonly folder: string;
+}
 
 /**
  * @param name - the run's folder, or a seed, which selects the latest run in `store` with that seed
@@ -19,9 +25,10 @@ export function loadStoredCase(
   directory: string,
   readFile: ReadFile,
   named: NamedWorkload | null,
-): TestCase {
-  const folder = resolve(directory, name);
-  const file = join(existsSync(folder) ? folder : findRunBySeed(name, resolve(directory, store)), "run.json");
+): StoredCase {
+  const path = resolve(directory, name);
+  const folder = existsSync(path) ? path : findRunBySeed(name, resolve(directory, store));
+  const file = join(folder, "run.json");
   const command: unknown = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")).command : undefined;
   if (typeof command !== "string" || !command.includes(" test ")) {
     throw new OptionError(
@@ -32,7 +39,13 @@ export function loadStoredCase(
   // The last -w wins.
   const argv = named === null ? testArguments : [...testArguments, "-w", named.reference];
   const options = parseTestArguments(argv, programArguments, readFile, named?.workload);
-  return { options, seed: options.seed ?? 0 };
+  return { options, seed: options.seed ?? 0, folder };
+}
+
+/** Returns the error that leads a stored run's report, or null if there is none. */
+export function readLeadingError(folder: string, named: NamedWorkload | null): Finding | null {
+  const [first] = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk).findings;
+  return first?.severity === "error" ? first : null;
 }
 
 function findRunBySeed(seed: string, store: string): string {

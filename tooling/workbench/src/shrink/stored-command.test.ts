@@ -11,3 +11,11 @@ test.each(globalOptions)(
     ]);
   },
 );
+
+test("bare arguments go to the program, before those after --", () => {
+  const command = "glomers test --bin python3 node.py -wecho --log-stderr true --rate=5 x --seed 1 -- -v";
+  expect(splitStoredCommand(command)).toEqual([
+    ["--bin", "python3", "-wecho", "--log-stderr", "--rate=5", "--seed", "1"],
+    ["node.py", "true", "x", "-v"],
+  ]);
+});

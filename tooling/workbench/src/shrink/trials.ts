@@ -3,24 +3,25 @@
  * failure.
  */
 
+import type { RunOutcome } from "@gossip-glomers/engine";
 import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "../run/run-case.ts";
-import { failureCause, hasCause } from "../sweep/cause.ts";
+import { showsSameFailure } from "./same-failure.ts";
 
 export class Trials {
   readonly #setup: SharedRunConfig;
-  readonly #cause: string | null;
+  readonly #original: RunOutcome;
   readonly #start = performance.now();
   readonly #budgetMs: number;
   /** The number of runs so far. */
   count = 0;
 
   /**
-   * @param found - the original failure; a candidate must fail with the same cause
+   * @param found - the original failure; a candidate must get the same diagnosis
    * @param budgetMs - after this time, `tryCandidate` rejects every candidate without running it
    */
   constructor(found: CompletedRun, setup: SharedRunConfig, budgetMs: number) {
     this.#setup = setup;
-    this.#cause = failureCause(found.outcome);
+    this.#original = found.outcome;
     this.#budgetMs = budgetMs;
   }
 
@@ -54,9 +55,9 @@ export class Trials {
   }
 
   async #run(candidate: TestCase): Promise<CompletedRun | null> {
-    if (this.isInterrupted || this.#cause === null) return null;
+    if (this.isInterrupted) return null;
     this.count += 1;
     const result = await runCase(candidate, this.#setup);
-    return hasCause(result.outcome, this.#cause) ? result : null;
+    return showsSameFailure(this.#original, result.outcome) ? result : null;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Classifies failures. A run's cause is the kind of its first error finding. Sweeps and the shrinker treat
- * two failures with the same cause as the same bug.
+ * Classifies failures. A run's cause is the kind of its first error finding. Sweeps treat two failures
+ * with the same cause as the same bug.
  */
 
 import type { Finding } from "@gossip-glomers/diagnostics";
@@ -51,11 +51,6 @@ export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string
     ({ severity, kind }) => severity === "warning" && !EXPECTED_WARNINGS.has(kind),
   );
   return new Map(warnings.toReversed().map(({ kind, story }) => [kind, story.headline]));
-}
-
-/** Whether a run shows this cause, even if another error comes first. */
-export function hasCause(outcome: RunOutcome, cause: string): boolean {
-  return failureCause(outcome) === cause || errorFindings(outcome).some(({ kind }) => kind === cause);
 }
 
 function errorFindings(outcome: RunOutcome): readonly Finding[] {

@@ -1,0 +1,34 @@
+/**
+ * Decides whether two runs show the same bug, so that a shrinker does not wander off to another one.
+ *
+ * Nodes, values and counts differ between two runs of one bug. The kind of the finding and its cause do not.
+ */
+import type { Finding } from "../finding.ts";
+import { CLAIM_WORDING } from "../wording/claim.ts";
+import type { Phrase } from "../wording/phrase.ts";
+
+type Diagnosis = Pick<Finding, "kind" | "story">;
+
+/** If the original names no cause, any finding of its kind matches: a smaller run may well reveal one. */
+export function hasSameDiagnosis(original: Diagnosis, candidate: Diagnosis): boolean {
+  if (original.kind !== candidate.kind) return false;
+  const cause = identifyCause(original);
+  return cause === null || cause === identifyCause(candidate);
+}
+
+function identifyCause({ kind, story }: Diagnosis): string | null {
+  const { headline, because } = story.phrases;
+  const firstClaim = because.find(({ id }) => Object.hasOwn(CLAIM_WORDING, id));
+  if (firstClaim?.id === "raised-at") return `${firstClaim.params.name}:${firstClaim.params.number}`;
+  // Without a frame, the reasons for an exit are only the circumstances. The headline has the error.
+  if (kind === "exited" || kind === "malformed-reply") return identifyHeadline(headline);
+  return firstClaim?.id ?? null;
+}
+
+/** Leaves out what varies between runs: the node, the wrong value, and all numbers. */
+function identifyHeadline(headline: Phrase): string {
+  const text = JSON.stringify(headline, (name, param: unknown) =>
+    name === "node" || name === "found" ? undefined : param,
+  );
+  return text.replace(/\d+/g, "");
+}

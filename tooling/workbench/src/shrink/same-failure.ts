@@ -1,0 +1,24 @@
+import { type Finding, hasSameDiagnosis } from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
+import { failureCause } from "../sweep/cause.ts";
+
+/**
+ * Whether a candidate's report would lead with the same diagnosis as the original's. Failing in some way is
+ * not enough: with most of its operations removed, a run fails for many reasons that say nothing of the bug.
+ */
+export function showsSameFailure(original: RunOutcome, candidate: RunOutcome): boolean {
+  const cause = failureCause(original);
+  if (cause === null) return false;
+  const finding = findLeadingError(original);
+  return finding === null ? failureCause(candidate) === cause : leadsWith(candidate, finding);
+}
+
+export function leadsWith(outcome: RunOutcome, diagnosis: Finding): boolean {
+  const finding = findLeadingError(outcome);
+  return finding !== null && hasSameDiagnosis(diagnosis, finding);
+}
+
+function findLeadingError(outcome: RunOutcome): Finding | null {
+  const first = outcome.kind === "judged" ? outcome.judged.findings[0] : undefined;
+  return first?.severity === "error" ? first : null;
+}

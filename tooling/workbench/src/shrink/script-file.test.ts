@@ -1,0 +1,31 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildTestCommand, parseTestArguments } from "@gossip-glomers/engine";
+import { expect, onTestFinished, test } from "vitest";
+import { createTempDirectory } from "../../test/glomers.ts";
+import { shortenReplayCommand } from "./script-file.ts";
+import { splitStoredCommand } from "./stored-command.ts";
+
+function shortenScriptOf(operationCount: number) {
+  const { path, remove } = createTempDirectory();
+  onTestFinished(remove);
+  const script = Array.from({ length: operationCount }, (_, index) => ["--at", `${index}s n0 generate`]);
+  const argv = ["-w", "unique-ids", "--bin", "./ids", "--node-count", "1", "--seed", "7", ...script.flat()];
+  const options = parseTestArguments(argv, ["-v"]);
+  const again = buildTestCommand(options, 7);
+  return { path, options, again, command: shortenReplayCommand({ options, seed: 7, again }, path, path) };
+}
+
+test("a long script moves to a file, and the command gives the same options", () => {
+  const { path, options, command } = shortenScriptOf(30);
+  expect(command).toMatch(
+    / test -w unique-ids --bin \.\/ids --node-count 1 --script script.txt --seed 7 -- -v$/,
+  );
+  const readFile = (file: string) => readFileSync(join(path, file), "utf8");
+  expect(parseTestArguments(...splitStoredCommand(command), readFile)).toEqual(options);
+});
+
+test("a short script stays in the command", () => {
+  const { path, again, command } = shortenScriptOf(2);
+  expect([command, readdirSync(path)]).toEqual([again, []]);
+});

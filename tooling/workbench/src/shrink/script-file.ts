@@ -1,0 +1,32 @@
+/** Moves a long script out of a run's replay command, and into a file in the run's folder. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildRepeatCommand, formatScript, toTestArguments } from "@gossip-glomers/engine";
+import { getCliName } from "../cli/cli-name.ts";
+import { displayPath } from "../files.ts";
+import type { CompletedRun } from "../run/run-case.ts";
+
+const SCRIPT_FILE = "script.txt";
+
+/** A command up to this length fits a line of a report, and is best read with its script in view. */
+const MAX_COMMAND_CHARS = 120;
+
+/**
+ * Returns the command to print for a stored run. If that names a script file, the file has been written.
+ *
+ * @param directory - the directory in which the user will run the command
+ */
+export function shortenReplayCommand(
+  { options, seed, again }: Pick<CompletedRun, "options" | "seed" | "again">,
+  folder: string,
+  directory: string,
+): string {
+  if (options.script === null || again.length <= MAX_COMMAND_CHARS) return again;
+  const file = join(folder, SCRIPT_FILE);
+  const testArguments = toTestArguments({ ...options, script: null });
+  const argv = ["test", ...testArguments, "--script", displayPath(file, directory)];
+  const command = buildRepeatCommand(argv, options.subject.args, seed, getCliName());
+  if (command.length >= again.length) return again;
+  writeFileSync(file, `${formatScript(options.script, options.nodes).join("\n")}\n`);
+  return command;
+}
