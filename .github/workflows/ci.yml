@@ -65,7 +65,7 @@ jobs:
   browsers:
     name: The playground in Chromium, Firefox and WebKit
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
