@@ -1,4 +1,4 @@
-/** What diagnostics make of an anomaly. */
+/** The output of this package. finding/build-findings.ts builds findings that have evidence. */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Linearization } from "./model/linearization.ts";
 import { plainStory, type Story } from "./story.ts";
@@ -6,33 +6,40 @@ import type { Claim } from "./wording/claim.ts";
 import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
-/** One anomaly or oddity, told so that a person finds the message that broke the promise. */
+/** One kind of problem in a run, with an explanation of its first case. `glomers check --json` prints it. */
 export interface Finding {
-  /** A stable name for the kind, for instance `duplicate-id` or `late-reply`. */
+  /** A stable name, such as `duplicate-id` or `late-reply`. */
   readonly kind: string;
-  /** An `error` is why a run is invalid or unknown; a `warning` does not affect the verdict. */
+  /** An `error` is why a run is invalid or unknown. A `warning` does not affect the verdict. */
   readonly severity: "error" | "warning";
-  /** The headline of the story and its reason, as one text. */
+  /** The headline, the cause and the advice as one text. */
   readonly summary: string;
   readonly story: Story;
   /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
   readonly linearization?: Linearization;
-  /** When the promise was broken, if that is one moment. */
+  /** The time of the first case, if it has one. */
   readonly at?: Nanoseconds;
+  /** The node to look at, if there is a single one. */
   readonly node?: string;
-  /** Indices of the operations that contradict each other, in the order in which a person would tell it. */
+  /** The history indices of the operations involved. */
   readonly operations: readonly number[];
-  /** Ids of the messages involved, in the same order. */
+  /** The ids of the messages involved. */
   readonly messages: readonly number[];
-  /** All that its stories claim, for tests that hold it against the trace. */
+  /** Returns the claims of all cases, so that tests can verify them against the trace. */
   readonly claims?: () => readonly Claim[];
-  /** Lines worth quoting, as the exact stdout line or the last lines of stderr; then a few words on each of the next cases. */
+  /** Quoted output, such as the last lines of stderr, followed by the labels of the next few cases. */
   readonly details: readonly string[];
   /** The data from which `summary` and `details` were rendered. The story has its own. */
   readonly phrases: { readonly summary: readonly Phrase[]; readonly details: readonly Phrase[] };
 }
 
-/** A finding without steps, about the run as a whole or about how it was stored. */
+export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">> {
+  readonly headline: Phrase;
+  readonly because?: readonly Phrase[];
+  readonly details?: readonly Phrase[];
+}
+
+/** Builds a finding without steps, about the run as a whole or about how it was stored. */
 export function plainFinding(
   kind: string,
   severity: Finding["severity"],
@@ -56,10 +63,4 @@ export function plainFinding(
     phrases: { summary, details },
     ...evidence,
   };
-}
-
-export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">> {
-  readonly headline: Phrase;
-  readonly because?: readonly Phrase[];
-  readonly details?: readonly Phrase[];
 }

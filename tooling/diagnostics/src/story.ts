@@ -1,28 +1,28 @@
 /**
- * A fault, told so that a learner understands it: what a client suffered, which step went wrong, and the steps that prove it.
+ * A story explains one case of a finding: the symptom, its cause, and the steps of the run that show both.
+ * The terminal and the pages only draw it, so they always agree.
  *
- * The checker that finds a fault makes its story. The terminal and the page only show it, so they always agree.
- *
- * Declare these types with `type`: a story is printed as JSON, and TypeScript rejects an `interface` there.
+ * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
+ * `type` because TypeScript does not accept an `interface` where JSON is expected.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
 export type Story = {
-  /** What a client suffered, in at most 15 words: "n0 and n3 never heard of 1, although it was acknowledged." */
+  /** The symptom, in at most 15 words: "n0 and n3 never heard of 1, although it was acknowledged." */
   readonly headline: string;
-  /** The step that went wrong, in at most 40 words. Empty if the headline says it all. */
+  /** The cause and the advice, in at most 40 words. Empty if none is known or needed. */
   readonly because: string;
-  /** The few steps that prove it, in the order in which they happened: 12 at most. */
+  /** At most 12 steps, in chronological order. */
   readonly steps: readonly StoryStep[];
-  /** Lines that prove it as they are: what a node printed, the JSON of a message. */
+  /** Verbatim evidence, such as a node's output or the JSON of a message. */
   readonly quotes?: readonly string[];
-  /** Other nodes that do the same. */
+  /** Other nodes with the same problem. */
   readonly alsoAt?: readonly string[];
-  /** Other faults of the same cause. */
+  /** Further cases of the same finding. */
   readonly others: readonly StoryCase[];
-  /** How many faults of this cause there are, this one included; `others` may hold fewer. */
+  /** The number of cases, including this one. `others` may list fewer. */
   readonly count: number;
   /** The data from which `headline`, `because` and `quotes` were rendered. */
   readonly phrases: {
@@ -32,10 +32,11 @@ export type Story = {
   };
 };
 
-/** Another fault of the same cause: a few words that tell it from the first, and its own steps. */
+/** A further case of a finding. */
 export type StoryCase = {
+  /** A few words that distinguish this case from the others. */
   readonly label: string;
-  /** As of the first; empty if the label says it all. */
+  /** Empty if the label says everything. */
   readonly headline: string;
   readonly because: string;
   readonly steps: readonly StoryStep[];
@@ -47,23 +48,24 @@ export type StoryCase = {
   };
 };
 
-/** What kind of thing a step is; it decides how the step is drawn. */
+/** The role decides how a step is drawn. */
 export type StepRole =
-  /** A client asks a node for something: a value is given, a read begins. */
+  /** A client sends a request. */
   | "request"
-  /** A node answers a client. */
+  /** A node replies to a client. */
   | "answer"
-  /** A message between nodes, or between a node and a service, that arrived. */
+  /** A message between nodes, or between a node and a service, is delivered. */
   | "told"
-  /** A message that never arrived. */
+  /** Such a message never arrives. */
   | "lost"
-  /** A node died, or started again. */
+  /** A node is killed or exits. */
   | "killed"
   | "restarted"
-  /** The network was cut, or is whole again. */
+  /** A partition starts, or a node is paused. */
   | "cut"
+  /** A partition ends, or a node resumes. */
   | "healed"
-  /** What did not happen: "n0 hears from peers again, but not of 1". */
+  /** Something expected does not happen: "n0 gives no answer". */
   | "silence";
 
 export type StoryStep = {
@@ -73,37 +75,38 @@ export type StoryStep = {
   /** The data from which `sentence` was rendered. */
   readonly phrase: Phrase;
   readonly at: Nanoseconds;
-  /** Where it happens; of a message, its sender. The network has none. */
+  /** The node at which the step happens, or the sender of a message. Absent for a partition. */
   readonly node?: string;
-  /** The receiver of a message: a node or a service. */
+  /** The node or service to which a message is addressed. */
   readonly to?: string;
-  /** When a message arrived, if it did. */
+  /** When the message arrived, if it did. */
   readonly arrives?: Nanoseconds;
-  /** Of a cut, the groups of nodes that still hear each other. */
+  /** The components into which a partition splits the nodes. */
   readonly sides?: readonly (readonly string[])[];
-  /** The index of the operation in the history, and the id of the message in the trace. */
+  /** The index of the operation in the history. */
   readonly operation?: number;
+  /** The id of the message in the trace. */
   readonly message?: number;
-  /** The nodes that were told, by this step, the value that the story is about. */
+  /** The nodes that receive the story's value in this step. */
   readonly gives?: readonly string[];
-  /** The nodes that show a client that they lack it. */
+  /** The nodes whose reply in this step shows that they lack the value. */
   readonly takes?: readonly string[];
-  /** What a client was told wrongly. */
+  /** Marks a reply that is incorrect. */
   readonly isWrong?: boolean;
-  /** The step that `because` speaks of: one in a story at most. */
+  /** Marks the root cause, which `because` describes. A story has at most one. */
   readonly isGuilty?: boolean;
 };
 
-/** A step while its explanation is being built. `condense` renders it as a `StoryStep`. */
-export type Step = Omit<StoryStep, "sentence" | "phrase"> & { readonly phrase: Phrase };
+/** A step before it is rendered. */
+export type Step = Omit<StoryStep, "sentence">;
 
-/** A story without steps: what there is to say of a fault that one sentence or two tell whole. */
+/** Builds a story without steps. */
 export function plainStory(headline: Phrase, because: readonly Phrase[] = []): Story {
   const phrases = { headline, because, quotes: [] };
   return { headline: render(headline), because: render(because), steps: [], others: [], count: 1, phrases };
 }
 
-/** Whether the headline already says how many cases there are: "15 more values are missing". */
+/** Whether the headline already gives the number of cases: "15 more values are missing". */
 export function headlineIncludesCount(headline: Phrase): boolean {
   return headline.id === "more-values-missing";
 }

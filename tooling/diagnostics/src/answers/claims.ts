@@ -3,15 +3,16 @@ import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
 import { DROP_CLAUSES } from "../wording/drops.ts";
 import { capitalize, pluralize, withArticle } from "../wording/english.ts";
+import { quoteExcerpt } from "../wording/excerpts.ts";
 import type { Phrase, Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 
-/** What became of a question: its answer never came, or one of the two was lost. */
-export type Fate = "had no answer" | "was lost" | "was answered in vain";
+/** Why a call to a peer or a service did not return. */
+export type CallOutcome = "no-reply" | "request-lost" | "reply-lost";
 
-interface AnsweredSoParams {
+interface FailureReply {
   readonly node: string;
-  readonly refusal: Phrase;
+  readonly outcome: Phrase;
 }
 
 export const ANSWER_CLAIMS = {
@@ -37,28 +38,26 @@ export const ANSWER_CLAIMS = {
     `${pluralize(times, "operation")} of ${of} failed, though ${share === 1 ? "every one" : `a share of ${share}`} must succeed.`,
   "first-to-fail": ({ type, node }: { type: string; node?: string }): string =>
     `The first to fail is ${withArticle(type)}${node === undefined ? "" : ` at ${node}`}.`,
-  /** @param claim.reason how it was lost; null if it was not */
-  "call-unanswered": (claim: {
+  "call-unanswered": (p: {
     node: string;
-    other: string;
-    text: string;
-    fate: Fate;
+    callee: string;
+    type: string;
+    outcome: CallOutcome;
     reason: DropReason | null;
   }): string => {
-    const { node, other, text, fate, reason } = claim;
-    const why = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
+    const why = p.reason === null || p.reason === "loss" ? "" : DROP_CLAUSES[p.reason];
     const end = {
-      "had no answer": ", which did not answer in time",
-      "was lost": `, but the question was lost${why}`,
-      "was answered in vain": `, but the answer was lost${why}`,
-    }[fate];
-    return `${node} had first sent ${text} to ${other}${end}.`;
+      "no-reply": ", which did not answer in time",
+      "request-lost": `, but the question was lost${why}`,
+      "reply-lost": `, but the answer was lost${why}`,
+    }[p.outcome];
+    return `${p.node} had first sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}${end}.`;
   },
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
   "was-paused": (p: { node: string; at: Nanoseconds }): string =>
     `The test had paused ${p.node} at ${formatTime(p.at)}.`,
-  "replied-with-failure": (p: AnsweredSoParams, renderer: Renderer): string =>
-    `${p.node} ${renderer.phrase(p.refusal)}.`,
+  "replied-with-failure": (p: FailureReply, renderer: Renderer): string =>
+    `${p.node} ${renderer.phrase(p.outcome)}.`,
   "gave-no-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
   "gave-no-answer": (p: { node: string }): string => `${p.node} gave no answer.`,
 

@@ -1,6 +1,9 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
-import type { BodyValue } from "../wording/phrase.ts";
+import type { ErrorReply } from "../exceptions/client-failure.ts";
+import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
+import type { BodyValue, Operand, Renderer } from "../wording/phrase.ts";
+import { formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 
 export const ANSWER_WORDING = {
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
@@ -19,4 +22,20 @@ export const ANSWER_WORDING = {
   },
   "advice-use-known-error-code":
     "Maelstrom must assume that the operation may have happened, which makes the check weaker. If nothing was done, answer with a code that says so, such as 11.",
+
+  // How an operation failed, as verb phrases
+  "outcome-malformed-reply": "gave a malformed answer",
+  "outcome-unusable-reply": "gave no answer that the client could use",
+  "outcome-error-reply": (reply: ErrorReply, renderer: Renderer): string =>
+    `answered with ${renderer.phrase({ id: "error-reply", params: reply })}`,
+  "outcome-error-text": (p: { text: string }): string => `answered ${quoteExcerpt(p.text, 8)}`,
+  "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
+    `answered with the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
+
+  "advice-lww-kv-never-creates": "lww-kv ignores create_if_not_exists: write the key first, or use lin-kv.",
+  "advice-write-key-first":
+    "Write the key first: lww-kv ignores create_if_not_exists, and the others need it.",
+  "advice-read-before-each-try": "Read the value again before each try.",
+  "advice-cas-needs-newest-value": (p: { service: string }): string =>
+    `A cas needs the newest value, and ${p.service} may answer reads with an old one. lin-kv never does.`,
 } as const;

@@ -25,7 +25,14 @@ export function alwaysEmpty(run: Run, node: string, after: SendEvent | undefined
     if (name === undefined || alike.length < ENOUGH) continue;
     const text = textIn(first, name);
     return cause(
-      { kind: "field-always-empty", type, name, text, count: alike.length, messages: [first.id] },
+      {
+        kind: "field-always-empty",
+        type,
+        field: name,
+        json: text,
+        count: alike.length,
+        messages: [first.id],
+      },
       text === "{}" ? phrase("advice-send-set-as-list") : undefined,
     );
   }

@@ -37,7 +37,7 @@ export function findInputDrivenTimer(missing: Missing): Explanation | undefined 
     return {
       link: { kind: "untold", from: node, to },
       claims: [
-        { kind: "silent-without-input", node, time: idle.length },
+        { kind: "silent-without-input", node, duration: idle.length },
         { kind: "sends-only-on-input", node },
       ],
       advice: phrase("advice-use-real-timer"),

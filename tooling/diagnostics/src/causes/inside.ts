@@ -101,7 +101,7 @@ export function patternAt({ flow: knowledge, answers, all }: Missing, node: stri
   if (!isRange || (values.length < ENOUGH && !(isEnd && all.some((fact) => given.has(fact)))))
     return undefined;
   return cause(
-    { kind: "read-lacks-range", node, earlier, number },
+    { kind: "read-lacks-range", node, min: earlier, max: number },
     isEnd ? phrase("advice-size-limit") : phrase("advice-index-wraps"),
   );
 }

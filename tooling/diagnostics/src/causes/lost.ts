@@ -35,7 +35,7 @@ const MOST_OTHERS = 3;
 
 export function whyLost(missing: Missing): Explanation | undefined {
   const { flow: knowledge, fact, lacking, spreadOf } = missing;
-  const { isCertain: isSure, isCompleteFor: isAllTold } = spreadOf(fact);
+  const { isCertain, isCompleteFor: isAllTold } = spreadOf(fact);
   const [tries, ...others] = triesIn(missing, fact).filter(({ last: { dest } }) => lacking.includes(dest));
   if (tries === undefined) return undefined;
   const { messages, last } = tries;
@@ -45,13 +45,13 @@ export function whyLost(missing: Missing): Explanation | undefined {
   const isAll = isAllTold([to]);
   const habit = isAll ? getOrAdd(habits, missing.all, () => habitIn(missing)) : null;
   const answer = habit === "stops at any answer" ? answerFromAnother(knowledge, tries) : undefined;
-  const told = { from, to, ...namesOf(fact), isSure, times, reason };
+  const told = { from, to, ...namesOf(fact), isCertain, times, reason };
   const later = knowledge.journal.sentBy(from).filter((one) => one.id > last.id && isBetweenNodes(one));
   const isCutOff = isAll && later.length >= MOST_COMPARED && later.every(({ dest }) => dest !== to);
-  const isOver = isAll && answer === undefined && !isCutOff;
+  const isFinal = isAll && answer === undefined && !isCutOff;
   const ends = messages.filter((one) => one === messages[0] || one === last);
-  const vain: Claim = { kind: "value-messages-lost", ...told, isOver, messages: ends.map(({ id }) => id) };
-  const after = answer && { by: answer.src, text: typeOf(answer), messages: [answer.id] };
+  const vain: Claim = { kind: "value-messages-lost", ...told, isFinal, messages: ends.map(({ id }) => id) };
+  const after = answer && { by: answer.src, ackType: typeOf(answer), messages: [answer.id] };
   const claims: Claim[] = [vain];
   if (after !== undefined)
     claims.push({ kind: "stopped-sending-after-ack", ...after, from, to, ...namesOf(fact) });

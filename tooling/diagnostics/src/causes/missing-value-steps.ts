@@ -1,73 +1,76 @@
-/** The steps of a story, for all workloads: how a fact came as far as it did, and where it was dropped. */
-
+/** The steps of a story about a missing value: the route that it took, and the point where it was dropped. */
 import { typeOf } from "@gossip-glomers/checkers";
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes } from "../evidence/journal.ts";
+import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
-import { appendDeliveryOutcome, formatBody, quotedStep } from "../steps/quoted-steps.ts";
+import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
+import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import type { Explanation, Missing } from "./missing.ts";
 
-/** Of more nodes a story tells only how those heard of the fact that matter. */
-const MOST_NODES = 7;
+/** In a larger cluster, a story shows only the route to the node that dropped the value. */
+const MAX_NODES_FOR_ALL_ROUTES = 7;
 
-/** What matters most comes first, since a story has room for a few steps only. */
+/** Returns the most important steps first, because a story has room for only a few. */
 export function missingValueSteps(missing: Missing, explanation: Explanation): readonly Step[] {
-  const { flow: knowledge, arrivals, request } = missing;
-  const { link, claims, guilty, steps = [] } = explanation;
-  const shown = claims
-    .flatMap(({ messages = [] }) => messages)
-    .flatMap((id) => knowledge.run.messages.get(id) ?? [])
-    .filter((message) => message !== request || message.id === guilty);
-  const isFew = knowledge.nodes.length <= MOST_NODES;
-  const all = [
-    ...steps,
-    ...shown.map((message) => carrierStep(missing, message, link.kind === "inside")),
-    ...(guilty === undefined && steps.length === 0 && link.kind !== "lost"
-      ? whatWasNotDone(missing, explanation)
-      : []),
-    ...pathTo(missing, link.kind === "inside" ? link.node : link.from),
-    ...(link.kind === "lost" ? afterwards(missing, link) : []),
-    ...(isFew ? [...arrivals.values()].map((message) => carrierStep(missing, message)) : []),
-  ];
-  return all.map((step) =>
-    step.message !== undefined && step.message === guilty ? { ...step, isGuilty: true } : step,
-  );
+  const { flow, arrivals, request } = missing;
+  const { link, claims, guilty, steps: ownSteps = [] } = explanation;
+  const steps = [...ownSteps];
+
+  for (const id of claims.flatMap(({ messages = [] }) => messages)) {
+    const message = flow.run.messages.get(id);
+    // The caller adds the step of the client's request.
+    if (message === undefined || (message === request && id !== guilty)) continue;
+    steps.push(carrierStep(missing, message, link.kind === "inside"));
+  }
+  if (guilty === undefined && ownSteps.length === 0) {
+    if (link.kind === "inside") steps.push(...readWithoutValueSteps(missing, link.node));
+    else if (link.kind === "untold") steps.push(omissionStep(missing, link.from, link.to));
+  }
+  steps.push(...routeSteps(missing, link.kind === "inside" ? link.node : link.from));
+  if (link.kind === "lost") steps.push(...recoverySteps(missing, link.to));
+  if (flow.nodes.length <= MAX_NODES_FOR_ALL_ROUTES) {
+    for (const message of arrivals.values()) steps.push(carrierStep(missing, message));
+  }
+
+  if (guilty === undefined) return steps;
+  return steps.map((step) => (step.message === guilty ? { ...step, isGuilty: true } : step));
 }
 
 /**
- * A message as a step. Where nobody can know whether it told the fact, it is not said that it did, nor that its receiver has it:
- * `n1 sends n0 a message with 5 in it`.
+ * `n1 tells n0`. If the message is not certain to carry the value, the step claims only that it contains the
+ * number: `n1 sends n0 a message with 5 in it`.
+ *
+ * @param quotesBody for a mistake inside the receiver, which may depend on the rest of the message
  */
 export function carrierStep(
-  { flow: knowledge, fact, spreadOf }: Pick<Missing, "flow" | "fact" | "spreadOf">,
+  { flow, fact, spreadOf }: Pick<Missing, "flow" | "fact" | "spreadOf">,
   message: SendEvent,
-  isQuoted = false,
+  quotesBody = false,
 ): Step {
-  const { run } = knowledge;
-  const { messages, isCertain: isSure } = spreadOf(fact);
-  const { id, dest } = message;
+  const { run } = flow;
+  const { messages, isCertain } = spreadOf(fact);
   if (!messages.includes(message)) return quotedStep(run, message);
+  const carries = isCertain
+    ? describeCarrier(message, quotesBody)
+    : describePossibleCarrier(message, fact.value);
   return messageStep(run, message, {
-    phrase: appendDeliveryOutcome(run, id, isSure ? tells(message, isQuoted) : mayTell(message, fact.value)),
-    ...(isSure && run.deliveries.has(id) ? { gives: [dest] } : {}),
+    phrase: appendDeliveryOutcome(run, message.id, carries),
+    ...(isCertain && run.deliveries.has(message.id) ? { gives: [message.dest] } : {}),
   });
 }
 
-function tells(message: SendEvent, isQuoted: boolean): Phrase {
+function describeCarrier(message: SendEvent, quotesBody: boolean): Phrase {
   const link = { from: message.src, to: message.dest };
-  // What a node does with a value may depend on the rest of the message.
-  const text = isQuoted ? formatBody(message) : "";
-  return text === ""
-    ? phrase("step-carries-value", link)
-    : phrase("step-carries-value-in-body", { ...link, text });
+  if (!quotesBody || !hasShortBody(message)) return phrase("step-carries-value", link);
+  return phrase("step-carries-value-in-body", { ...link, body: excerptBody(message) });
 }
 
-function mayTell(message: SendEvent, value: number): Phrase {
-  const part = partWith(message.body, value);
+function describePossibleCarrier(message: SendEvent, value: number): Phrase {
+  const part = findInnermostContainer(message.body, value);
   return phrase("step-may-carry-value", {
     from: message.src,
     to: message.dest,
@@ -77,83 +80,87 @@ function mayTell(message: SendEvent, value: number): Phrase {
   });
 }
 
-/** The smallest object or list of a message that has a value in it. */
-function partWith(part: ExactJson, value: number): ExactJson {
-  const within = isExactList(part) || isExactRecord(part) ? Object.values(part) : [];
-  const inner = within.find((body) => typeof body === "object" && mentions({ body }, value));
-  return inner === undefined ? part : partWith(inner, value);
+function findInnermostContainer(container: ExactJson, value: number): ExactJson {
+  const children = isExactList(container) || isExactRecord(container) ? Object.values(container) : [];
+  const inner = children.find((body) => typeof body === "object" && mentions({ body }, value));
+  return inner === undefined ? container : findInnermostContainer(inner, value);
 }
 
-/** The messages that brought the fact to a node, the last one first. */
-function pathTo(missing: Missing, node: string): readonly Step[] {
+/** The messages that brought the value from its origin to a node, the last one first. */
+function routeSteps(missing: Missing, destination: string): readonly Step[] {
   const { arrivals, origin } = missing;
   const steps: Step[] = [];
-  for (let at = node; at !== origin && steps.length < arrivals.size; ) {
-    const arrival = arrivals.get(at);
-    if (arrival === undefined) break;
-    steps.push(carrierStep(missing, arrival));
-    at = arrival.src;
+  let node = destination;
+  // The bound on the length guards against a cycle.
+  while (node !== origin && steps.length < arrivals.size) {
+    const message = arrivals.get(node);
+    if (message === undefined) break;
+    steps.push(carrierStep(missing, message));
+    node = message.src;
   }
   return steps;
 }
 
-/** The step to look at where no message is to blame: a node answers without the fact, or leaves it out of what it tells. */
-function whatWasNotDone(missing: Missing, { link }: Explanation): readonly Step[] {
-  const { flow: knowledge, fact, arrivals, request, answerWithout, shownAt } = missing;
-  const { run, journal } = knowledge;
-  const node = link.kind === "inside" ? link.node : link.from;
-  const source = arrivals.get(node) ?? request;
-  const since =
-    source === undefined
-      ? 0
-      : knowledge.processedPosition({
-          message: source,
-          position: journal.arrivalPosition(source),
-          values: [fact],
-        });
-  if (link.kind === "inside") {
-    const shown = shownAt(node);
-    const answer = answerWithout(node, shown === undefined ? since : journal.positionAt(shown));
-    const sentence = phrase("step-read-without", { node, value: fact.value });
-    return answer === undefined
-      ? []
-      : [replyStep(run, answer, { phrase: sentence, takes: [node], isWrong: true, isGuilty: true })];
-  }
-  const { from, to } = link;
-  const next = knowledge
-    .transmissionsFrom(from)
-    .find(({ message, position: at }) => message.dest === to && at > since);
-  if (next !== undefined) {
-    const sentence = phrase("step-sends-without", {
-      from,
-      to,
-      name: typeOf(next.message),
-      value: fact.value,
-    });
-    return [messageStep(run, next.message, { phrase: sentence, gives: [], isGuilty: true })];
-  }
-  // The node that lacks it need not be a neighbour, so it says more who was told.
-  const told = missing.spreadOf(fact).messages.flatMap(({ src, dest }) => (src === from ? dest : []));
-  const sentence = phrase("step-sends-only-to", { from, nodes: [...new Set(told)] });
-  return [{ role: "silence", phrase: sentence, at: journal.timeAt(since), node: from, isGuilty: true }];
+/** The position by which a node had processed the message that brought it the value. */
+function findKnownSince({ flow, fact, arrivals, request }: Missing, node: string): TracePosition {
+  const message = arrivals.get(node) ?? request;
+  if (message === undefined) return 0;
+  return flow.processedPosition({ message, position: flow.journal.arrivalPosition(message), values: [fact] });
 }
 
-/** After the last try was lost, the network was whole again, and other messages came. */
-function afterwards(missing: Missing, { to }: { readonly to: string }): readonly Step[] {
-  const { flow: knowledge, fact, answers, spreadOf } = missing;
-  const { run, journal } = knowledge;
-  const [first] = spreadOf(fact).messages.filter(({ dest }) => dest === to);
-  const lostAt = first?.at ?? 0;
+/** The first read that lacks the value although the node had it. */
+function readWithoutValueSteps(missing: Missing, node: string): readonly Step[] {
+  const { flow, fact, answerWithout, shownAt } = missing;
+  const lastShownAt = shownAt(node);
+  const since =
+    lastShownAt === undefined ? findKnownSince(missing, node) : flow.journal.positionAt(lastShownAt);
+  const read = answerWithout(node, since);
+  if (read === undefined) return [];
+  const readWithout = phrase("step-read-without", { node, value: fact.value });
+  return [replyStep(flow.run, read, { phrase: readWithout, takes: [node], isWrong: true, isGuilty: true })];
+}
+
+/** The first message on a link that lacks the value although the sender had it, or that there was none. */
+function omissionStep(missing: Missing, from: string, to: string): Step {
+  const { flow, fact, spreadOf } = missing;
+  const since = findKnownSince(missing, from);
+  const next = flow
+    .transmissionsFrom(from)
+    .find(({ message, position }) => message.dest === to && position > since);
+  if (next !== undefined) {
+    const without = phrase("step-sends-without", { from, to, type: typeOf(next.message), value: fact.value });
+    return messageStep(flow.run, next.message, { phrase: without, gives: [], isGuilty: true });
+  }
+  // The node that lacks the value need not be a neighbour, so it says more to name those that were sent it.
+  const receivers = spreadOf(fact).messages.flatMap(({ src, dest }) => (src === from ? dest : []));
+  return {
+    role: "silence",
+    phrase: phrase("step-sends-only-to", { from, nodes: [...new Set(receivers)] }),
+    at: flow.journal.timeAt(since),
+    node: from,
+    isGuilty: true,
+  };
+}
+
+/** Shows that a retry would have worked: the network healed, and the node received other messages. */
+function recoverySteps({ flow, fact, answers, spreadOf }: Missing, node: string): readonly Step[] {
+  const { run, journal } = flow;
+  const spread = spreadOf(fact);
+  const lostAt = spread.messages.find(({ dest }) => dest === node)?.at ?? 0;
   const healed = allFaultSteps(run).find(({ role, at }) => role === "healed" && at > lostAt);
+  const steps = healed === undefined ? [] : [healed];
+
   const since = healed?.at ?? lostAt;
-  const next = knowledge.receiptsAt(to).find(({ message, position: at }) => {
-    const time = journal.timeAt(at);
-    return isBetweenNodes(message) && time > since && at < (answers.get(to)?.at(-1)?.asked ?? 0);
-  });
-  if (next === undefined || !spreadOf(fact).isCompleteFor([to])) return healed === undefined ? [] : [healed];
-  const sentence = phrase("step-receives-other-values", { to, value: fact.value });
-  return [
-    ...(healed ? [healed] : []),
-    { role: "silence", phrase: sentence, at: journal.timeAt(next.position), node: to },
-  ];
+  const lastReadPosition = answers.get(node)?.at(-1)?.asked ?? 0;
+  const next = flow
+    .receiptsAt(node)
+    .find(
+      ({ message, position }) =>
+        isBetweenNodes(message) && journal.timeAt(position) > since && position < lastReadPosition,
+    );
+  if (next !== undefined && spread.isCompleteFor([node])) {
+    const receivesOthers = phrase("step-receives-other-values", { to: node, value: fact.value });
+    steps.push({ role: "silence", phrase: receivesOthers, at: journal.timeAt(next.position), node });
+  }
+  return steps;
 }

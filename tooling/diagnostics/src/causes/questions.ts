@@ -3,7 +3,7 @@
 import { getOrAdd, perRun, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import type { ValueFlow } from "../evidence/value-flow.ts";
-import { formatBody } from "../steps/quoted-steps.ts";
+import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
 
@@ -62,8 +62,9 @@ export function whyNotInAnswer({
       const isAnswer = request !== undefined || message.at - knowledge.journal.timeAt(asked.position) < SOON;
       if (!isAnswer || !areQuestions(knowledge, typeOf(asked.message))) continue;
       const { id } = asked.message;
-      const text = formatBody(asked.message) || `"${typeOf(asked.message)}"`;
-      const question = { from, to, text, ...namesOf(fact), messages: [id, message.id] };
+      const body = excerptBody(asked.message);
+      const quoted = hasShortBody(asked.message) ? body : { type: body.type, fields: [] };
+      const question = { from, to, request: quoted, ...namesOf(fact), messages: [id, message.id] };
       return {
         link: { kind: "untold", from: to, to: from },
         claims: [{ kind: "value-not-in-peer-reply", ...question }],

@@ -29,11 +29,13 @@ export function whyReplaced(missing: Missing, node: string): Omit<Explanation, "
   if (list === undefined || !getOrAdd(habits, knowledge, () => isHabit(missing))) return undefined;
   const { id, src } = first.message;
   const brought = { from: isClient(src) ? null : src, node, ...namesOf(fact) };
-  const hasMore = word.facts.size > knowledge.carriedBy(list).length;
-  const isRead = word.message === undefined;
+  const hasNewerValues = word.facts.size > knowledge.carriedBy(list).length;
+  const isSeenInRead = word.message === undefined;
   const messages = [id, list.id, ...(word.message === undefined ? [] : [word.message.id])];
   return {
-    claims: [{ kind: "value-replaced-by-list", ...brought, by: list.src, hasMore, isRead, messages }],
+    claims: [
+      { kind: "value-replaced-by-list", ...brought, by: list.src, hasNewerValues, isSeenInRead, messages },
+    ],
     advice: phrase("advice-merge-lists"),
     guilty: list.id,
   };

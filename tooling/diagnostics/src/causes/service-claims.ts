@@ -1,68 +1,100 @@
-/** What may be claimed of nodes that keep values at a service, and the words for it. See claims.ts. */
-
+/** The claims about nodes that keep their state in a service. Their proofs are in test/proofs/service.ts. */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatTime, formatTimeBefore } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
 
-/** A node that changed what a service has. */
-interface Change {
+interface Update {
   readonly node: string;
   readonly service: string;
-  /** What it stored. */
+  /** The value that the node asked the service to store. */
   readonly value: BodyValue;
 }
 
-/** The same, over what somebody had put there. */
-interface Overwriting extends Change {
-  readonly by: string;
+export interface Overwrite {
+  readonly node: string;
+  readonly value: BodyValue;
+  /** The value that was overwritten. */
   readonly lost: BodyValue;
+  /** The node that had stored `lost`. */
+  readonly by: string;
 }
 
-/** `4 over n2's 6` */
-export const overText = ({ node, by, value, lost }: Omit<Overwriting, "service">): string =>
-  `${formatBodyValue(value, lost)} over ${by === node ? "its own" : `${by}'s`} ${formatBodyValue(lost, value)}`;
+interface StaleRead {
+  readonly node: string;
+  readonly service: string;
+  /** The value that the service returned. */
+  readonly value: BodyValue;
+  /** The newer value that it did not return, the node that had stored it, and how long before. */
+  readonly lost: BodyValue;
+  readonly by: string;
+  readonly time: Nanoseconds;
+  /** The clients' key that the story is about. A long object is abbreviated to that field. */
+  readonly key?: string;
+}
+
+interface FailedUpdate extends Update {
+  /** `cas` or `write`. */
+  readonly type: string;
+  /** The value that a cas expected. */
+  readonly from: BodyValue;
+  /** The value that the service had instead. */
+  readonly found: BodyValue;
+  /** The number that the client sent, which is a delta if `isAdd`. */
+  readonly clientValue: number;
+  readonly isAdd: boolean;
+}
 
 export const SERVICE_CLAIMS = {
-  "overwrote-value": (c: Overwriting & { readonly isBlind: boolean }): string =>
-    `${c.node} wrote ${overText(c)}${c.isBlind ? ` at ${c.service}, without reading first what was there` : ""}.`,
-
-  "overwrote-newer-value": (c: Overwriting & { readonly read: BodyValue }): string => {
+  "overwrote-value": (p: Update & Overwrite & { isBlind: boolean }): string =>
+    p.isBlind
+      ? `${p.node} wrote ${formatOverwrite(p)} at ${p.service}, without reading first what was there.`
+      : `${p.node} wrote ${formatOverwrite(p)}.`,
+  "overwrote-newer-value": (p: Update & Overwrite & { read: BodyValue }): string => {
     const read =
-      c.read.json === "null"
-        ? `found nothing in ${c.service}`
-        : `read ${formatBodyValue(c.read, c.lost)} from ${c.service}`;
-    return `${c.node} ${read}, and later stored ${formatBodyValue(c.value, c.read)}. By then, ${c.service} held ${formatBodyValue(c.lost, c.read)} from ${c.by}.`;
+      p.read.json === "null"
+        ? `found nothing in ${p.service}`
+        : `read ${formatBodyValue(p.read, p.lost)} from ${p.service}`;
+    const stored = formatBodyValue(p.value, p.read);
+    const held = formatBodyValue(p.lost, p.read);
+    return `${p.node} ${read}, and later stored ${stored}. By then, ${p.service} held ${held} from ${p.by}.`;
   },
-  "writes-reordered": (c: Overwriting): string =>
-    `${c.node} asked ${c.service} to store ${formatBodyValue(c.value)}, and then ${c.by === c.node ? "" : `${c.by} asked for `}${formatBodyValue(c.lost)}. The older request was carried out last.`,
+  "overwrote-after-restart": (p: Update & Overwrite & { at: Nanoseconds }): string =>
+    `${p.node} was killed at ${formatTime(p.at)}. After its restart it wrote ${formatOverwrite(p)} at ${p.service}.`,
+  "writes-reordered": (p: Update & Overwrite): string => {
+    const first = `${p.node} asked ${p.service} to store ${formatBodyValue(p.value)}`;
+    const second = `${p.by === p.node ? "" : `${p.by} asked for `}${formatBodyValue(p.lost)}`;
+    return `${first}, and then ${second}. The older request was carried out last.`;
+  },
 
-  "overwrote-after-restart": (c: Overwriting & { at: Nanoseconds }): string =>
-    `${c.node} was killed at ${formatTime(c.at)}. After its restart it wrote ${overText(c)} at ${c.service}.`,
-  /** @param c `value` is what the service answered, and `lost` what it had been given last */
-  "stale-service-read": (c: Overwriting & { time: Nanoseconds; key?: string }): string =>
-    `${c.service} answered ${c.node}'s read with ${formatBodyValue(c.value, c.lost, c.key)}, although ${c.by} had stored ${formatBodyValue(c.lost, c.value, c.key)} there ${formatTimeBefore(c.time)}.`,
-
-  "no-op-cas-succeeded": (c: Change): string =>
-    `${c.node}'s cas from ${formatBodyValue(c.value)} to ${formatBodyValue(c.value)} still succeeded.`,
-
-  "failed-cas-not-retried": (p: { number: number; service: string; count: number; size: number }): string =>
-    `Nodes confirmed ${p.number} updates, but ${p.service} refused ${p.count} of their ${p.size} cas requests.`,
+  "stale-service-read": (p: StaleRead): string => {
+    const stale = formatBodyValue(p.value, p.lost, p.key);
+    const newer = formatBodyValue(p.lost, p.value, p.key);
+    return `${p.service} answered ${p.node}'s read with ${stale}, although ${p.by} had stored ${newer} there ${formatTimeBefore(p.time)}.`;
+  },
+  "no-op-cas-succeeded": (p: Update): string =>
+    `${p.node}'s cas from ${formatBodyValue(p.value)} to ${formatBodyValue(p.value)} still succeeded.`,
   "read-without-service-call": (p: { node: string; service: string; at: Nanoseconds }): string =>
     `${p.node} sent ${p.service} no request while it handled this read. It had last heard from ${p.service} at ${formatTime(p.at)}.`,
 
-  /** @param c `from` is what a cas expected, `found` what was there, and `gift` what a client had given */
-  "acknowledged-failed-update": (
-    c: Change & {
-      readonly type: string;
-      readonly from: BodyValue;
-      readonly found: BodyValue;
-      readonly gift: number;
-      readonly isAdd: boolean;
-    },
-  ): string => {
-    const change = c.type === "cas" ? `cas from ${formatBodyValue(c.from, c.value)} to` : c.type;
-    const why = c.type === "cas" ? `, as the value was ${formatBodyValue(c.found, c.from)}` : "";
-    return `${c.node} acknowledged ${c.isAdd ? "an add of " : ""}${c.gift}, but ${c.service} refused its ${change} ${formatBodyValue(c.value, c.from)}${why}.`;
+  "failed-cas-not-retried": (p: {
+    service: string;
+    acknowledgedCount: number;
+    failedCount: number;
+    casCount: number;
+  }): string =>
+    `Nodes confirmed ${p.acknowledgedCount} updates, but ${p.service} refused ${p.failedCount} of their ${p.casCount} cas requests.`,
+  "acknowledged-failed-update": (p: FailedUpdate): string => {
+    const acknowledged = `${p.node} acknowledged ${p.isAdd ? "an add of " : ""}${p.clientValue}`;
+    const value = formatBodyValue(p.value, p.from);
+    if (p.type !== "cas") return `${acknowledged}, but ${p.service} refused its ${p.type} ${value}.`;
+    const cas = `cas from ${formatBodyValue(p.from, p.value)} to ${value}`;
+    return `${acknowledged}, but ${p.service} refused its ${cas}, as the value was ${formatBodyValue(p.found, p.from)}.`;
   },
 } as const;
+
+/** `4 over n2's 6` */
+export function formatOverwrite({ node, by, value, lost }: Overwrite): string {
+  const owner = by === node ? "its own" : `${by}'s`;
+  return `${formatBodyValue(value, lost)} over ${owner} ${formatBodyValue(lost, value)}`;
+}

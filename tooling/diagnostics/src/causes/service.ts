@@ -90,8 +90,8 @@ function refused(calls: readonly ServiceCall[], lost: Missing): Explanation | un
   return blaming(last.reply, last, lost, ignoredRefusal(last, lost.fact.value, false));
 }
 
-/** @param gift what a client had given, and whether it is to be added to a sum */
-export function ignoredRefusal(call: ServiceCall, gift: number, isAdd: boolean): Cause {
+/** @param clientValue what a client had given, and whether it is to be added to a sum */
+export function ignoredRefusal(call: ServiceCall, clientValue: number, isAdd: boolean): Cause {
   const {
     node,
     service,
@@ -109,7 +109,7 @@ export function ignoredRefusal(call: ServiceCall, gift: number, isAdd: boolean):
     value: bodyValue(value),
     from: bodyValue(from),
     found: bodyValue(previous?.value),
-    gift,
+    clientValue,
     isAdd,
   };
   return cause(
@@ -130,9 +130,9 @@ export function neverRetried(run: Run, number: number, requests: number = number
     {
       kind: "failed-cas-not-retried",
       service: first.service,
-      count,
-      size,
-      number,
+      failedCount: count,
+      casCount: size,
+      acknowledgedCount: number,
       messages: [first.reply.id],
     },
     phrase("advice-confirm-after-cas"),

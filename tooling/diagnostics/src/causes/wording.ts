@@ -1,11 +1,12 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
 import { listNodes } from "../wording/english.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
-import { overText } from "./service-claims.ts";
+import { formatOverwrite, type Overwrite } from "./service-claims.ts";
 
 export const CAUSE_WORDING = {
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
@@ -23,10 +24,10 @@ export const CAUSE_WORDING = {
   "advice-load-before-writing": "Does it load all that it had stored before it writes again?",
   "step-carries-number": (p: { from: string; to: string; number: number }): string =>
     `${p.from} tells ${p.to} of ${p.number}`,
-  "step-overwrites": (p: Parameters<typeof overText>[0]): string => `${p.node} writes ${overText(p)}`,
+  "step-overwrites": (p: Overwrite): string => `${p.node} writes ${formatOverwrite(p)}`,
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
-  "step-carries-value-in-body": (p: { from: string; to: string; text: string }): string =>
-    `${p.from} tells ${p.to} in ${p.text}`,
+  "step-carries-value-in-body": (p: { from: string; to: string; body: BodyExcerpt }): string =>
+    `${p.from} tells ${p.to} in ${formatBodyExcerpt(p.body)}`,
   /** `part` is the piece of the message that contains the value, unless that is the whole message. */
   "step-may-carry-value": (p: {
     from: string;
@@ -42,8 +43,8 @@ export const CAUSE_WORDING = {
     `Send it again until it is acknowledged${hasSync ? ", or make sure that a later sync notices the gap" : ""}.`,
   "step-read-without": (p: { node: string; value: number }): string =>
     `${p.node} answers a read without ${p.value}`,
-  "step-sends-without": (p: { from: string; to: string; name: string; value: number }): string =>
-    `${p.from} sends ${p.to} "${p.name}" without ${p.value}`,
+  "step-sends-without": (p: { from: string; to: string; type: string; value: number }): string =>
+    `${p.from} sends ${p.to} "${p.type}" without ${p.value}`,
   "step-receives-other-values": (p: { to: string; value: number }): string =>
     `${p.to} hears from peers again, but not of ${p.value}`,
   "advice-send-set-as-list": "An empty object is what some sets and maps become in JSON: send a list.",

@@ -3,7 +3,7 @@ import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
 import { Journal } from "./journal.ts";
 
-test("an answer repeats the number of what it answers, whatever the field is called", () => {
+test("matches a reply to its request by a repeated id, whatever the field is called", () => {
   const script = new Script();
   const pairs = [3, 4, 5].map((x) => [
     script.message(10 * x, "n0", "n1", { type: "news", x, value: 7 }),
@@ -11,14 +11,14 @@ test("an answer repeats the number of what it answers, whatever the field is cal
   ]);
   const run = runOfEvents(script.events);
   const journal = Journal.of(run);
-  for (const [asked = -1, answer = -1] of pairs) {
-    const [request, reply] = [run.messages.get(asked), run.messages.get(answer)];
+  for (const [requestId = -1, replyId = -1] of pairs) {
+    const [request, reply] = [run.messages.get(requestId), run.messages.get(replyId)];
     expect(reply && journal.requestOf(reply)).toBe(request);
     expect(request && journal.replyTo(request)).toBe(reply);
   }
 });
 
-test("a number that is the same only now and then answers nothing", () => {
+test("does not take a field that matches only sometimes for a correlation id", () => {
   const script = new Script();
   for (const x of [3, 4, 5]) script.message(10 * x, "n0", "n1", { type: "news", x });
   const ids = [3, 9, 5].map((x) => script.message(100 + x, "n1", "n0", { type: "other", x }));
@@ -29,7 +29,7 @@ test("a number that is the same only now and then answers nothing", () => {
   }
 });
 
-test("a question that is answered by its msg_id answers nothing, though a field repeats another question's", () => {
+test("does not take a request for a reply because it repeats a field of another request", () => {
   const script = new Script();
   const ids = [0, 1, 2].map((key) => {
     const at = 10 * key;

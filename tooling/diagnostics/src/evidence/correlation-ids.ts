@@ -1,76 +1,92 @@
 /**
- * Answers of nodes that do not say `in_reply_to`, but number what they ask each other in a field of their own: `{"type":"ack","id":3}`
- * answers `{"type":"news","id":3,"value":7}`.
+ * Matches replies to requests where nodes use a correlation id of their own instead of `in_reply_to`:
+ * `{"type":"ack","id":3}` answers `{"type":"news","id":3,"value":7}`.
  *
- * No name tells which field that is. But whatever a type of answers has there was in a message of another type that had just come from
- * its receiver, each time. A field in which that is so only now and then is about something else.
+ * The field can have any name. It counts as a correlation id for a message type if, in every message of that
+ * type, it repeats the same field of a message of another type that came from the receiver.
  */
-
 import { bodyField, getOrAdd } from "@gossip-glomers/checkers";
 import { isExactList, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
 
-/** A field that may repeat what was asked, and by how many different numbers that has shown. */
-interface Candidate {
-  isAlways: boolean;
-  readonly marks: Set<string>;
+/** The evidence on one field of one message type. */
+interface FieldEvidence {
+  alwaysMatches: boolean;
+  readonly matchedIds: Set<string>;
 }
 
-/** An answer comes soon, so it is to one of the last so many tries. */
-const MOST_TRIES = 10;
+interface Match {
+  readonly request: SendEvent;
+  readonly reply: SendEvent;
+  readonly evidence: FieldEvidence;
+}
 
-/** One number may be the same by chance. */
-const ENOUGH = 2;
+/** A request may be retransmitted before its reply comes. This many earlier copies are remembered. */
+const MAX_EARLIER_COPIES = 10;
+
+/** A single id may match by chance. */
+const MIN_DISTINCT_IDS = 2;
+
+/** An id may be a string or a tuple that includes the sender's name. */
+const MAX_ID_CHARS = 40;
+const MAX_ID_TUPLE_LENGTH = 4;
 
 /**
- * @param messages between nodes, in the order of sending
- * @param isBefore whether one had arrived when the other was sent
- * @returns for each answer what it answers
+ * Returns a map from each reply to its request.
+ *
+ * @param messages messages between nodes, in the order of sending
+ * @param arrivedBefore whether the request had arrived when the reply was sent
  */
 export function matchRepliesByCorrelationId(
   messages: readonly SendEvent[],
-  isBefore: (asked: SendEvent, answer: SendEvent) => boolean,
+  arrivedBefore: (request: SendEvent, reply: SendEvent) => boolean,
 ): ReadonlyMap<SendEvent, SendEvent> {
-  const candidates = new Map<string, Candidate>();
-  const found: { readonly answer: SendEvent; readonly asked: SendEvent; readonly name: string }[] = [];
-  /** The last messages with each number, as one may be sent again before its answer comes. */
-  const last = new Map<string, readonly SendEvent[]>();
+  const evidenceByField = new Map<string, FieldEvidence>();
+  const recentByLinkAndId = new Map<string, readonly SendEvent[]>();
+  const matches: Match[] = [];
   for (const message of messages) {
     const { src, dest } = message;
-    const type = typeOf(message);
-    for (const [field, mark] of marksIn(message)) {
-      const asked = last
-        .get(`${dest} ${src} ${field} ${mark}`)
-        ?.findLast((one) => typeOf(one) !== type && isBefore(one, message));
-      const name = `${type} ${field}`;
-      const candidate = getOrAdd(candidates, name, (): Candidate => ({ isAlways: true, marks: new Set() }));
-      if (asked !== undefined) {
-        candidate.marks.add(mark);
-        found.push({ answer: message, asked, name });
-      } else candidate.isAlways = false;
-      const own = `${src} ${dest} ${field} ${mark}`;
-      last.set(own, [...(last.get(own) ?? []).slice(-MOST_TRIES), message]);
+    const type = getType(message);
+    for (const [field, id] of listPossibleIds(message)) {
+      const evidence = getOrAdd(
+        evidenceByField,
+        `${type} ${field}`,
+        (): FieldEvidence => ({ alwaysMatches: true, matchedIds: new Set() }),
+      );
+      const request = recentByLinkAndId
+        .get(`${dest} ${src} ${field} ${id}`)
+        ?.findLast((earlier) => getType(earlier) !== type && arrivedBefore(earlier, message));
+      if (request === undefined) {
+        evidence.alwaysMatches = false;
+      } else {
+        evidence.matchedIds.add(id);
+        matches.push({ request, reply: message, evidence });
+      }
+      const linkAndId = `${src} ${dest} ${field} ${id}`;
+      const earlierCopies = recentByLinkAndId.get(linkAndId) ?? [];
+      recentByLinkAndId.set(linkAndId, [...earlierCopies.slice(-MAX_EARLIER_COPIES), message]);
     }
   }
-  const answers = new Map<SendEvent, SendEvent>();
-  for (const { answer, asked, name } of found) {
-    const { isAlways = false, marks } = candidates.get(name) ?? {};
-    if (isAlways && (marks?.size ?? 0) >= ENOUGH && !answers.has(answer)) answers.set(answer, asked);
+
+  const requestByReply = new Map<SendEvent, SendEvent>();
+  for (const { request, reply, evidence } of matches) {
+    const isCorrelationId = evidence.alwaysMatches && evidence.matchedIds.size >= MIN_DISTINCT_IDS;
+    if (isCorrelationId && !requestByReply.has(reply)) requestByReply.set(reply, request);
   }
-  return answers;
+  return requestByReply;
 }
 
-const typeOf = (message: SendEvent): string => String(bodyField(message, "type"));
+function getType(message: SendEvent): string {
+  return String(bodyField(message, "type"));
+}
 
-/** So long a text may still be a number with the name of who made it. */
-const LONGEST_MARK = 40;
-const LONGEST_TUPLE = 4;
-
-function marksIn({ body }: SendEvent): readonly (readonly [field: string, mark: string])[] {
+function listPossibleIds({ body }: SendEvent): readonly (readonly [field: string, json: string])[] {
   if (!isExactRecord(body) || body.in_reply_to !== undefined) return [];
-  return Object.entries(body).flatMap(([field, part]) => {
-    if (field === "type" || field === "msg_id" || part === undefined || isExactRecord(part)) return [];
-    if (isExactList(part) && part.length > LONGEST_TUPLE) return [];
-    const mark = printExactJson(part);
-    return mark.length > LONGEST_MARK ? [] : [[field, mark] as const];
-  });
+  const ids: [string, string][] = [];
+  for (const [field, value] of Object.entries(body)) {
+    if (field === "type" || field === "msg_id" || value === undefined || isExactRecord(value)) continue;
+    if (isExactList(value) && value.length > MAX_ID_TUPLE_LENGTH) continue;
+    const json = printExactJson(value);
+    if (json.length <= MAX_ID_CHARS) ids.push([field, json]);
+  }
+  return ids;
 }

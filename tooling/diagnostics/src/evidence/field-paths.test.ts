@@ -6,22 +6,22 @@ function message(body: SendEvent["body"]): SendEvent {
   return { kind: "send", at: 0, id: 0, src: "n1", dest: "n2", body };
 }
 
-/** The numbers of bodies by where they are: one list for each place, in the order in which places came up. */
-function numbersOf(...bodies: readonly SendEvent["body"][]): readonly (readonly number[])[] {
-  const places = new FieldPaths();
+/** Groups the numbers of some bodies by path, in the order in which the paths first occur. */
+function groupNumbers(...bodies: readonly SendEvent["body"][]): readonly (readonly number[])[] {
+  const paths = new FieldPaths();
   const found = new Map<FieldPath, number[]>();
   for (const body of bodies)
-    places.visitNumbers(message(body), (number, place) => {
-      found.set(place, [...(found.get(place) ?? []), number]);
+    paths.visitNumbers(message(body), (number, path) => {
+      found.set(path, [...(found.get(path) ?? []), number]);
     });
   return [...found.values()];
 }
 
-describe("what is at one place", () => {
+describe("field paths", () => {
   test.each<readonly [string, readonly SendEvent["body"][], readonly (readonly number[])[]]>([
-    ["the items of a list", [{ m: [1, 5] }, { m: [2] }], [[1, 5, 2]]],
+    ["the items of a list share a path", [{ m: [1, 5] }, { m: [2] }], [[1, 5, 2]]],
     [
-      "a field of each type",
+      "each message type has its own paths",
       [
         { type: "a", n: 1 },
         { type: "b", n: 2 },
@@ -29,9 +29,9 @@ describe("what is at one place", () => {
       ],
       [[1, 3], [2]],
     ],
-    ["no number of the envelope", [{ type: "a", msg_id: 1, in_reply_to: 2, n: 3 }], [[3]]],
+    ["envelope fields are skipped", [{ type: "a", msg_id: 1, in_reply_to: 2, n: 3 }], [[3]]],
     [
-      "a position of a tuple",
+      "each index of a nested tuple has its own path",
       [{ runs: [["n2:1", 8, [5, 6]]] }, { runs: [["n1:1", 9, [7]]] }],
       [
         [8, 9],
@@ -39,7 +39,7 @@ describe("what is at one place", () => {
       ],
     ],
     [
-      "a position of a tuple of texts and numbers",
+      "a list of strings and numbers is a tuple",
       [{ entry: ["n1", 8, 17] }, { entry: ["n2", 9, 23] }],
       [
         [8, 9],
@@ -47,7 +47,7 @@ describe("what is at one place", () => {
       ],
     ],
     [
-      "a position of rows of numbers",
+      "each column of equally long rows has its own path",
       [
         {
           log: [
@@ -61,46 +61,50 @@ describe("what is at one place", () => {
         [17, 23],
       ],
     ],
-    ["the items of lists of several lengths", [{ log: [[0, 17], [1]] }], [[0, 17, 1]]],
-    ["fields with a digit", [{ gossip: { n1: [5], n2: [7] } }, { gossip: { n3: [8] } }], [[5, 7, 8]]],
+    ["lists of different lengths are not rows", [{ log: [[0, 17], [1]] }], [[0, 17, 1]]],
     [
-      "names that are numbers, and what is under them",
+      "fields with a digit in their name share a path",
+      [{ gossip: { n1: [5], n2: [7] } }, { gossip: { n3: [8] } }],
+      [[5, 7, 8]],
+    ],
+    [
+      "field names that are integers are numbers, apart from their values",
       [{ seen: { 5: 1, 7: 2 } }],
       [
         [5, 7],
         [1, 2],
       ],
     ],
-    ["texts that are numbers", [{ m: ["5", "-3", "0"] }], [[5, -3, 0]]],
-    ["no texts that only begin with digits", [{ m: ["5a", "07", "1.5", "", "9007199254740993"] }], []],
-    ["nothing in what is no object", [[1], 2, null], []],
+    ["strings that are integers are numbers", [{ m: ["5", "-3", "0"] }], [[5, -3, 0]]],
+    ["other strings with digits are skipped", [{ m: ["5a", "07", "1.5", "", "9007199254740993"] }], []],
+    ["a body that is not an object is skipped", [[1], 2, null], []],
   ])("%s", (_, bodies, expected) => {
-    expect(numbersOf(...bodies)).toStrictEqual(expected);
+    expect(groupNumbers(...bodies)).toStrictEqual(expected);
   });
 
-  test("integers that no double holds, which are no number of ours", () => {
-    expect(numbersOf({ n: 9007199254740993n })).toStrictEqual([[Number.NaN]]);
+  test("an integer beyond 2^53 is visited as NaN", () => {
+    expect(groupNumbers({ n: 9007199254740993n })).toStrictEqual([[Number.NaN]]);
   });
 });
 
-describe("the key of a number", () => {
-  /** `1:7` for a 7 that may be of key 1, by place. */
-  function keyed(
+describe("in a workload with keys, the key of a number", () => {
+  /** Groups by path, and prints `1:7` for a 7 that may belong to key 1. */
+  function groupKeyedNumbers(
     bodies: readonly SendEvent["body"][],
     request?: SendEvent["body"],
   ): readonly (readonly string[])[] {
-    const places = new FieldPaths(true, () => (request === undefined ? undefined : message(request)));
+    const paths = new FieldPaths(true, () => (request === undefined ? undefined : message(request)));
     const found = new Map<FieldPath, string[]>();
     for (const body of bodies)
-      places.visitNumbers(message(body), (number, place, key) => {
-        found.set(place, [...(found.get(place) ?? []), `${key}:${number}`]);
+      paths.visitNumbers(message(body), (number, path, key) => {
+        found.set(path, [...(found.get(path) ?? []), `${key}:${number}`]);
       });
     return [...found.values()];
   }
 
-  test("stands beside it", () => {
+  test("may be a sibling field", () => {
     expect(
-      keyed([
+      groupKeyedNumbers([
         { key: "9", msg: 7 },
         { key: "8", msg: 5 },
       ]),
@@ -110,11 +114,15 @@ describe("the key of a number", () => {
     ]);
   });
 
-  test("stands above it, perhaps with more of a name", () => {
-    expect(keyed([{ logs: { "log-9": [7, 5], "log-8": [3] } }])).toStrictEqual([["9:7", "9:5", "8:3"]]);
+  test("may be part of a field name above it", () => {
+    expect(groupKeyedNumbers([{ logs: { "log-9": [7, 5], "log-8": [3] } }])).toStrictEqual([
+      ["9:7", "9:5", "8:3"],
+    ]);
   });
 
-  test("stands in the request that is answered", () => {
-    expect(keyed([{ type: "fetch_ok", log: [7] }], { type: "fetch", key: "9" })).toStrictEqual([["9:7"]]);
+  test("may be in the request that the message answers", () => {
+    expect(groupKeyedNumbers([{ type: "fetch_ok", log: [7] }], { type: "fetch", key: "9" })).toStrictEqual([
+      ["9:7"],
+    ]);
   });
 });

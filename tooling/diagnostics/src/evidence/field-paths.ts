@@ -1,21 +1,20 @@
 /**
- * Where numbers stand in the bodies of messages, with like places taken for one.
+ * Visits the numbers in message bodies, and assigns each to a field path. Numbers that play the same part in
+ * the nodes' protocol should get the same path.
  *
- * Nodes talk to each other as they please. All that is known of a language nobody has described is which places it has:
- * in `{"type":"gossip","n":5,"runs":[["n2:1",8,[3,4]]]}` there are three, `.n`, `.runs[][1]` and `.runs[][2][]`. What is
- * at one of them in one message is of the kind of what is there in the next.
+ * `{"type":"gossip","n":5,"runs":[["n2:1",8,[3,4]]]}` has numbers at three paths: `.n`, `.runs[][1]` and
+ * `.runs[][2][]`. The rules are:
  *
- * - Messages of each type have places of their own, since `n` may be a counter here and a value there.
- * - Items of a list share a place. Those of a tuple do not, or the 8 above would stand where 3 and 4 do. A tuple is a
- *   short list of unlike things, and a short list of numbers among others of its length: `[[0,17],[1,23]]`.
- * - Fields whose names have a digit share one, since that numbers something: nodes, as in `{"n1":[5],"n2":[7]}`, or lives.
- * - A name that is a number is a number itself: nodes that keep a set in an object say `{"5":true}`. So is a text.
+ * - Each message type has its own paths, because `n` may be a counter in one type and a value in another.
+ * - The items of a list share a path, but those of a tuple do not. A tuple is a short list of mixed types, or
+ *   a row: a short list of numbers whose siblings have the same length, as in `[[0,17],[1,23]]`.
+ * - Fields with a digit in their name share a path, because the digit numbers something: `{"n1":[5],"n2":[7]}`.
+ * - A string or a field name that is an integer counts as a number. Some nodes send a set as `{"5":true}`.
  *
- * Where values belong to keys, a place is one for the value together with one for its key: in `{"key":"9","msg":7,"offset":3}`
- * the 7 may be of key 9 or of key 3. Keys stand beside a value, or above it: `{"log-9":[7]}`. An answer without one is about that of
- * its request.
+ * In workloads with keys, a number is visited once for each possible key, and the path includes where that key
+ * is. In `{"key":"9","msg":7,"offset":3}`, the 7 may belong to key 9 or to key 3. A key is a sibling of the
+ * number or of an ancestor, a field name above it (`{"log-9":[7]}`), or a field of the request that is answered.
  */
-
 import { getOrAdd } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
@@ -24,185 +23,218 @@ import {
   isExactRecord,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { parsePackedNumbers } from "./message-body.ts";
+import { ENVELOPE_FIELDS, parsePackedNumbers } from "./message-body.ts";
 
-/** A place of a message's type; compare it by reference. */
+/** A field name, a tuple index, one of the three wildcards below, or the path of a key. */
+type Segment = string | number | FieldPath;
+
+// The wildcards are negative so that they differ from every tuple index.
+const ANY_ITEM = -1;
+const ANY_NUMBERED_FIELD = -2;
+const FIELD_NAME = -3;
+
+/** A node in the tree of a message type's paths. Compare paths by reference. */
 export interface FieldPath {
-  /** A number of its own, counting from 0. */
+  /** Unique within one `FieldPaths`, counting from 0. */
   readonly index: number;
-  /** The type of the messages that have it. */
+  /** The message type. */
   readonly type: string;
-  /** By the name of a field, or the position in a tuple; the same place with a key, by where the key stands. */
-  readonly children: Map<string | number | FieldPath, FieldPath>;
+  readonly children: Map<Segment, FieldPath>;
 }
 
-/** What is in a list, in fields whose names have a digit, and in names; no position is below 0. */
-const LIST = -1;
-const NUMBERED = -2;
-const NAMES = -3;
+/** `key` is undefined in workloads without keys. */
+export type NumberVisitor = (number: number, path: FieldPath, key: string | undefined) => void;
 
-/** Is told a number, where it is, and its key if there are keys. */
-export type NumberVisitor = (number: number, place: FieldPath, key: string | undefined) => void;
-
-/** What may be the key of a number, and where it stands. */
-interface Key {
+interface PossibleKey {
   readonly text: string;
-  readonly place: FieldPath;
+  readonly path: FieldPath;
 }
 
-/** Fields of every message's body, which say nothing of what it is about. */
-const ENVELOPE: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
+const NO_KEYS: readonly PossibleKey[] = [];
+const MAX_TUPLE_LENGTH = 8;
+const MAX_ROW_LENGTH = 4;
 
-/** Longer lists of unlike things are no tuples. */
-const LONGEST_TUPLE = 8;
-/** Longer lists of numbers, among others of their length, are no tuples. */
-const LONGEST_ROW = 4;
-
-const NONE: readonly Key[] = [];
-
-/** Every place that was seen up to now. */
+/** The paths of all messages visited so far. Every number of a trace passes through here, so it avoids copies. */
 export class FieldPaths {
-  readonly #types = new Map<string, FieldPath>();
+  readonly #rootByType = new Map<string, FieldPath>();
   readonly #isKeyed: boolean;
-  readonly #requestOf: (message: SendEvent) => SendEvent | undefined;
-  #count = 0;
+  readonly #findRequest: (reply: SendEvent) => SendEvent | undefined;
+  #pathCount = 0;
 
-  /**
-   * @param isKeyed whether values belong to keys
-   * @param requestOf what a message answers
-   */
-  constructor(isKeyed = false, requestOf: (message: SendEvent) => SendEvent | undefined = () => undefined) {
+  constructor(isKeyed = false, findRequest: (reply: SendEvent) => SendEvent | undefined = () => undefined) {
     this.#isKeyed = isKeyed;
-    this.#requestOf = requestOf;
+    this.#findRequest = findRequest;
   }
 
-  /** Tells of every number in a message, but for its envelope. */
-  visitNumbers(message: SendEvent, see: NumberVisitor): void {
+  /** Visits every number in a message's body, except in its envelope fields. */
+  visitNumbers(message: SendEvent, visit: NumberVisitor): void {
     const { body } = message;
     if (!isExactRecord(body)) return;
     const type = typeof body.type === "string" ? body.type : "";
-    const place = getOrAdd(this.#types, type, () => this.#newPlace(type));
-    const names = contentOf(body);
-    const keys = this.#keysIn(body, names, place, this.#keysOfRequest(message, place));
-    for (const name of names) this.#part(body[name] ?? null, this.#field(name, place), see, false, keys);
+    const root = getOrAdd(this.#rootByType, type, () => this.#createPath(type));
+    const names = listContentFields(body);
+    const keys = this.#withKeysIn(body, names, root, this.#findRequestKeys(message, type));
+    for (const name of names) this.#visitValue(body[name] ?? null, this.#fieldPath(root, name), keys, visit);
   }
 
-  #keysOfRequest(message: SendEvent, { type }: FieldPath): readonly Key[] {
-    const request = this.#isKeyed ? this.#requestOf(message)?.body : undefined;
-    if (!isExactRecord(request)) return NONE;
-    const place = getOrAdd(this.#types, `request of ${type}`, () => this.#newPlace(type));
-    return this.#keysIn(request, contentOf(request), place, NONE);
+  #visitValue(
+    raw: ExactJson,
+    path: FieldPath,
+    keys: readonly PossibleKey[],
+    visit: NumberVisitor,
+    isRow = false,
+  ): void {
+    const value = this.#isKeyed ? raw : parsePackedNumbers(raw);
+    const number = toNumber(value);
+    if (number !== null) this.#visitNumber(number, path, keys, visit);
+    else if (isExactList(value)) this.#visitList(value, path, keys, visit, isRow);
+    else if (isExactRecord(value)) this.#visitRecord(value, path, keys, visit);
   }
 
-  #newPlace(type: string): FieldPath {
-    return { index: this.#count++, type, children: new Map() };
-  }
-
-  #within(place: FieldPath, step: string | number | FieldPath): FieldPath {
-    return place.children.get(step) ?? getOrAdd(place.children, step, () => this.#newPlace(place.type));
-  }
-
-  #part(text: ExactJson, place: FieldPath, see: NumberVisitor, isRow: boolean, keys: readonly Key[]): void {
-    const part = this.#isKeyed ? text : parsePackedNumbers(text);
-    const number = numberOf(part);
-    if (number !== null) this.#see(number, place, see, keys);
-    else if (isExactList(part)) this.#list(part, place, see, isRow, keys);
-    else if (isExactRecord(part)) {
-      const names = Object.keys(part);
-      const beside = this.#keysIn(part, names, place, keys);
-      for (const name of names) {
-        if (isNumeral(name)) this.#see(Number(name), this.#within(place, NAMES), see, keys);
-        const above = this.#isKeyed ? this.#addKeys(beside.slice(), name, this.#within(place, NAMES)) : keys;
-        this.#part(part[name] ?? null, this.#field(name, place), see, false, above);
-      }
+  #visitNumber(number: number, path: FieldPath, keys: readonly PossibleKey[], visit: NumberVisitor): void {
+    if (!this.#isKeyed) visit(number, path, undefined);
+    for (const key of keys) {
+      // A number is not its own key.
+      if (key.path !== path) visit(number, this.#childPath(path, key.path), key.text);
     }
   }
 
-  #see(number: number, place: FieldPath, see: NumberVisitor, keys: readonly Key[]): void {
-    if (!this.#isKeyed) see(number, place, undefined);
-    for (const key of keys) if (key.place !== place) see(number, this.#within(place, key.place), key.text);
-  }
-
-  #field(name: string, place: FieldPath): FieldPath {
-    const make = () => (/\d/.test(name) ? this.#within(place, NUMBERED) : this.#newPlace(place.type));
-    return getOrAdd(place.children, name, make);
-  }
-
-  #list(
-    list: readonly ExactJson[],
-    place: FieldPath,
-    see: NumberVisitor,
-    isRow: boolean,
-    keys: readonly Key[],
+  #visitRecord(
+    record: ExactRecord,
+    path: FieldPath,
+    keys: readonly PossibleKey[],
+    visit: NumberVisitor,
   ): void {
-    const isTuple = isRow || isOfUnlike(list);
-    const hasRows = !isTuple && areRows(list);
-    const item = this.#within(place, LIST);
-    const beside = isTuple && this.#isKeyed ? keys.slice() : null;
-    // By number, since a copy of the list or of its entries would be most of the work.
-    for (let at = 0; beside && at < list.length; at++)
-      this.#addKeys(beside, list[at], this.#within(place, at));
-    for (let at = 0; at < list.length; at++)
-      this.#part(list[at] ?? null, isTuple ? this.#within(place, at) : item, see, hasRows, beside ?? keys);
+    const names = Object.keys(record);
+    const siblingKeys = this.#withKeysIn(record, names, path, keys);
+    for (const name of names) {
+      if (isIntegerText(name))
+        this.#visitNumber(Number(name), this.#childPath(path, FIELD_NAME), keys, visit);
+      const fieldKeys = this.#isKeyed
+        ? this.#addKeys(siblingKeys.slice(), name, this.#childPath(path, FIELD_NAME))
+        : keys;
+      this.#visitValue(record[name] ?? null, this.#fieldPath(path, name), fieldKeys, visit);
+    }
   }
 
-  /** The keys that may stand in a record, beside all else in it. */
-  #keysIn(
+  #visitList(
+    list: readonly ExactJson[],
+    path: FieldPath,
+    keys: readonly PossibleKey[],
+    visit: NumberVisitor,
+    isRow: boolean,
+  ): void {
+    if (isRow || isMixedTuple(list)) {
+      this.#visitTuple(list, path, keys, visit);
+      return;
+    }
+    const itemPath = this.#childPath(path, ANY_ITEM);
+    const hasRows = isListOfRows(list);
+    for (const item of list) this.#visitValue(item ?? null, itemPath, keys, visit, hasRows);
+  }
+
+  #visitTuple(
+    tuple: readonly ExactJson[],
+    path: FieldPath,
+    outerKeys: readonly PossibleKey[],
+    visit: NumberVisitor,
+  ): void {
+    let keys = outerKeys;
+    if (this.#isKeyed) {
+      const withSiblings = outerKeys.slice();
+      for (let index = 0; index < tuple.length; index++)
+        this.#addKeys(withSiblings, tuple[index], this.#childPath(path, index));
+      keys = withSiblings;
+    }
+    for (let index = 0; index < tuple.length; index++)
+      this.#visitValue(tuple[index] ?? null, this.#childPath(path, index), keys, visit);
+  }
+
+  #findRequestKeys(reply: SendEvent, replyType: string): readonly PossibleKey[] {
+    const request = this.#isKeyed ? this.#findRequest(reply)?.body : undefined;
+    if (!isExactRecord(request)) return NO_KEYS;
+    const root = getOrAdd(this.#rootByType, `request of ${replyType}`, () => this.#createPath(replyType));
+    return this.#withKeysIn(request, listContentFields(request), root, NO_KEYS);
+  }
+
+  /** Returns `outerKeys` plus the possible keys in the named fields of a record. */
+  #withKeysIn(
     record: ExactRecord,
     names: readonly string[],
-    place: FieldPath,
-    above: readonly Key[],
-  ): readonly Key[] {
-    if (!this.#isKeyed) return above;
-    const keys = above.slice();
-    for (const name of names) this.#addKeys(keys, record[name] ?? null, this.#field(name, place));
+    path: FieldPath,
+    outerKeys: readonly PossibleKey[],
+  ): readonly PossibleKey[] {
+    if (!this.#isKeyed) return outerKeys;
+    const keys = outerKeys.slice();
+    for (const name of names) this.#addKeys(keys, record[name], this.#fieldPath(path, name));
     return keys;
   }
 
-  /** `9`, `log-9`; of a text with several numbers, as `msg/9/3`, each may be the key. */
-  #addKeys(keys: Key[], part: ExactJson | undefined, place: FieldPath): readonly Key[] {
-    if (typeof part === "number") keys.push({ text: String(part), place });
-    if (typeof part !== "string") return keys;
-    for (const [at, text] of ((part.length > 1 && part.match(/\d+/g)) || [part]).entries())
-      keys.push({ text, place: text === part ? place : this.#within(place, at) });
+  /** A key may be `9`, `"9"` or `"log-9"`. In a string with several numbers, such as `"msg/9/3"`, each may be. */
+  #addKeys(keys: PossibleKey[], value: ExactJson | undefined, path: FieldPath): readonly PossibleKey[] {
+    if (typeof value === "number") keys.push({ text: String(value), path });
+    if (typeof value !== "string") return keys;
+    const digitRuns = value.length > 1 ? value.match(/\d+/g) : null;
+    for (const [index, text] of (digitRuns ?? [value]).entries())
+      keys.push({ text, path: text === value ? path : this.#childPath(path, index) });
     return keys;
+  }
+
+  #fieldPath(parent: FieldPath, name: string): FieldPath {
+    return getOrAdd(parent.children, name, () =>
+      /\d/.test(name) ? this.#childPath(parent, ANY_NUMBERED_FIELD) : this.#createPath(parent.type),
+    );
+  }
+
+  #childPath(parent: FieldPath, segment: Segment): FieldPath {
+    // The first lookup avoids allocating a closure in the common case.
+    return (
+      parent.children.get(segment) ?? getOrAdd(parent.children, segment, () => this.#createPath(parent.type))
+    );
+  }
+
+  #createPath(type: string): FieldPath {
+    return { index: this.#pathCount++, type, children: new Map() };
   }
 }
 
-function contentOf(body: ExactRecord): readonly string[] {
-  return Object.keys(body).filter((name) => !ENVELOPE.has(name));
+function listContentFields(body: ExactRecord): readonly string[] {
+  return Object.keys(body).filter((name) => !ENVELOPE_FIELDS.includes(name));
 }
 
-/** What a part counts as if it is a number of any kind; of those that are no integers it matters only that they are none. */
-function numberOf(part: ExactJson): number | null {
-  if (typeof part === "number") return part;
-  if (typeof part === "string") return isNumeral(part) ? Number(part) : null;
-  if (typeof part !== "object") return typeof part === "bigint" ? Number.NaN : null;
-  return part === null || isExactList(part) || isExactRecord(part) ? null : Number.NaN;
+/** Returns null for a non-number. Bigints and exact decimals become NaN: no client wrote them. */
+function toNumber(value: ExactJson): number | null {
+  if (typeof value === "number") return value;
+  if (typeof value === "string") return isIntegerText(value) ? Number(value) : null;
+  if (typeof value !== "object") return typeof value === "bigint" ? Number.NaN : null;
+  return value === null || isExactList(value) || isExactRecord(value) ? null : Number.NaN;
 }
 
-/** Whether a text is an integer as JSON would have it, and no life or key that begins with a digit. */
-function isNumeral(text: string): boolean {
-  return text.length < 16 && text.charCodeAt(0) <= 0x39 && /^(?:0|-?[1-9]\d*)$/.test(text);
+/** A longer integer may not fit a double. */
+const MAX_INTEGER_CHARS = 15;
+const CHAR_CODE_OF_9 = 0x39;
+
+/** Whether a string is an integer as JSON writes it. The char code rules out most strings before the regex. */
+function isIntegerText(text: string): boolean {
+  if (text.length > MAX_INTEGER_CHARS || text.charCodeAt(0) > CHAR_CODE_OF_9) return false;
+  return /^(?:0|-?[1-9]\d*)$/.test(text);
 }
 
-function isOfUnlike(list: readonly ExactJson[]): boolean {
-  if (list.length < 2 || list.length > LONGEST_TUPLE) return false;
-  const kind = kindOf(list[0] ?? null);
-  return list.some((item) => kindOf(item) !== kind);
+function isMixedTuple(list: readonly ExactJson[]): boolean {
+  if (list.length < 2 || list.length > MAX_TUPLE_LENGTH) return false;
+  const firstType = classify(list[0] ?? null);
+  return list.some((item) => classify(item) !== firstType);
 }
 
-function kindOf(part: ExactJson): string {
-  if (numberOf(part) !== null) return "number";
-  return isExactList(part) ? "list" : typeof part;
+function classify(value: ExactJson): string {
+  if (toNumber(value) !== null) return "number";
+  return isExactList(value) ? "list" : typeof value;
 }
 
-/** Whether a list has tuples of numbers in it, all of one length. */
-function areRows(list: readonly ExactJson[]): boolean {
+function isListOfRows(list: readonly ExactJson[]): boolean {
   const [first] = list;
-  if (!isExactList(first) || first.length < 2 || first.length > LONGEST_ROW) return false;
+  if (!isExactList(first) || first.length < 2 || first.length > MAX_ROW_LENGTH) return false;
   return list.every(
-    (item) =>
-      isExactList(item) && item.length === first.length && item.every((part) => numberOf(part) !== null),
+    (row) => isExactList(row) && row.length === first.length && row.every((cell) => toNumber(cell) !== null),
   );
 }

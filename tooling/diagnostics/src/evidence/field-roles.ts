@@ -1,162 +1,170 @@
 /**
- * Which places of messages tell facts, and which have counters that happen to be as small.
+ * Infers which fields of the nodes' messages carry written values.
  *
- * Values are integers from 0, as counters are. So that a 5 stands somewhere proves nothing: a node that has sent four
- * messages numbers the fifth `{"n":5}`, and by then a client has surely sent a value 5. What tells the two apart is how
- * facts travel. Nobody can send a fact before a client has given it to him or a message has brought it; a counter
- * asks nobody. So a place has no facts if somebody sent a number there that he could not know as one.
+ * Clients write small integers, and sequence numbers are small integers, too. So a 5 in a message proves
+ * nothing. Causality tells the two apart: a node can send a value only after a client or a message has brought
+ * it, while a counter needs no input. The inference has three stages:
  *
- * What he could know depends on which places have facts. Begin with all; each that is refuted takes with it what it
- * had seemed to bring, which may refute others (`heard`, which answers `n`, goes with it). What is left is the largest
- * set of places of which every one could have facts, and the true ones are among it.
- *
- * A counter may stay by luck, the more easily the fewer its numbers are. So a place has to have shown as often as it
- * takes that its sender knows what not every node knows. If k of n nodes could know a fact that is sent there, a
- * counter would have met one that its sender knows with a chance of k/n; these chances are multiplied.
- *
- * Not every fact in a message is told by it: an acknowledgement repeats one, and `max` beside a list is the greatest in
- * there. Nodes would know as much without such places.
+ * 1. Refutation. A field path is refuted if a node sent a number there that it could not have known as a value.
+ *    What a node could know depends on which paths carry values, so this is a greatest fixed point: assume that
+ *    all paths do, and remove refuted ones until none is left. The real carriers survive.
+ * 2. Significance. A counter may survive by luck, especially if it has few numbers. If k of n nodes could know
+ *    a value when it was sent, a counter would have hit one of them with probability k/n. A path is accepted
+ *    once the product of these probabilities is below about 1 in 1,000.
+ * 3. Redundancy. An acknowledgement repeats a value, and `max` beside a list repeats an element. A path whose
+ *    removal leaves every node's knowledge explained only refers to values, and does not carry them.
  */
 import type { FieldPath } from "./field-paths.ts";
 import type { Occurrence, Occurrences } from "./occurrences.ts";
 
-/** Whether what is at a place is told there, or only named; or whether it may be a fact, or is none. */
-export type FieldRole = "told" | "named" | "perhaps" | "none";
+export type FieldRole =
+  /** The receiver learns values from this field. */
+  | "carrier"
+  /** The field holds values, but the receiver would know them without it. */
+  | "reference"
+  /** The numbers in this field may or may not be values. */
+  | "uncertain"
+  | "unrelated";
 
 export interface FieldRoles {
-  roleOf(place: FieldPath): FieldRole;
-  /** Whether the places of facts account for all that nodes came to know, so that there is no other way. */
+  roleOf(path: FieldPath): FieldRole;
+  /** Whether the accepted paths explain every value that a node returned or sent. */
   readonly isComplete: boolean;
-  /** Whether some messages surely told what their receivers could not know otherwise. */
+  /** Whether any path has the role "carrier". */
   readonly hasCarriers: boolean;
   /**
-   * Whether nodes came to know facts that were at no place that could have them: `"values":"1;5;7;"`, for instance, or
-   * `[0,17,1,23]`, where every other number is one.
+   * Whether nodes had values that even the uncertain paths cannot explain. Such values travelled in a form that
+   * we cannot read, such as `"<5>"`, or `[0,17,1,23]` in which every second number is a value.
    */
   readonly hasHiddenCarriers: boolean;
 }
 
-/** So many bits against mere luck, which are one in a thousand. */
-const SURE = 10;
+/** 2^-10 is about 1 in 1,000. */
+const MIN_EVIDENCE_BITS = 10;
 
-export function inferFieldRoles(sightings: Occurrences): FieldRoles {
-  const never = refutedIn(sightings);
-  const bits = weights(sightings, never);
-  const sure = [...bits].filter(([, weight]) => weight >= SURE).map(([place]) => place);
-  const isSure = new Set(sure);
-  /** How often nodes showed, by an answer or by sending it at one of these places, a fact that they could not have been told. */
-  const gapsWithout = (
-    doesBring: (sighting: Occurrence) => boolean,
-    places: readonly FieldPath[],
-  ): number => {
-    let gaps = 0;
-    walk(sightings, doesBring, ({ path: place }, isKnown) => {
-      if (!isKnown && (place === undefined || places.includes(place))) gaps++;
-    });
-    return gaps;
-  };
-  // A counter that passed for facts by luck is the only one to show those that it seems to tell.
-  const gapsWith = (places: readonly FieldPath[]): number =>
-    gapsWithout(
-      ({ kind, path: place }) => kind === "given" || (place !== undefined && places.includes(place)),
-      places,
-    );
-  const isComplete = sure.length > 0 && gapsWith(sure) === 0;
-  const telling = tellingAmong(sightings, sure, gapsWith);
-  // What may be luck is luck in a message that is understood, as a height of the sender's tree is, which is 1 to 4.
-  const understood = new Set(isComplete ? sure.map(({ type }) => type) : []);
+/** Decides whether a node learns a value from an input: a client's write, a service's reply or a message. */
+type InputFilter = (input: Occurrence) => boolean;
+
+export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
+  const refuted = findRefutedPaths(occurrences);
+  const accepted = findSignificantPaths(occurrences, refuted);
+  const acceptedSet = new Set(accepted);
+  const carriers = findCarrierPaths(occurrences, accepted);
+  const isComplete = accepted.length > 0 && countUnexplainedBy(occurrences, accepted) === 0;
+  // Once a message type is fully explained, its other fields are not values, even if they survived by luck.
+  // An example is the height of the sender's tree, which is always between 1 and 4.
+  const explainedTypes = new Set(isComplete ? accepted.map(({ type }) => type) : []);
   return {
-    roleOf: (place) => {
-      if (isSure.has(place)) return telling.has(place) ? "told" : "named";
-      return never.has(place) || understood.has(place.type) ? "none" : "perhaps";
+    roleOf: (path) => {
+      if (acceptedSet.has(path)) return carriers.has(path) ? "carrier" : "reference";
+      return refuted.has(path) || explainedTypes.has(path.type) ? "unrelated" : "uncertain";
     },
     isComplete,
-    hasCarriers: telling.size > 0,
-    hasHiddenCarriers: gapsWithout(({ path: place }) => place === undefined || !never.has(place), sure) > 0,
+    hasCarriers: carriers.size > 0,
+    hasHiddenCarriers: countUnexplained(occurrences, excludePaths(refuted), accepted) > 0,
   };
 }
 
-/**
- * The places without which nodes would know less. Types of messages are weighed as a whole first: where one announces what another
- * then tells, nobody can say which of them tells it. Within a type, what says less can be spared before what says more: of
- * `{"values":[4,5],"last":5}` the second.
- */
-function tellingAmong(
-  { all }: Occurrences,
-  sure: readonly FieldPath[],
-  gapsWith: (places: readonly FieldPath[]) => number,
-): ReadonlySet<FieldPath> {
-  const least = gapsWith(sure);
-  const said = new Map<FieldPath | undefined, number>();
-  for (const { path: place } of all) said.set(place, (said.get(place) ?? 0) + 1);
-  const types = new Set(sure.map(({ type }) => type));
-  return new Set(
-    [...types].flatMap((type) => {
-      const others = sure.filter((place) => place.type !== type);
-      if (gapsWith(others) === least) return [];
-      const ofType = sure.filter((place) => place.type === type);
-      return ofType
-        .toSorted((one, other) => (said.get(one) ?? 0) - (said.get(other) ?? 0))
-        .reduce((left, place) => {
-          const without = left.filter((other) => other !== place);
-          return gapsWith([...others, ...without]) === least ? without : left;
-        }, ofType);
-    }),
-  );
+function findRefutedPaths(occurrences: Occurrences): ReadonlySet<FieldPath> {
+  const refuted = new Set(occurrences.refuted);
+  let previousSize: number;
+  do {
+    previousSize = refuted.size;
+    replay(occurrences, excludePaths(refuted), ({ path }, isKnown) => {
+      if (path !== undefined && !isKnown) refuted.add(path);
+    });
+  } while (refuted.size > previousSize);
+  return refuted;
 }
 
-/** Where somebody sent a number that he could not know as a fact. */
-function refutedIn(sightings: Occurrences): ReadonlySet<FieldPath> {
-  const never = new Set(sightings.refuted);
-  for (let left = -1; left !== never.size; ) {
-    left = never.size;
-    walk(
-      sightings,
-      ({ path: place }) => place === undefined || !never.has(place),
-      ({ path: place }, isKnown) => {
-        if (place !== undefined && !isKnown) never.add(place);
-      },
-    );
-  }
-  return never;
-}
-
-/** How many bits there are against mere luck, of each place that was not refuted. */
-function weights(sightings: Occurrences, never: ReadonlySet<FieldPath>): ReadonlyMap<FieldPath, number> {
-  const bits = new Map<FieldPath, number>();
-  walk(
-    sightings,
-    ({ path: place }) => place === undefined || !never.has(place),
-    ({ path: place }, _, holders) => {
-      if (place !== undefined && !never.has(place))
-        bits.set(place, (bits.get(place) ?? 0) + Math.log2(sightings.nodeCount / holders));
-    },
-  );
-  return bits;
+function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<FieldPath>): FieldPath[] {
+  const bitsByPath = new Map<FieldPath, number>();
+  replay(occurrences, excludePaths(refuted), ({ path }, _, holderCount) => {
+    if (path === undefined || refuted.has(path)) return;
+    bitsByPath.set(path, (bitsByPath.get(path) ?? 0) + Math.log2(occurrences.nodeCount / holderCount));
+  });
+  return [...bitsByPath].filter(([, bits]) => bits >= MIN_EVIDENCE_BITS).map(([path]) => path);
 }
 
 /**
- * Walks through what nodes came to know and showed.
+ * Finds the paths without which some knowledge would be unexplained.
  *
- * @param doesBring whether a sighting lets its node know the fact.
- * @param see is told of each answer and each message that has a fact: whether its node could know it, and how many nodes could.
+ * Each message type is first tested as a whole. If one type announces what another then delivers, either can
+ * be removed, and so neither is certainly the carrier. Within a type, the path with the fewest values is
+ * removed first: in `{"values":[4,5],"last":5}` that is `last`.
  */
-function walk(
-  { nodeCount: nodes, writtenValues: facts, all }: Occurrences,
-  doesBring: (sighting: Occurrence) => boolean,
-  see: (sighting: Occurrence, isKnown: boolean, holders: number) => void,
+function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath[]): ReadonlySet<FieldPath> {
+  const baseline = countUnexplainedBy(occurrences, accepted);
+  const areSufficient = (paths: readonly FieldPath[]) => countUnexplainedBy(occurrences, paths) === baseline;
+  const countByPath = new Map<FieldPath | undefined, number>();
+  for (const { path } of occurrences.all) countByPath.set(path, (countByPath.get(path) ?? 0) + 1);
+  const byCount = (a: FieldPath, b: FieldPath) => (countByPath.get(a) ?? 0) - (countByPath.get(b) ?? 0);
+
+  const carriers = new Set<FieldPath>();
+  for (const type of new Set(accepted.map((path) => path.type))) {
+    const ofOtherTypes = accepted.filter((path) => path.type !== type);
+    if (areSufficient(ofOtherTypes)) continue;
+    let needed = accepted.filter((path) => path.type === type);
+    for (const candidate of needed.toSorted(byCount)) {
+      const remaining = needed.filter((path) => path !== candidate);
+      if (areSufficient([...ofOtherTypes, ...remaining])) needed = remaining;
+    }
+    for (const path of needed) carriers.add(path);
+  }
+  return carriers;
+}
+
+function excludePaths(paths: ReadonlySet<FieldPath>): InputFilter {
+  return ({ path }) => path === undefined || !paths.has(path);
+}
+
+/** Counts the unexplained outputs if nodes learn values only from clients and from the given paths. */
+function countUnexplainedBy(occurrences: Occurrences, paths: readonly FieldPath[]): number {
+  const isInput: InputFilter = ({ kind, path }) =>
+    kind === "written" || (path !== undefined && paths.includes(path));
+  return countUnexplained(occurrences, isInput, paths);
+}
+
+/**
+ * Counts how often a node returned a value, or sent it at one of `outputPaths`, without having learned it.
+ * Other paths are no evidence of knowledge: a counter that survived by luck would vouch for itself.
+ */
+function countUnexplained(
+  occurrences: Occurrences,
+  isInput: InputFilter,
+  outputPaths: readonly FieldPath[],
+): number {
+  let count = 0;
+  replay(occurrences, isInput, ({ path }, isKnown) => {
+    if (!isKnown && (path === undefined || outputPaths.includes(path))) count++;
+  });
+  return count;
+}
+
+/**
+ * Replays the occurrences in trace order, and tracks which node could know which value.
+ *
+ * @param onOutput is called for each value that a node returns or sends, with whether the node could know the
+ *   value and how many nodes could
+ */
+function replay(
+  { nodeCount, writtenValues, all }: Occurrences,
+  isInput: InputFilter,
+  onOutput: (output: Occurrence, isKnown: boolean, holderCount: number) => void,
 ): void {
-  const count = facts.all.length;
-  const known = new Uint8Array(nodes * count);
-  const holders = new Uint32Array(count);
-  for (const sighting of all) {
-    const { kind, node, value: fact } = sighting;
-    const isKnown = known[node * count + fact] === 1;
-    const knowing = holders[fact] ?? 0;
-    if (kind === "shown" || kind === "sent") see(sighting, isKnown, knowing);
-    else if (!isKnown && doesBring(sighting)) {
-      known[node * count + fact] = 1;
-      holders[fact] = knowing + 1;
+  const valueCount = writtenValues.all.length;
+  const known = new Uint8Array(nodeCount * valueCount);
+  const holderCounts = new Uint32Array(valueCount);
+  for (const occurrence of all) {
+    const { kind, node, value } = occurrence;
+    const cell = node * valueCount + value;
+    const isKnown = known[cell] === 1;
+    const holderCount = holderCounts[value] ?? 0;
+    if (kind === "read" || kind === "sent") {
+      onOutput(occurrence, isKnown, holderCount);
+    } else if (!isKnown && isInput(occurrence)) {
+      known[cell] = 1;
+      holderCounts[value] = holderCount + 1;
     }
   }
 }

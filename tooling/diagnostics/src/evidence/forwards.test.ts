@@ -1,20 +1,18 @@
-/** Who does what a client asks n1 for: n1 itself, or a node that it passes the request on to? */
-
 import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
 import { nameHandler } from "./handling.ts";
 
-type Exchange = readonly [ask: object, answer: object];
+type Exchange = readonly [request: object, reply: object];
 
-/** What n1 and n0 say to each other for a write of 4 to key 0 and for a read of it; then who did the write. */
-function writerOf(write: Exchange, read: Exchange | null): string {
+/** A client writes 4 to key 0 at n1, and reads it. For each, n1 has an exchange with n0. Names the writer. */
+function findWriter(write: Exchange, read: Exchange | null): string {
   const script = new Script();
-  const ask = (at: number, exchange: Exchange | null) => {
+  const addExchange = (at: number, exchange: Exchange | null) => {
     if (exchange === null) return;
-    const [question, answer] = exchange;
-    script.message(at, "n1", "n0", { ...question, msg_id: at });
-    script.message(at + 2, "n0", "n1", { ...answer, in_reply_to: at });
+    const [request, reply] = exchange;
+    script.message(at, "n1", "n0", { ...request, msg_id: at });
+    script.message(at + 2, "n0", "n1", { ...reply, in_reply_to: at });
   };
   const operation = (at: number, f: string, value: number | null, exchange: Exchange | null) => {
     const request = script.message(at, "c5", "n1", {
@@ -23,17 +21,17 @@ function writerOf(write: Exchange, read: Exchange | null): string {
       msg_id: at,
       ...(value === null ? {} : { value }),
     });
-    ask(at + 2, exchange);
+    addExchange(at + 2, exchange);
     const reply = script.message(at + 8, "n1", "c5", {
       type: `${f}_ok`,
       in_reply_to: at,
       ...(value === null ? { value: 4 } : {}),
     });
     const op = { index: at, time: at * 1e6, type: "invoke", process: 5, f, value: [0, value] } as const;
-    const carrier = { kind: "op", client: "c5", node: "n1", request } as const;
-    script.events.push({ ...carrier, at: op.time, op });
+    const event = { kind: "op", client: "c5", node: "n1", request } as const;
+    script.events.push({ ...event, at: op.time, op });
     const done = { ...op, index: at + 1, time: op.time + 9e6, type: "ok", value: [0, 4] } as const;
-    script.events.push({ ...carrier, at: done.time, op: done, reply });
+    script.events.push({ ...event, at: done.time, op: done, reply });
   };
   operation(100, "write", 4, write);
   operation(200, "read", null, read);
@@ -43,23 +41,23 @@ function writerOf(write: Exchange, read: Exchange | null): string {
   return nameHandler(run, completion);
 }
 
-test("a leader that also answers reads did the write", () => {
+test("a peer whose replies contain the results of reads is the handler", () => {
   const write: Exchange = [{ type: "forward", body: { type: "write", key: 0, value: 4 } }, { type: "done" }];
   const read: Exchange = [
     { type: "forward", body: { type: "read", key: 0 } },
     { type: "done", body: { value: 4 } },
   ];
-  expect(writerOf(write, read)).toBe("n0");
+  expect(findWriter(write, read)).toBe("n0");
 });
 
-test("a backup that is told of the write did not", () => {
+test("a backup that only acknowledges is not the handler", () => {
   const replicate: Exchange = [{ type: "replicate", key: 0, value: 4 }, { type: "replicate_ok" }];
-  expect(writerOf(replicate, null)).toBe("n1");
-  // It is also told of reads, as of all commands, and only says that it has heard.
-  expect(writerOf(replicate, [{ type: "log", key: 0 }, { type: "log_ok" }])).toBe("n1");
+  expect(findWriter(replicate, null)).toBe("n1");
+  // A replicated log also sends reads to the backup, but its reply has no result.
+  expect(findWriter(replicate, [{ type: "log", key: 0 }, { type: "log_ok" }])).toBe("n1");
 });
 
-test("a leader is known, though clients ask five nodes in turn", () => {
+test("the leader is the handler of every request, whichever of five nodes is asked", () => {
   const script = new Script();
   for (let turn = 0; turn < 1_500; turn++) {
     const [at, node] = [turn * 10, `n${turn % 5}`];
@@ -78,10 +76,10 @@ test("a leader is known, though clients ask five nodes in turn", () => {
       value: [0, null],
     } as const;
     const done = { ...op, index: op.index + 1, time: op.time + 8e6, type: "ok", value: [0, turn] } as const;
-    const carrier = { kind: "op", client: "c5", node, request } as const;
-    script.events.push({ ...carrier, at: op.time, op }, { ...carrier, at: done.time, op: done, reply });
+    const event = { kind: "op", client: "c5", node, request } as const;
+    script.events.push({ ...event, at: op.time, op }, { ...event, at: done.time, op: done, reply });
   }
   const run = runOfEvents(script.events);
-  const actors = run.history.filter(({ type }) => type === "ok").map((read) => nameHandler(run, read));
-  expect(new Set(actors)).toStrictEqual(new Set(["n0"]));
+  const handlers = run.history.filter(({ type }) => type === "ok").map((read) => nameHandler(run, read));
+  expect(new Set(handlers)).toStrictEqual(new Set(["n0"]));
 });

@@ -1,11 +1,12 @@
 /**
- * Requests that a node passes on to the one that does the work: a leader, a primary, the owner of a key.
+ * Detects that a node forwarded a client's request to the node that did the work: a leader, a primary, or the
+ * owner of a key.
  *
- * A message passes a request on if all that the client asked for is in it, and if its sender tells nobody else and answers only
- * after the receiver has. A node that copies its writes to a single backup looks the same. What tells the two apart is a read:
- * the leader's answer has the value that the client is told, and a backup's has none.
+ * A message is a candidate if it contains all arguments of the request, goes to only one peer, and is answered
+ * before the client is. Replication to a single backup looks the same. Reads tell the two apart: a leader's
+ * reply contains the result that the client gets, and a backup's does not. So every request with a result
+ * votes on whether its receiver is a real handler.
  */
-
 import { getOrAdd, lazily, type Run } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
@@ -15,173 +16,196 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isService, type Journal } from "./journal.ts";
-import { containsError, fingerprintMessage, mentions } from "./message-body.ts";
+import { isService, Journal } from "./journal.ts";
+import { containsError, ENVELOPE_FIELDS, fingerprintMessage, mentions } from "./message-body.ts";
 
+/** One hop of a forwarded request. */
 export interface Forward {
-  /** Of a request that was sent more than once, the one that was answered last, and the first of them. */
+  /** If the request was retransmitted, the last copy that got a reply. */
   readonly request: SendEvent;
   readonly firstAttempt: SendEvent;
-  /** Null if the receiver answered the client itself. */
+  /** Null if the receiver replied directly to the client. */
   readonly reply: SendEvent | null;
 }
 
-/** Longer chains are not followed. */
-const MOST_FORWARDS = 3;
-
-/** With so many more on one side than on the other, the rest is not looked at. */
-const ENOUGH_PROOFS = 100;
-
-/** Chance may put the value of a read into the answer of a backup, but not into so many more than not. */
-const PROOFS_FOR_EACH_DOUBT = 5;
-
-interface Followed extends Forward {
-  /** Above 0 if the reply had what the client was told, below 0 if it had not. */
-  readonly weight: number;
+interface Candidate extends Forward {
+  /** Positive if the reply contains the client's result, negative if not, and 0 if there is no result. */
+  readonly vote: number;
 }
 
-/** Who asked whom, and when. */
-type Questions = Pick<Journal, "arrivalPosition" | "sendPosition" | "sentBetween" | "requestOf" | "replyTo">;
+interface Exchange {
+  readonly request: SendEvent;
+  readonly reply: SendEvent;
+}
+
+const MAX_HOPS = 3;
+
+/** Counting stops once the votes on a node reach this sum, for or against. */
+const DECISIVE_VOTE_SUM = 100;
+
+/** A backup's reply may contain the result by chance, so a reply without it outweighs five with it. */
+const VOTE_AGAINST = -5;
 
 export class Forwards {
-  readonly #journal: Questions;
-  /** The requests of clients that were answered, by their ids. */
-  readonly #answered = new Map<number, { readonly asked: SendEvent; readonly answer: SendEvent }>();
-  readonly #chains = new Map<number, readonly Followed[]>();
-  readonly #values = new Map<SendEvent, readonly string[]>();
-  readonly #proven = new Map<string, boolean>();
+  readonly #journal: Journal;
+  /** The clients' requests that got a reply, by message id. */
+  readonly #exchanges = new Map<number, Exchange>();
+  readonly #candidateChains = new Map<number, readonly Candidate[]>();
+  readonly #nestedValues = new Map<SendEvent, readonly string[]>();
+  readonly #isHandlerByNode = new Map<string, boolean>();
 
-  constructor(run: Run, journal: Questions) {
-    this.#journal = journal;
-    for (const { op, request, reply } of run.operationEvents.values()) {
-      const [asked, answer] = [run.messages.get(request ?? -1), run.messages.get(reply ?? -1)];
-      if (op.type === "invoke" || asked === undefined || answer === undefined) continue;
-      this.#answered.set(asked.id, { asked, answer });
+  constructor(run: Run) {
+    this.#journal = Journal.of(run);
+    for (const event of run.operationEvents.values()) {
+      const request = run.messages.get(event.request ?? -1);
+      const reply = run.messages.get(event.reply ?? -1);
+      if (event.op.type === "invoke" || request === undefined || reply === undefined) continue;
+      this.#exchanges.set(request.id, { request, reply });
     }
   }
 
-  /** How a client's request was passed on, in order; none if the node that was asked did the work. */
-  chainFor({ id }: SendEvent): readonly Forward[] {
-    const chain = this.#chainOf(id);
-    // In most runs nobody passes anything on, and proofs are dear.
-    if (chain.length === 0) return chain;
-    const doubtful = chain.findIndex(({ request, reply }) => reply !== null && !this.#isProven(request.dest));
-    return doubtful < 0 ? chain : chain.slice(0, doubtful);
+  /** Returns the hops of a client's request in order, or none if the first node did the work. */
+  chainFor(clientRequest: SendEvent): readonly Forward[] {
+    const chain = this.#getCandidates(clientRequest.id);
+    const firstRejected = chain.findIndex(
+      ({ request, reply }) => reply !== null && !this.#isHandler(request.dest),
+    );
+    return firstRejected < 0 ? chain : chain.slice(0, firstRejected);
   }
 
-  /** Whether the answers of a node had what clients were told, by far more often than not. */
-  #isProven(node: string): boolean {
-    return getOrAdd(this.#proven, node, () => {
-      let proofs = 0;
-      for (const id of this.#answered.keys()) {
-        for (const { request, weight } of this.#chainOf(id)) if (request.dest === node) proofs += weight;
-        if (Math.abs(proofs) >= ENOUGH_PROOFS) break;
+  #isHandler(node: string): boolean {
+    return getOrAdd(this.#isHandlerByNode, node, () => {
+      let voteSum = 0;
+      for (const requestId of this.#exchanges.keys()) {
+        for (const { request, vote } of this.#getCandidates(requestId)) {
+          if (request.dest === node) voteSum += vote;
+        }
+        if (Math.abs(voteSum) >= DECISIVE_VOTE_SUM) break;
       }
-      return proofs > 0;
+      return voteSum > 0;
     });
   }
 
-  #chainOf(id: number): readonly Followed[] {
-    return getOrAdd(this.#chains, id, () => {
-      const request = this.#answered.get(id);
-      return request === undefined ? [] : this.#follow(request.asked, request.answer);
+  #getCandidates(requestId: number): readonly Candidate[] {
+    return getOrAdd(this.#candidateChains, requestId, () => {
+      const exchange = this.#exchanges.get(requestId);
+      return exchange === undefined ? [] : this.#followRequest(exchange);
     });
   }
 
-  #follow(asked: SendEvent, answer: SendEvent): readonly Followed[] {
-    // Most nodes have sent nobody else anything by then.
-    const wanted = lazily(() => partsOf(asked.body));
-    const told = lazily(() => partsOf(answer.body, true).filter((part) => !wanted().includes(part)));
-    const chain: Followed[] = [];
-    for (let request = asked, until = answer; chain.length < MOST_FORWARDS; ) {
-      const sent = this.#passedOn(request, until, wanted);
-      const [first] = sent;
-      // What comes back is another client's request for the same.
-      if (first === undefined || chain.some(({ request: { src } }) => src === first.dest)) break;
-      if (until === answer && answer.src !== request.dest) {
-        // To reply directly, the receiver must be told the client. Other messages have the same numbers by chance.
-        const [forward = first] = this.#ownOf(sent.filter((message) => mentions(message, asked.src)));
-        if (answer.src === first.dest)
-          chain.push({ request: forward, firstAttempt: forward, reply: null, weight: 0 });
-        break;
-      }
-      const next = this.#lastAnswered(this.#ownOf(sent), until, told());
+  #followRequest(client: Exchange): readonly Candidate[] {
+    // These are lazy because most nodes contact no peer while they handle a request.
+    const getArguments = lazily(() => listContent(client.request.body, "request"));
+    const getResults = lazily(() =>
+      listContent(client.reply.body, "reply").filter((part) => !getArguments().includes(part)),
+    );
+    const chain: Candidate[] = [];
+    let hop = client;
+    while (chain.length < MAX_HOPS) {
+      const sent = this.#findSentWithArguments(hop, getArguments);
+      const peer = sent[0]?.dest;
+      // A message back to a node of the chain belongs to another client with the same arguments.
+      if (peer === undefined || chain.some(({ request }) => request.src === peer)) break;
+      if (hop === client && client.reply.src !== client.request.dest)
+        return client.reply.src === peer ? this.#pickDirectForward(sent, client.request.src) : [];
+      const next = this.#pickAnswered(this.#keepSmallest(sent), hop.reply, getResults());
       if (next === null) break;
       chain.push(next);
-      [request, until] = [next.request, next.reply];
+      hop = next;
     }
     return chain;
   }
 
-  /** The messages by which a node may have passed on what it was asked, before it answered; none if they go to several. */
-  #passedOn(request: SendEvent, answer: SendEvent, wanted: () => readonly string[]): readonly SendEvent[] {
-    const [from, to] = [this.#journal.arrivalPosition(request), this.#journal.sendPosition(answer)];
-    const sent = this.#journal.sentBetween(request.dest, from, to).filter((message) => {
-      const { dest } = message;
-      if (isClient(dest) || isService(dest)) return false;
-      if (this.#journal.requestOf(message) !== undefined) return false;
-      return this.#hasParts(message, wanted());
-    });
-    return sent.some(({ dest }) => dest !== sent[0]?.dest) ? [] : sent;
+  /** The messages with all arguments that a node sent before it replied. None if they went to several peers. */
+  #findSentWithArguments(
+    { request, reply }: Exchange,
+    getArguments: () => readonly string[],
+  ): readonly SendEvent[] {
+    const journal = this.#journal;
+    const sent = journal
+      .sentBetween(request.dest, journal.arrivalPosition(request), journal.sendPosition(reply))
+      .filter((message) => {
+        if (isClient(message.dest) || isService(message.dest)) return false;
+        return journal.requestOf(message) === undefined && this.#containsAll(message, getArguments());
+      });
+    return sent.every(({ dest }) => dest === sent[0]?.dest) ? sent : [];
   }
 
-  /** The one whose answer says what the client was told; of a request that was sent again, the last. */
-  #lastAnswered(sent: readonly SendEvent[], until: SendEvent, told: readonly string[]) {
-    const answered = sent.toReversed().flatMap((request) => {
-      const reply = this.#journal.replyTo(request);
-      if (reply === undefined || this.#journal.arrivalPosition(reply) > this.#journal.sendPosition(until))
-        return [];
-      if (containsError(reply.body) !== containsError(until.body)) return [];
-      return [{ request, reply, isProof: this.#hasParts(reply, told) }];
-    });
-    const best = answered.find(({ isProof }) => isProof) ?? answered[0];
+  /** A peer that replies directly must be told the client. Other messages may match the arguments by chance. */
+  #pickDirectForward(sent: readonly SendEvent[], client: string): readonly Candidate[] {
+    const [request = sent[0]] = this.#keepSmallest(sent.filter((message) => mentions(message, client)));
+    return request === undefined ? [] : [{ request, firstAttempt: request, reply: null, vote: 0 }];
+  }
+
+  /** Picks the last message whose reply contains the results, or else the last that got a reply in time. */
+  #pickAnswered(sent: readonly SendEvent[], outerReply: SendEvent, results: readonly string[]) {
+    const journal = this.#journal;
+    const answered: (Exchange & { readonly hasResults: boolean })[] = [];
+    for (const request of sent) {
+      const reply = journal.replyTo(request);
+      if (reply === undefined || journal.arrivalPosition(reply) > journal.sendPosition(outerReply)) continue;
+      if (containsError(reply.body) !== containsError(outerReply.body)) continue;
+      answered.push({ request, reply, hasResults: this.#containsAll(reply, results) });
+    }
+    const best = answered.findLast(({ hasResults }) => hasResults) ?? answered.at(-1);
     if (best === undefined) return null;
-    const { request, reply, isProof } = best;
-    const weight = told.length === 0 ? 0 : isProof ? 1 : -PROOFS_FOR_EACH_DOUBT;
-    const first =
-      sent.find((message) => fingerprintMessage(message) === fingerprintMessage(request)) ?? request;
-    return { request, firstAttempt: first, reply, weight };
+    const { request, reply, hasResults } = best;
+    const fingerprint = fingerprintMessage(request);
+    const firstAttempt = sent.find((message) => fingerprintMessage(message) === fingerprint) ?? request;
+    const vote = hasResults ? 1 : VOTE_AGAINST;
+    return { request, firstAttempt, reply, vote: results.length === 0 ? 0 : vote };
   }
 
-  /** Those that say no more than they must: `cas 3 to 4` has the 3 of `write 3`, and is another client's. */
-  #ownOf(sent: readonly SendEvent[]): readonly SendEvent[] {
-    const sizes = sent.map((message) => this.#valuesOf(message).length);
-    const least = Math.min(...sizes);
-    return sent.filter((_, place) => sizes[place] === least);
+  /** `cas 3 to 4` contains the argument of `write 3`, but belongs to another client. The smaller one fits. */
+  #keepSmallest(messages: readonly SendEvent[]): readonly SendEvent[] {
+    const sizes = messages.map((message) => this.#getNestedValues(message).length);
+    const minSize = Math.min(...sizes);
+    return messages.filter((_, index) => sizes[index] === minSize);
   }
 
-  /** Whether all of it is in a message; to write 0 to key 0 takes two of them. */
-  #hasParts(message: SendEvent, wanted: readonly string[]): boolean {
-    const values = this.#valuesOf(message);
+  /** Compares multisets: a write of 0 to key 0 needs two zeros. */
+  #containsAll(message: SendEvent, wanted: readonly string[]): boolean {
+    const values = this.#getNestedValues(message);
+    // Most messages fail this test, which saves the copy.
     if (!wanted.every((part) => values.includes(part))) return false;
-    const left = [...values];
-    return wanted.every((part) => left.includes(part) && left.splice(left.indexOf(part), 1));
+    const unused = [...values];
+    for (const part of wanted) {
+      const index = unused.indexOf(part);
+      if (index < 0) return false;
+      unused.splice(index, 1);
+    }
+    return true;
   }
 
-  #valuesOf(message: SendEvent): readonly string[] {
-    return getOrAdd(this.#values, message, () => valuesIn(message.body));
+  #getNestedValues(message: SendEvent): readonly string[] {
+    return getOrAdd(this.#nestedValues, message, () => collectNestedValues(message.body, []));
   }
 }
 
 /**
- * What a body says beside its type and its number: each field, and of a list each item.
+ * Lists the JSON of each field of a body, and of each item if the field is a list.
  *
- * @param isAnswer then of `{"offsets":{"9":3}}` the 3, as whoever is asked for one key need not name it
+ * Objects in a reply are opened, too. From `{"offsets":{"9":3}}` only the 3 is taken, because a peer that is
+ * asked about one key need not repeat the key.
  */
-function partsOf(body: ExactJson, isAnswer = false): readonly string[] {
+function listContent(body: ExactJson, role: "request" | "reply"): readonly string[] {
   if (!isExactRecord(body)) return [];
-  return Object.entries(body).flatMap(([name, part]) => {
-    if (/^(type|msg_id|in_reply_to|text)$/.test(name) || part === undefined) return [];
-    if (isAnswer && isExactRecord(part))
-      return Object.values(part).flatMap((inner) => (inner === undefined ? [] : printExactJson(inner)));
-    return isExactList(part) ? part.map(printExactJson) : [printExactJson(part)];
-  });
+  const parts: (ExactJson | undefined)[] = [];
+  for (const [name, field] of Object.entries(body)) {
+    // `text` is the free-form message of an error.
+    if (ENVELOPE_FIELDS.includes(name) || name === "text") continue;
+    const isOpened = isExactList(field) || (role === "reply" && isExactRecord(field));
+    for (const part of isOpened ? Object.values(field) : [field]) parts.push(part);
+  }
+  return parts.filter((part) => part !== undefined).map(printExactJson);
 }
 
-/** All values in a body, however deep. */
-function valuesIn(part: ExactJson, values: string[] = []): readonly string[] {
-  values.push(printExactJson(part));
-  for (const inner of isExactList(part) ? part : isExactRecord(part) ? Object.values(part) : [])
-    if (inner !== undefined) valuesIn(inner, values);
-  return values;
+/** Adds the JSON of a value and of everything nested in it to `found`. */
+function collectNestedValues(value: ExactJson, found: string[]): readonly string[] {
+  found.push(printExactJson(value));
+  if (!isExactList(value) && !isExactRecord(value)) return found;
+  for (const inner of Object.values(value)) {
+    if (inner !== undefined) collectNestedValues(inner, found);
+  }
+  return found;
 }

@@ -1,54 +1,54 @@
-/** Which node really did what a client had asked for, and when: nodes may pass requests on to a leader, or to the owner of a key. */
-
+/** Determines which node executed a client's operation, and when. It need not be the node that was asked. */
 import { exchangeOf, perRun, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";
 import { Journal, type TracePosition } from "./journal.ts";
 
 export interface Handling {
-  /** The node that was asked, or the last one that the request was passed on to. */
+  /** The handler: the last node to which the request was forwarded, or else the one that was asked. */
   readonly node: string;
-  /** What that node was asked: by the client, or by another node for the client. */
+  /** The request that reached the handler, from the client or from a forwarding node. */
   readonly request: SendEvent;
   readonly forwards: readonly Forward[];
-  /** When the answer was sent to the client; infinity if none was. */
+  /** When the reply to the client was sent, or Infinity if there was none. */
   readonly clientReplyPosition: TracePosition;
-  /** When the node that did the work answered, be it the client or another node. */
+  /** When the handler replied, to the client or to the forwarding node. */
   readonly handlerReplyPosition: TracePosition;
 }
 
-const forwardsIn = perRun((run) => new Forwards(run, Journal.of(run)));
+const getForwards = perRun((run) => new Forwards(run));
 
-/** Null if there is no trace that tells. */
+/** Returns null if the run has no trace of the operation's request. */
 export function findHandling(run: Run, operation: Operation): Handling | null {
   const journal = Journal.of(run);
-  const { request: asked, reply: answer } = exchangeOf(run, operation.index);
-  if (asked === undefined) return null;
-  const forwards = forwardsIn(run).chainFor(asked);
-  const last = forwards.at(-1);
-  const to = answer === undefined ? Number.POSITIVE_INFINITY : journal.sendPosition(answer);
+  const { request, reply } = exchangeOf(run, operation.index);
+  if (request === undefined) return null;
+  const forwards = getForwards(run).chainFor(request);
+  const lastHop = forwards.at(-1);
+  const clientReplyPosition = reply === undefined ? Number.POSITIVE_INFINITY : journal.sendPosition(reply);
   return {
-    node: last?.request.dest ?? answer?.src ?? asked.dest,
-    request: last?.request ?? asked,
+    node: lastHop?.request.dest ?? reply?.src ?? request.dest,
+    request: lastHop?.request ?? request,
     forwards,
-    clientReplyPosition: to,
-    handlerReplyPosition: last?.reply ? journal.sendPosition(last.reply) : to,
+    clientReplyPosition,
+    handlerReplyPosition: lastHop?.reply ? journal.sendPosition(lastHop.reply) : clientReplyPosition,
   };
 }
 
-/** How a story names who dealt with an operation: the node, or the client's process where no trace tells it. */
+/** Names the handler of an operation. A history without a trace has no nodes, so it names the process. */
 export function nameHandler(run: Run, operation: Operation): string {
   const node = findHandling(run, operation)?.node ?? run.operationEvents.get(operation.index)?.node;
   return node ?? `process ${operation.process}`;
 }
 
-/** Whether each request reached the node that carried it out before the other was done. Clients may overlap where nodes do not. */
-export function wereHandledConcurrently(run: Run, ...ends: readonly [Operation, Operation]): boolean {
-  const [one, other] = ends.map((end) => findHandling(run, end));
+/** Whether two operations overlapped at their handlers. Overlapping in the history does not imply that. */
+export function wereHandledConcurrently(run: Run, a: Operation, b: Operation): boolean {
+  const first = findHandling(run, a);
+  const second = findHandling(run, b);
+  if (first === null || second === null) return false;
   const journal = Journal.of(run);
-  if (!one || !other) return false;
   return (
-    journal.arrivalPosition(one.request) < other.handlerReplyPosition &&
-    journal.arrivalPosition(other.request) < one.handlerReplyPosition
+    journal.arrivalPosition(first.request) < second.handlerReplyPosition &&
+    journal.arrivalPosition(second.request) < first.handlerReplyPosition
   );
 }

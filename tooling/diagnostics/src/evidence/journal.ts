@@ -1,129 +1,144 @@
 /**
- * The messages of a run by who sent them and whom they reached, and which of them answers which.
+ * The evidence folder answers questions about a trace without knowing the protocol that the nodes speak.
+ * Everything in it builds on the journal: an index of the messages by sender, by receiver and by the request
+ * that they answer.
  *
- * Many things happen at one time, above all in virtual time. So a moment is a place in the trace: of a message that came in the
- * same instant as an answer went out, only their places tell which was first.
+ * Events are ordered by their position in the trace, not by their time. Many events share a time, above all in
+ * virtual time, and then only the position tells whether a message arrived before a reply went out.
  */
-
 import { bodyField, countBefore, getOrAdd, lazily, perRun, type Run } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { matchRepliesByCorrelationId } from "./correlation-ids.ts";
 
+/** An index into `run.events`. */
 export type TracePosition = number;
 
-/** A message when it arrived. One that the network delivered twice arrived twice. */
+/** One arrival of a message. A message that the network duplicated has two deliveries. */
 export interface Delivery {
   readonly message: SendEvent;
   readonly position: TracePosition;
 }
 
-/** Messages by their sender and receiver, and their msg_id. */
-type Numbered = Map<string, Map<number, SendEvent>>;
+/** Maps "src dest" and a msg_id to the latest message with them. A restarted node reuses its msg_ids. */
+type RequestsByLink = Map<string, Map<number, SendEvent>>;
 
 export class Journal {
-  /** Looks through a trace once, however often it is asked for. */
   static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
 
   readonly #run: Run;
-  /** By the ids of messages, which count from 0. */
-  readonly #sent: TracePosition[] = [];
-  readonly #arrived: TracePosition[] = [];
-  readonly #from = new Map<string, SendEvent[]>();
-  readonly #to = new Map<string, Delivery[]>();
-  /** By the ids of replies. A node that was restarted uses its msg_ids again, so a reply means the last request before it. */
-  readonly #requests: (SendEvent | undefined)[] = [];
-  /** What answered a request first: it may arrive twice, and be answered as often. */
-  readonly #replies = new Map<SendEvent, SendEvent>();
-  /** What nodes answered each other by numbers of their own, both ways round. */
-  readonly #ownNumbers = lazily(() => {
-    // What got a reply by its msg_id is a question: `{"type":"cas","key":0}` is no answer to `{"type":"backup","key":0}`.
-    const isOpen = (message: SendEvent) => isBetweenNodes(message) && !this.#replies.has(message);
-    const between = [...this.#run.messages.values()].filter(isOpen);
-    const answers = matchRepliesByCorrelationId(
-      between,
-      (asked, answer) => this.arrivalPosition(asked) < this.sendPosition(answer),
-    );
-    return { answers, answered: new Map([...answers].map(([answer, asked]) => [asked, answer])) };
-  });
+  // Message ids count from 0, so these three are arrays indexed by id.
+  readonly #sendPositions: TracePosition[] = [];
+  readonly #arrivalPositions: TracePosition[] = [];
+  readonly #requestByReplyId: (SendEvent | undefined)[] = [];
+  readonly #bySender = new Map<string, SendEvent[]>();
+  readonly #byReceiver = new Map<string, Delivery[]>();
+  /** A request that is delivered twice may get two replies. This holds the first. */
+  readonly #replyByRequest = new Map<SendEvent, SendEvent>();
+  readonly #getCorrelated = lazily(() => this.#correlate());
 
   private constructor(run: Run) {
     this.#run = run;
-    const numbered: Numbered = new Map();
-    run.events.forEach((event, at) => {
-      if (event.kind === "send") this.#send(event, at, numbered);
-      const message = event.kind === "recv" ? run.messages.get(event.id) : undefined;
-      if (message === undefined) return;
-      this.#arrived[message.id] ??= at;
-      getOrAdd(this.#to, message.dest, (): Delivery[] => []).push({ message, position: at });
+    const requestsByLink: RequestsByLink = new Map();
+    run.events.forEach((event, position) => {
+      if (event.kind === "send") this.#addSend(event, position, requestsByLink);
+      else if (event.kind === "recv") this.#addDelivery(event.id, position);
     });
   }
 
-  #send(message: SendEvent, at: TracePosition, numbered: Numbered): void {
-    const { id, src, dest } = message;
-    this.#sent[id] = at;
-    getOrAdd(this.#from, src, (): SendEvent[] => []).push(message);
-    const [own, answered] = [bodyField(message, "msg_id"), bodyField(message, "in_reply_to")];
-    if (typeof own === "number") getOrAdd(numbered, `${src} ${dest}`, () => new Map()).set(own, message);
-    // Some nodes write `in_reply_to` as text, which says what they mean but is no reply.
-    const number = typeof answered === "string" && answered !== "" ? Number(answered) : answered;
-    const request = typeof number === "number" ? numbered.get(`${dest} ${src}`)?.get(number) : undefined;
-    this.#requests[id] = request;
-    if (request && number === answered && !this.#replies.has(request)) this.#replies.set(request, message);
-  }
-
   sendPosition({ id }: SendEvent): TracePosition {
-    return this.#sent[id] ?? 0;
+    return this.#sendPositions[id] ?? 0;
   }
 
-  /** When it arrived first; infinity if it never did. */
+  /** The position of the first delivery, or Infinity if the message never arrived. */
   arrivalPosition({ id }: Pick<SendEvent, "id">): TracePosition {
-    return this.#arrived[id] ?? Number.POSITIVE_INFINITY;
+    return this.#arrivalPositions[id] ?? Number.POSITIVE_INFINITY;
   }
 
-  timeAt(moment: TracePosition): Nanoseconds {
-    return this.#run.events[moment]?.at ?? Number.POSITIVE_INFINITY;
+  /** Returns Infinity for a position beyond the trace. */
+  timeAt(position: TracePosition): Nanoseconds {
+    return this.#run.events[position]?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The first moment of a time. */
+  /** The position of the first event at or after a time. */
   positionAt(time: Nanoseconds): TracePosition {
     return countBefore(this.#run.events, ({ at }) => at, time);
   }
 
-  /** What reached somebody, in the order in which it did. */
+  /** In the order of arrival. */
   deliveriesTo(receiver: string): readonly Delivery[] {
-    return this.#to.get(receiver) ?? [];
+    return this.#byReceiver.get(receiver) ?? [];
   }
 
-  /** What somebody sent, in order, lost or not. */
+  /** In the order of sending, lost messages included. */
   sentBy(sender: string): readonly SendEvent[] {
-    return this.#from.get(sender) ?? [];
+    return this.#bySender.get(sender) ?? [];
   }
 
-  /** What somebody sent between two moments. */
+  /** The messages sent between two positions, both inclusive. */
   sentBetween(sender: string, from: TracePosition, to: TracePosition): readonly SendEvent[] {
     const sent = this.sentBy(sender);
-    const before = (moment: TracePosition) =>
-      countBefore(sent, (message) => this.sendPosition(message), moment);
-    return sent.slice(before(from), before(to + 1));
+    const countSentBefore = (position: TracePosition) =>
+      countBefore(sent, (message) => this.sendPosition(message), position);
+    return sent.slice(countSentBefore(from), countSentBefore(to + 1));
   }
 
-  /** What somebody sent within a time. */
+  /** The messages sent between two times, both inclusive. */
   sentDuring(sender: string, from: Nanoseconds, to: Nanoseconds): readonly SendEvent[] {
     return this.sentBetween(sender, this.positionAt(from), this.positionAt(to + 1) - 1);
   }
 
-  /** What one node sent another one. */
   sentOnLink(sender: string, receiver: string): readonly SendEvent[] {
     return this.sentBy(sender).filter(({ dest }) => dest === receiver);
   }
 
+  /** The first reply to a request, by `in_reply_to` or by a correlation id of the nodes' own. */
   replyTo(request: SendEvent): SendEvent | undefined {
-    return this.#replies.get(request) ?? this.#ownNumbers().answered.get(request);
+    return this.#replyByRequest.get(request) ?? this.#getCorrelated().replyByRequest.get(request);
   }
 
-  /** What a message answers, if it says so. */
+  /** The request that a message answers, or undefined if the message is not a reply. */
   requestOf(reply: SendEvent): SendEvent | undefined {
-    return this.#requests[reply.id] ?? this.#ownNumbers().answers.get(reply);
+    return this.#requestByReplyId[reply.id] ?? this.#getCorrelated().requestByReply.get(reply);
+  }
+
+  #addSend(message: SendEvent, position: TracePosition, requestsByLink: RequestsByLink): void {
+    const { id, src, dest } = message;
+    this.#sendPositions[id] = position;
+    getOrAdd(this.#bySender, src, (): SendEvent[] => []).push(message);
+    const msgId = bodyField(message, "msg_id");
+    if (typeof msgId === "number")
+      getOrAdd(requestsByLink, `${src} ${dest}`, () => new Map()).set(msgId, message);
+
+    // An `in_reply_to` that is a string shows which request the node meant, but the request stays unanswered.
+    const inReplyTo = bodyField(message, "in_reply_to");
+    const isString = typeof inReplyTo === "string" && inReplyTo !== "";
+    const requestId = isString ? Number(inReplyTo) : inReplyTo;
+    const request =
+      typeof requestId === "number" ? requestsByLink.get(`${dest} ${src}`)?.get(requestId) : undefined;
+    this.#requestByReplyId[id] = request;
+    if (request !== undefined && !isString && !this.#replyByRequest.has(request))
+      this.#replyByRequest.set(request, message);
+  }
+
+  #addDelivery(id: number, position: TracePosition): void {
+    const message = this.#run.messages.get(id);
+    if (message === undefined) return;
+    this.#arrivalPositions[id] ??= position;
+    getOrAdd(this.#byReceiver, message.dest, (): Delivery[] => []).push({ message, position });
+  }
+
+  #correlate() {
+    // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
+    // would pass for the reply to `{"type":"backup","key":0}`.
+    const unmatched = [...this.#run.messages.values()].filter(
+      (message) => isBetweenNodes(message) && !this.#replyByRequest.has(message),
+    );
+    const requestByReply = matchRepliesByCorrelationId(
+      unmatched,
+      (request, reply) => this.arrivalPosition(request) < this.sendPosition(reply),
+    );
+    const replyByRequest = new Map([...requestByReply].map(([reply, request]) => [request, reply]));
+    return { requestByReply, replyByRequest };
   }
 }
 
@@ -131,7 +146,7 @@ export function isBetweenNodes({ src, dest }: SendEvent): boolean {
   return !(isClient(src) || isClient(dest) || isService(src) || isService(dest));
 }
 
-/** Maelstrom's services that keep values. Only the first of them never answers with an old one. */
+/** Whether an address is one of Maelstrom's key-value services. */
 export function isService(address: string): boolean {
   return address === "lin-kv" || address === "seq-kv" || address === "lww-kv";
 }

@@ -1,4 +1,4 @@
-/** What messages say, without their numbers: a message that is sent again says the same. */
+/** Compares and searches message bodies without knowing the protocol that the nodes speak. */
 import {
   type ExactJson,
   isExactList,
@@ -7,25 +7,29 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 
-const known = new WeakMap<SendEvent, string>();
+/** The fields that Maelstrom's protocol defines for every body. They say nothing about its content. */
+export const ENVELOPE_FIELDS: readonly string[] = ["type", "msg_id", "in_reply_to"];
 
+const fingerprints = new WeakMap<SendEvent, string>();
+
+/** Serializes sender, receiver and body without the msg_id. A retransmission has the same fingerprint. */
 export function fingerprintMessage(message: SendEvent): string {
   const { src, dest, body } = message;
-  const content =
-    known.get(message) ??
+  const fingerprint =
+    fingerprints.get(message) ??
     `${src} ${dest} ${printExactJson(isExactRecord(body) ? { ...body, msg_id: null } : body)}`;
-  known.set(message, content);
-  return content;
+  fingerprints.set(message, fingerprint);
+  return fingerprint;
 }
 
-/** Serializes a body without its msg_id. Equal payloads are equal whoever sent them, in any order of fields. */
+/** Serializes a body without its msg_id. Neither the sender nor the order of the fields matters. */
 export function fingerprintPayload({ body }: SendEvent): string {
   return printWithout(body, ["msg_id"]);
 }
 
-/** Like `payloadOf`, but also without the type: a node may forward a value under a type of its own. */
+/** Like `fingerprintPayload`, but also without the type: a node may forward a value under a type of its own. */
 export function fingerprintFields({ body }: SendEvent): string {
-  return printWithout(body, ["msg_id", "in_reply_to", "type"]);
+  return printWithout(body, ENVELOPE_FIELDS);
 }
 
 function printWithout(body: ExactJson, omitted: readonly string[]): string {
@@ -34,31 +38,28 @@ function printWithout(body: ExactJson, omitted: readonly string[]): string {
   return printExactJson(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 
-/** Whether a text or a number stands anywhere in a message, be it as the name of a field. */
+/** Whether a string or number occurs anywhere in a body, as a value or a field name. Message ids do not count. */
 export function mentions({ body }: Pick<SendEvent, "body">, wanted: string | number): boolean {
-  const isIn = (part: ExactJson): boolean => {
-    if (isExactList(part)) return part.some(isIn);
-    if (!isExactRecord(part)) return part === wanted;
-    return Object.entries(part).some(
-      ([name, inner]) =>
-        !/^(msg_id|in_reply_to)$/.test(name) && (name === wanted || (inner !== undefined && isIn(inner))),
-    );
-  };
-  return isIn(body);
+  if (isExactList(body)) return body.some((item) => mentions({ body: item }, wanted));
+  if (!isExactRecord(body)) return body === wanted;
+  return Object.entries(body).some(([name, field]) => {
+    if (name === "msg_id" || name === "in_reply_to") return false;
+    return name === wanted || (field !== undefined && mentions({ body: field }, wanted));
+  });
 }
 
-/** Whether a body is an error, or has one within: nodes may tell each other only its code. */
+/** Whether a body is an error or wraps one. A numeric `code` is enough, because nodes may pass on only that. */
 export function containsError(body: ExactJson | undefined): boolean {
   if (!isExactRecord(body)) return false;
   return body.type === "error" || typeof body.code === "number" || Object.values(body).some(containsError);
 }
 
-const NUMBER = "(?:0|-?[1-9]\\d{0,14})";
-const PACKED = new RegExp(`^${NUMBER}([,;:| ]${NUMBER})*[,;]?$`);
+const INTEGER = "(?:0|-?[1-9]\\d{0,14})";
+const PACKED_INTEGERS = new RegExp(`^${INTEGER}([,;:| ]${INTEGER})*[,;]?$`);
 
-/** Numbers that were packed into a text, such as `3,0,12`, as a list; a single one as a number. Anything else stays as it is. */
-export function parsePackedNumbers(part: ExactJson): ExactJson {
-  if (typeof part !== "string" || !PACKED.test(part)) return part;
-  const numbers = part.match(/-?\d+/g)?.map(Number) ?? [];
-  return numbers.length === 1 ? (numbers[0] ?? part) : numbers;
+/** Turns the string `"3,0,12"` into a list, and `"3"` into a number. Any other value is returned unchanged. */
+export function parsePackedNumbers(value: ExactJson): ExactJson {
+  if (typeof value !== "string" || !PACKED_INTEGERS.test(value)) return value;
+  const numbers = value.match(/-?\d+/g)?.map(Number) ?? [];
+  return numbers.length === 1 ? (numbers[0] ?? value) : numbers;
 }

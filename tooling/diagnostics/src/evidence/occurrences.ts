@@ -1,144 +1,166 @@
 /**
- * Where facts turn up in a trace, before anything is made of it: who was given which by a client, at which places nodes sent them to
- * each other, and which ones their answers showed. Read places.ts first.
+ * Lists where written values occur in a trace: at which node, in which role, and at which field path. This is
+ * the input of field-roles.ts.
+ *
+ * Gossip repeats each value many times, so only the first occurrence of each combination is kept. Nodes and
+ * values are indices, which lets typed arrays do that test.
  */
-
 import { getOrAdd, type Run } from "@gossip-glomers/checkers";
 import { isClient, type OperationEvent, type SendEvent } from "@gossip-glomers/history";
 import { type FieldPath, FieldPaths } from "./field-paths.ts";
 import { Journal } from "./journal.ts";
-import { valuesReadBy, valuesWrittenBy } from "./operation-values.ts";
+import { type KeyedDatum, valuesReadBy, valuesWrittenBy } from "./operation-values.ts";
 import { type WrittenValue, WrittenValues } from "./written-values.ts";
 
-/**
- * Something that a node came to know, or showed that it knew, for the first time. Nodes and facts are counted from 0.
- *
- * `elsewhere` is what was in a message from a service or anybody else: nobody can say where that had it from.
- */
+type OccurrenceKind =
+  /** A client sent the value to the node. */
+  | "written"
+  /** A service sent the number to the node. Where the service got it cannot be traced. */
+  | "external"
+  /** The node returned the value to a client. */
+  | "read"
+  | "sent"
+  | "received";
+
 export interface Occurrence {
-  readonly kind: "given" | "elsewhere" | "shown" | "sent" | "received";
+  readonly kind: OccurrenceKind;
+  /** The node's index, from 0 to `nodeCount - 1`. */
   readonly node: number;
+  /** The `index` of the written value. */
   readonly value: number;
-  /** Where in a message between nodes it was sent or received. */
+  /** Defined for the kinds "sent" and "received". */
   readonly path: FieldPath | undefined;
 }
 
-/** More places have numbers only if fields are named at random, and then there is nothing to be learned of them. */
-const MOST_PLACES = 100;
+/** Only a protocol with generated field names has more paths, and nothing can be inferred about those. */
+const MAX_PATHS = 100;
 
-/** Walks through a trace. Every number of every message is looked at, so it is numbers here, and no objects, as far as it goes. */
 export class Occurrences {
-  /** In the order of the trace. */
+  /** In trace order. */
   readonly all: Occurrence[] = [];
   readonly writtenValues: WrittenValues;
   readonly paths: FieldPaths;
-  /** Where there was once a number that was no fact yet. */
+  /** The paths that once held a number which no client had written by then. */
   readonly refuted: Set<FieldPath> = new Set();
   readonly #run: Run;
-  readonly #nodes: ReadonlyMap<string | undefined, number>;
-  /** The facts that clients have given by now. */
-  readonly #born: Uint8Array;
-  /** What was seen already, by node and fact: one table for each kind, or for each place where something was sent or received. */
-  readonly #seen = new Map<Occurrence["kind"], Map<number, Uint8Array>>();
-  /** What is news to the receiver in messages that are on their way, by their ids. */
-  readonly #pending = new Map<number, Occurrence[]>();
+  readonly #nodeIndices: ReadonlyMap<string | undefined, number>;
+  /** 1 for each value that a client has written so far. */
+  readonly #isWritten: Uint8Array;
+  /** For each kind and path index, a matrix of nodes by values with 1 for each recorded occurrence. */
+  readonly #recorded = new Map<OccurrenceKind, Map<number, Uint8Array>>();
+  /** By message id, the occurrences to record if that message arrives. */
+  readonly #inFlight = new Map<number, Occurrence[]>();
 
   constructor(run: Run) {
     this.#run = run;
     this.writtenValues = WrittenValues.of(run);
     const journal = Journal.of(run);
-    this.paths = new FieldPaths(this.writtenValues.isKeyed, (message) => journal.requestOf(message));
-    this.#born = new Uint8Array(this.writtenValues.all.length);
+    this.paths = new FieldPaths(this.writtenValues.isKeyed, (reply) => journal.requestOf(reply));
+    this.#isWritten = new Uint8Array(this.writtenValues.all.length);
     const nodes = new Set([...run.operationEvents.values()].flatMap(({ node }) => node ?? []));
-    this.#nodes = new Map([...nodes].map((node, index) => [node, index]));
+    this.#nodeIndices = new Map([...nodes].map((node, index) => [node, index]));
     for (const event of run.events) {
-      if (event.kind === "send") this.#send(event);
-      else if (event.kind === "recv") this.#receive(event.id);
-      else if (event.kind === "op") this.#operation(event);
+      if (event.kind === "send") this.#onSend(event);
+      else if (event.kind === "recv") this.#onDelivery(event.id);
+      else if (event.kind === "op") this.#onOperation(event);
     }
   }
 
   get nodeCount(): number {
-    return this.#nodes.size;
+    return this.#nodeIndices.size;
   }
 
+  /** Whether both ends of a message are nodes to which clients sent requests. */
   isBetweenNodes({ src, dest }: SendEvent): boolean {
-    return this.#nodes.has(src) && this.#nodes.has(dest);
+    return this.#nodeIndices.has(src) && this.#nodeIndices.has(dest);
   }
 
-  #send(message: SendEvent): void {
-    const given = this.writtenValues.inRequest(message.id);
-    const [from, to] = [this.#nodes.get(message.src), this.#nodes.get(message.dest)];
-    if (given.length > 0) this.#give(given, to);
-    if (isClient(message.src) || to === undefined) return;
-    const news: Occurrence[] = [];
-    let last: number | undefined;
-    this.paths.visitNumbers(message, (number, place, key) => {
-      if (from === undefined) {
-        // It is seen once with each possible key.
-        if (number === last) return;
-        last = number;
-        // A service's answer does not name the key that it was asked for.
-        for (const { index } of this.writtenValues.withValue(number)) this.#learn("elsewhere", to, index);
+  #onSend(message: SendEvent): void {
+    const sender = this.#nodeIndices.get(message.src);
+    const receiver = this.#nodeIndices.get(message.dest);
+    this.#recordWrites(this.writtenValues.inRequest(message.id), receiver);
+    if (isClient(message.src) || receiver === undefined) return;
+    if (sender === undefined) this.#onExternalMessage(message, receiver);
+    else this.#onPeerMessage(message, sender, receiver);
+  }
+
+  #onExternalMessage(message: SendEvent, receiver: number): void {
+    let previous: number | undefined;
+    this.paths.visitNumbers(message, (number) => {
+      // A number is visited once for each possible key.
+      if (number === previous) return;
+      previous = number;
+      // A service's reply does not name the clients' key, so the number counts under every key.
+      for (const { index } of this.writtenValues.withValue(number)) this.#record("external", receiver, index);
+    });
+  }
+
+  #onPeerMessage(message: SendEvent, sender: number, receiver: number): void {
+    const onArrival: Occurrence[] = [];
+    this.paths.visitNumbers(message, (number, path, key) => {
+      if (this.refuted.has(path)) return;
+      const value = this.writtenValues.find(number, key)?.index;
+      if (value === undefined || this.#isWritten[value] === 0) {
+        this.#refute(path);
         return;
       }
-      if (this.refuted.has(place)) return;
-      const fact = this.writtenValues.find(number, key)?.index;
-      if (fact === undefined || this.#born[fact] === 0) {
-        this.refuted.add(place);
-        for (const kind of ["sent", "received"] as const) this.#seen.get(kind)?.delete(place.index);
-      } else {
-        this.#learn("sent", from, fact, place);
-        if (this.#isNews("received", to, fact, place))
-          news.push({ kind: "received", node: to, value: fact, path: place });
-      }
+      this.#record("sent", sender, value, path);
+      if (this.#shouldRecord("received", receiver, value, path))
+        onArrival.push({ kind: "received", node: receiver, value, path });
     });
-    if (news.length > 0) this.#pending.set(message.id, news);
+    if (onArrival.length > 0) this.#inFlight.set(message.id, onArrival);
   }
 
-  #receive(id: number): void {
-    for (const { kind, node, value: fact, path: place } of this.#pending.get(id) ?? [])
-      if (place !== undefined && !this.refuted.has(place)) this.#learn(kind, node, fact, place);
-    this.#pending.delete(id);
+  #onDelivery(messageId: number): void {
+    for (const { kind, node, value, path } of this.#inFlight.get(messageId) ?? []) {
+      if (path !== undefined && !this.refuted.has(path)) this.#record(kind, node, value, path);
+    }
+    this.#inFlight.delete(messageId);
   }
 
-  #operation({ op, node }: OperationEvent): void {
+  #onOperation(event: OperationEvent): void {
+    const { op } = event;
     if (op.type === "invoke") {
-      const at = this.#nodes.get(this.#run.operationEvents.get(op.index)?.node);
-      this.#give(this.#found(valuesWrittenBy(op)), at);
+      const receiver = this.#nodeIndices.get(this.#run.operationEvents.get(op.index)?.node);
+      this.#recordWrites(this.#lookUp(valuesWrittenBy(op)), receiver);
     }
-    const at = this.#nodes.get(node);
-    if (op.type !== "ok" || at === undefined) return;
-    for (const { index } of this.#found(valuesReadBy(op, this.writtenValues.isKeyed)))
-      this.#learn("shown", at, index);
+    const node = this.#nodeIndices.get(event.node);
+    if (op.type !== "ok" || node === undefined) return;
+    for (const { index } of this.#lookUp(valuesReadBy(op, this.writtenValues.isKeyed)))
+      this.#record("read", node, index);
   }
 
-  #found(gifts: ReturnType<typeof valuesWrittenBy>): readonly WrittenValue[] {
-    return gifts.flatMap(([value, key]) => this.writtenValues.find(value, key) ?? []);
+  #lookUp(values: readonly KeyedDatum[]): readonly WrittenValue[] {
+    return values.flatMap(([value, key]) => this.writtenValues.find(value, key) ?? []);
   }
 
-  #give(facts: readonly WrittenValue[], node: number | undefined): void {
-    for (const { index } of facts) {
-      this.#born[index] = 1;
-      if (node !== undefined) this.#learn("given", node, index);
+  #recordWrites(values: readonly WrittenValue[], node: number | undefined): void {
+    for (const { index } of values) {
+      this.#isWritten[index] = 1;
+      if (node !== undefined) this.#record("written", node, index);
     }
   }
 
-  #learn(kind: Occurrence["kind"], node: number, fact: number, place?: FieldPath): void {
-    if (!this.#isNews(kind, node, fact, place)) return;
-    const size = this.nodeCount * this.writtenValues.all.length;
-    const ofKind = getOrAdd(this.#seen, kind, () => new Map<number, Uint8Array>());
-    const seen = getOrAdd(ofKind, place?.index ?? 0, () => new Uint8Array(size));
-    seen[node * this.writtenValues.all.length + fact] = 1;
-    this.all.push({ kind, node, value: fact, path: place });
+  /** A refuted path no longer counts towards `MAX_PATHS`. */
+  #refute(path: FieldPath): void {
+    this.refuted.add(path);
+    this.#recorded.get("sent")?.delete(path.index);
+    this.#recorded.get("received")?.delete(path.index);
   }
 
-  /** Whether something was not seen yet, and may be. */
-  #isNews(kind: Occurrence["kind"], node: number, fact: number, place?: FieldPath): boolean {
-    const seen = this.#seen.get(kind);
-    const ofPlace = seen?.get(place?.index ?? 0);
-    return ofPlace === undefined
-      ? (seen?.size ?? 0) < MOST_PLACES
-      : ofPlace[node * this.writtenValues.all.length + fact] === 0;
+  #record(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): void {
+    if (!this.#shouldRecord(kind, node, value, path)) return;
+    const valueCount = this.writtenValues.all.length;
+    const matrices = getOrAdd(this.#recorded, kind, () => new Map<number, Uint8Array>());
+    const matrix = getOrAdd(matrices, path?.index ?? 0, () => new Uint8Array(this.nodeCount * valueCount));
+    matrix[node * valueCount + value] = 1;
+    this.all.push({ kind, node, value, path });
+  }
+
+  #shouldRecord(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): boolean {
+    const matrices = this.#recorded.get(kind);
+    const matrix = matrices?.get(path?.index ?? 0);
+    if (matrix === undefined) return (matrices?.size ?? 0) < MAX_PATHS;
+    return matrix[node * this.writtenValues.all.length + value] === 0;
   }
 }

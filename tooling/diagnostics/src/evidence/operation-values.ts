@@ -1,45 +1,71 @@
-/** What clients give nodes, and what they are shown of it: the same facts in all workloads, whatever form operations have. */
+/** Extracts the values that an operation writes or reads, in one form for all workloads. */
 import { type Datum, EdnList, isVector, Keyword, type Operation } from "@gossip-glomers/history";
 
-/** A value, and the key that it was given to, where there are keys. */
+/** A value with its key. Sets and counters have no keys. */
 export type KeyedDatum = readonly [value: Datum, key?: string];
 
-/** Steps of transactions that give a value: kafka's, those of lists and those of registers. */
-const GIVES: ReadonlySet<string> = new Set(["send", "append", "w"]);
+/** One step of a transaction, or a Kafka operation: `[:append 9 3]`. */
+interface MicroOp {
+  readonly f: string;
+  readonly key: Datum;
+  readonly value: Datum;
+}
 
-/** What an operation gives: `broadcast 5`, `write [0 3]`, `txn [[:append 9 3]]`. */
+/** The micro-operations that write: to a Kafka log, to a list and to a register. */
+const WRITE_FUNCTIONS: ReadonlySet<string> = new Set(["send", "append", "w"]);
+
+/** Understands `broadcast 5`, `add 5`, `write [0 3]` and `txn [[:append 9 3]]`. */
 export function valuesWrittenBy({ f, value }: Operation): readonly KeyedDatum[] {
   if (f === "broadcast" || f === "add") return [[value]];
   if (!isVector(value)) return [];
   if (f === "write") return [[value[1] ?? null, String(value[0])]];
-  return stepsOf(value).flatMap(([name, key, given]): KeyedDatum[] => {
-    // Of a message that was sent, its offset is told with it.
-    const [, message = given] = isVector(given) ? given : [];
-    return GIVES.has(name) ? [[message, String(key)]] : [];
-  });
+  const written: KeyedDatum[] = [];
+  for (const microOp of parseMicroOps(value)) {
+    if (!WRITE_FUNCTIONS.has(microOp.f)) continue;
+    // A completed Kafka send has `[offset message]` in place of its message.
+    const [, message = microOp.value] = isVector(microOp.value) ? microOp.value : [];
+    written.push([message, String(microOp.key)]);
+  }
+  return written;
 }
 
-/** What an answer shows, of an operation that was ok. */
+/**
+ * Returns the values in the result of a successful operation.
+ *
+ * @param isKeyed tells a register's `read [key value]` from a set's `read [value value]`
+ */
 export function valuesReadBy({ f, value }: Operation, isKeyed: boolean): readonly KeyedDatum[] {
-  const items = value instanceof EdnList ? value.items : isVector(value) ? value : [];
+  const items = listItems(value);
   if (f === "read" && isKeyed) return [[items[1] ?? null, String(items[0])]];
   if (f === "read") return items.map((item): KeyedDatum => [item]);
-  return stepsOf(items).flatMap(([name, key, shown]): KeyedDatum[] => {
-    if (name === "r") return listOf(shown).map((item): KeyedDatum => [item, String(key)]);
-    if (name !== "poll" || !(key instanceof Map)) return [];
-    return [...key].flatMap(([log, messages]) =>
-      listOf(messages).map((message): KeyedDatum => [listOf(message)[1] ?? null, String(log)]),
-    );
-  });
+  return parseMicroOps(items).flatMap(valuesReadByMicroOp);
 }
 
-function stepsOf(value: readonly Datum[]): readonly (readonly [name: string, key: Datum, value: Datum])[] {
-  return value.flatMap((step) => {
-    const [name, key = null, item = null] = isVector(step) ? step : [];
-    return name instanceof Keyword ? [[name.name, key, item] as const] : [];
-  });
+function valuesReadByMicroOp({ f, key, value }: MicroOp): readonly KeyedDatum[] {
+  if (f === "r") return wrapInList(value).map((element): KeyedDatum => [element, String(key)]);
+  // A poll has no key. In that position it has a map from each key to its `[offset message]` pairs.
+  if (f !== "poll" || !(key instanceof Map)) return [];
+  const polled: KeyedDatum[] = [];
+  for (const [log, entries] of key) {
+    for (const entry of wrapInList(entries)) polled.push([wrapInList(entry)[1] ?? null, String(log)]);
+  }
+  return polled;
 }
 
-function listOf(value: Datum): readonly Datum[] {
+function parseMicroOps(items: readonly Datum[]): readonly MicroOp[] {
+  const microOps: MicroOp[] = [];
+  for (const item of items) {
+    const [f, key = null, value = null] = isVector(item) ? item : [];
+    if (f instanceof Keyword) microOps.push({ f: f.name, key, value });
+  }
+  return microOps;
+}
+
+function listItems(value: Datum): readonly Datum[] {
+  if (value instanceof EdnList) return value.items;
+  return isVector(value) ? value : [];
+}
+
+function wrapInList(value: Datum): readonly Datum[] {
   return isVector(value) ? value : [value];
 }

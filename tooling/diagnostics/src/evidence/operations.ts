@@ -1,18 +1,18 @@
-/** Operations. */
+/** Finds what belongs to an operation of the history: its invocation and its messages. */
 import { pairCalls, perRun, type Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 
-/** The ids of an operation's request and reply, as far as they are known. */
+/** The ids of an operation's request and reply, as far as the trace has them. */
 export function operationMessageIds(run: Run, index: number): readonly number[] {
   const { request, reply } = run.operationEvents.get(index) ?? {};
   return [request, reply].filter((id) => id !== undefined);
 }
 
-/** The invocation of a completion; the operation itself if it is one, or if the history lacks it. */
-export function findInvocation(run: Run, operation: Operation): Operation {
-  return invocationsIn(run).get(operation.index) ?? operation;
-}
-
-const invocationsIn = perRun(
+const indexInvocationsByCompletion = perRun(
   ({ history }) => new Map(pairCalls(history).map((call) => [call.completion?.index, call.invocation])),
 );
+
+/** Returns the invocation of a completion. An invocation, or a completion that has none, is returned as is. */
+export function findInvocation(run: Run, operation: Operation): Operation {
+  return indexInvocationsByCompletion(run).get(operation.index) ?? operation;
+}

@@ -4,19 +4,19 @@ import { expect, test } from "vitest";
 import { listServiceCalls } from "./service-calls.ts";
 
 test.each([
-  ["knows what it has just read", true],
-  ["does not know what arrives in the same instant, but later", false],
-])("a node that writes %s", (_, isHeard) => {
-  const heard: TraceEvent = { kind: "recv", at: 2, id: 1 };
+  ["links to a read whose reply arrived just before it", true],
+  ["ignores a read whose reply arrived at the same time, but after it", false],
+])("a write %s", (_, arrivesFirst) => {
+  const delivery: TraceEvent = { kind: "recv", at: 2, id: 1 };
   const write = { type: "write", key: "k", value: 6, msg_id: 2 };
   const run = runOfEvents([
     { kind: "send", at: 0, id: 0, src: "n0", dest: "lin-kv", body: { type: "read", key: "k", msg_id: 1 } },
     { kind: "send", at: 1, id: 1, src: "lin-kv", dest: "n0", body: { type: "read_ok", in_reply_to: 1 } },
-    ...(isHeard ? [heard] : []),
+    ...(arrivesFirst ? [delivery] : []),
     { kind: "send", at: 2, id: 2, src: "n0", dest: "lin-kv", body: write },
-    ...(isHeard ? [] : [heard]),
+    ...(arrivesFirst ? [] : [delivery]),
     { kind: "send", at: 3, id: 3, src: "lin-kv", dest: "n0", body: { type: "write_ok", in_reply_to: 2 } },
   ]);
   const [read, written] = listServiceCalls(run);
-  expect(written?.lastRead).toBe(isHeard ? read : undefined);
+  expect(written?.lastRead).toBe(arrivesFirst ? read : undefined);
 });

@@ -1,10 +1,9 @@
 /**
- * What nodes asked of the key-value services, in the order in which the services did it, and what each call was done on.
+ * Lists the nodes' calls to the key-value services, in the order in which the services executed them.
  *
- * A node that loses an update has read a value, and by the time it writes there is another one. So each call knows the
- * update before it, which is what a read should have shown and what a write writes over.
+ * In a lost update, a node reads a value, and the key has another by the time the node writes. So each call
+ * links to the node's last read and to the key's previous update.
  */
-
 import { bodyField, countBefore, getOrAdd, perRun, type Run } from "@gossip-glomers/checkers";
 import {
   type Datum,
@@ -20,77 +19,73 @@ export interface ServiceCall {
   readonly node: string;
   readonly service: string;
   readonly type: "read" | "write" | "cas";
+  /** The service's key, as JSON. */
   readonly key: string;
   readonly request: SendEvent;
   readonly reply: SendEvent;
-  /** When the node heard the answer; infinite if never. */
+  /** When the node received the reply, or Infinity if it never did. */
   readonly receivedAt: Nanoseconds;
-  /** Whether the service did what it was asked. */
   readonly isOk: boolean;
-  /** What was read, or was to be stored; undefined if there was nothing to read. */
+  /** The value that was read or was to be stored. Undefined if a read failed. */
   readonly value: ExactJson | undefined;
-  /** What a cas expected. */
+  /** The value that a cas expected. */
   readonly from: ExactJson | undefined;
-  /** The last update of the key before this call, whoever did it. */
+  /** The last successful write or cas of the key before this call, by any node. */
   readonly previousUpdate: ServiceCall | undefined;
-  /** The last read of the key that the node had heard of when it sent this request. */
+  /** The last read of the key whose reply the node had received when it sent this request. */
   readonly lastRead: ServiceCall | undefined;
 }
 
-const TYPES = ["read", "write", "cas"] as const;
+const CALL_TYPES = ["read", "write", "cas"] as const;
 
-/** Maelstrom's error for a key that does not exist. */
+/** Maelstrom's error code. */
 export const KEY_DOES_NOT_EXIST = 20;
 
-/** Calls that a service answered; of others nobody knows whether they were carried out. */
+/** Only calls that got a reply are listed. Whether the others were executed is unknown. */
 export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((run) => {
   const journal = Journal.of(run);
-  const latest = new Map<string, ServiceCall>();
-  const reads = new Map<string, ServiceCall[]>();
+  const lastUpdateByKey = new Map<string, ServiceCall>();
+  const readsByNodeAndKey = new Map<string, ServiceCall[]>();
   const calls: ServiceCall[] = [];
-  for (const message of run.messages.values()) {
-    const { id, src, dest } = message;
-    if (!isService(src)) continue;
-    const request = journal.requestOf(message);
-    const wanted = request && bodyField(request, "type");
-    const type = TYPES.find((name) => name === wanted);
-    if (request === undefined || type === undefined) continue;
-    const isDone = bodyField(message, "type") === `${type}_ok`;
+  for (const reply of run.messages.values()) {
+    const { src: service, dest: node } = reply;
+    const request = isService(service) ? journal.requestOf(reply) : undefined;
+    if (request === undefined) continue;
+    const type = CALL_TYPES.find((name) => name === bodyField(request, "type"));
+    if (type === undefined) continue;
+
     const key = printExactJson(bodyField(request, "key") ?? null);
-    const place = `${src} ${key}`;
-    const readsOfNode = getOrAdd(reads, `${dest} ${place}`, (): ServiceCall[] => []);
+    const serviceKey = `${service} ${key}`;
+    const reads = getOrAdd(readsByNodeAndKey, `${node} ${serviceKey}`, (): ServiceCall[] => []);
+    const valueField = type === "cas" ? "to" : "value";
     const call: ServiceCall = {
-      node: dest,
-      service: src,
+      node,
+      service,
       type,
       key,
       request,
-      reply: message,
-      receivedAt: run.deliveries.get(id) ?? Number.POSITIVE_INFINITY,
-      isOk: isDone,
-      value: parseEmbeddedJson(
-        type === "read" ? bodyField(message, "value") : bodyField(request, type === "cas" ? "to" : "value"),
-      ),
+      reply,
+      receivedAt: run.deliveries.get(reply.id) ?? Number.POSITIVE_INFINITY,
+      isOk: bodyField(reply, "type") === `${type}_ok`,
+      value: parseEmbeddedJson(bodyField(type === "read" ? reply : request, valueField)),
       from: parseEmbeddedJson(bodyField(request, "from")),
-      previousUpdate: latest.get(place),
-      lastRead: readsOfNode.findLast(
-        (read) => journal.arrivalPosition(read.reply) < journal.sendPosition(request),
-      ),
+      previousUpdate: lastUpdateByKey.get(serviceKey),
+      lastRead: reads.findLast((read) => journal.arrivalPosition(read.reply) < journal.sendPosition(request)),
     };
     calls.push(call);
-    // Answers may overtake each other, and what the node knows is what it heard last.
-    if (type === "read")
-      readsOfNode.splice(
-        countBefore(readsOfNode, ({ receivedAt: heardAt }) => heardAt, call.receivedAt),
-        0,
-        call,
-      );
-    if (isDone && type !== "read") latest.set(place, call);
+
+    if (type === "read") {
+      // Replies can overtake each other, so the reads are kept in the order in which the node received them.
+      const index = countBefore(reads, ({ receivedAt }) => receivedAt, call.receivedAt);
+      reads.splice(index, 0, call);
+    } else if (call.isOk) {
+      lastUpdateByKey.set(serviceKey, call);
+    }
   }
   return calls;
 });
 
-/** Many nodes store a whole database as text. */
+/** Parses a string that holds a JSON list or object. Many nodes store their whole database that way. */
 export function parseEmbeddedJson(value: ExactJson | undefined): ExactJson | undefined {
   if (typeof value !== "string" || !/^\s*[[{]/.test(value)) return value;
   try {
@@ -100,11 +95,15 @@ export function parseEmbeddedJson(value: ExactJson | undefined): ExactJson | und
   }
 }
 
-/** Whether a service may have a key under a name: any with its number. */
-export function namesKey(key: Datum, name: string): boolean {
-  return name.match(/\d+/g)?.includes(String(key)) === true;
+/** Whether a service's key, such as `log-9`, contains the number of a client's key. */
+export function namesKey(clientKey: Datum, serviceKey: string): boolean {
+  return serviceKey.match(/\d+/g)?.includes(String(clientKey)) === true;
 }
 
-/** Only a name with a single number is taken for that of a key. Others may hold all keys, or a version of any. */
-export const mayStoreKey = (name: string, key: Datum): boolean =>
-  namesKey(key, name) || !/^\D*\d+\D*$/.test(name);
+/**
+ * Whether a service's key may hold a client's key. Only a name with exactly one number, and a different one, is
+ * ruled out. Any other name may hold all keys, or a version of any key.
+ */
+export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
+  return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);
+}

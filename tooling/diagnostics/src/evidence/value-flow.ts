@@ -1,10 +1,11 @@
 /**
- * Who knew which facts, since when and from whom, and who told whom. Read meaning.ts first for how messages are understood.
+ * Tracks written values through the messages between nodes: which node had which value, since when, and from
+ * whom. field-roles.ts explains how values are recognised in an unknown protocol.
  *
- * What follows from it must be certain. So a message either tells a fact, or has its value in it and nobody knows what that means, or
- * has nothing to do with it; and that nobody told a fact is said only where no message is left that might have.
+ * A message *carries* a value if its receiver can learn the value from it. Explanations state this as fact, so
+ * the answer has three cases: a message carries the value, is unrelated, or contains the number with an unknown
+ * meaning. "No message carried it" holds only if no message of the third kind is left.
  */
-
 import { getOrAdd, lazily, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { type FieldRole, inferFieldRoles } from "./field-roles.ts";
@@ -12,33 +13,32 @@ import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "./jo
 import { Occurrences } from "./occurrences.ts";
 import { type WrittenValue, WrittenValues } from "./written-values.ts";
 
-/** A message that reached a node, and the facts that it told. */
+/** A delivery with the values that it carried. */
 export interface Receipt extends Delivery {
   readonly values: readonly WrittenValue[];
 }
 
-/** A message by which a node told another one facts, or could have. */
+/** A message to a peer, of a type that carries values. It may be empty, and it may have been lost. */
 export interface Transmission {
   readonly message: SendEvent;
   readonly position: TracePosition;
   readonly values: readonly WrittenValue[];
-  /** Those that it had not sent the other node before. */
+  /** The values that the sender had not sent to this peer before. */
   readonly newValues: readonly WrittenValue[];
 }
 
-/** The messages that told a fact. */
+/** The messages between nodes that carried one value. */
 export interface Spread {
   readonly value: WrittenValue;
-  /** In the order of sending; where nobody can know, those that may have: its value is in them. */
+  /** In the order of sending. Unless `isCertain`, these merely contain the number. */
   readonly messages: readonly SendEvent[];
-  /** Whether these surely told it. */
   readonly isCertain: boolean;
-  /** Whether it is known that no other message told it to one of these nodes. */
+  /** Whether it is certain that no other message carried the value to one of these nodes. */
   isCompleteFor(nodes: Iterable<string>): boolean;
 }
 
-/** Who answers later waits for others. */
-const SOON: Nanoseconds = 2e8;
+/** A reply that takes longer waited for other nodes, so it does not show when the request was processed. */
+const MAX_PROCESSING_TIME_NS: Nanoseconds = 2e8;
 
 export class ValueFlow {
   static readonly of: (run: Run) => ValueFlow = perRun((run) => new ValueFlow(run));
@@ -46,16 +46,16 @@ export class ValueFlow {
   readonly run: Run;
   readonly journal: Journal;
   readonly writtenValues: WrittenValues;
-  /** Every node that a client has spoken to. */
+  /** The nodes to which clients sent requests. */
   readonly nodes: readonly string[];
-  /** Lazy: nodes that talk only to services never need them. */
-  readonly #sightings = lazily(() => new Occurrences(this.run));
-  readonly #meaning = lazily(() => inferFieldRoles(this.#sightings()));
-  readonly #told = new Map<number, readonly WrittenValue[]>();
-  readonly #heard = new Map<string, readonly Receipt[]>();
-  readonly #first = new Map<string, ReadonlyMap<WrittenValue, Receipt>>();
-  readonly #toldBy = new Map<string, readonly Transmission[]>();
-  readonly #telling = new Set<string>();
+  // These are lazy because runs whose nodes talk only to services never need them.
+  readonly #getOccurrences = lazily(() => new Occurrences(this.run));
+  readonly #getRoles = lazily(() => inferFieldRoles(this.#getOccurrences()));
+  readonly #getCarrierTypes = lazily(() => this.#findCarrierTypes());
+  readonly #carriedByMessageId = new Map<number, readonly WrittenValue[]>();
+  readonly #receiptsByNode = new Map<string, readonly Receipt[]>();
+  readonly #firstReceiptsByNode = new Map<string, ReadonlyMap<WrittenValue, Receipt>>();
+  readonly #transmissionsByNode = new Map<string, readonly Transmission[]>();
 
   private constructor(run: Run) {
     this.run = run;
@@ -64,142 +64,152 @@ export class ValueFlow {
     this.nodes = [...new Set([...run.operationEvents.values()].flatMap(({ node }) => node ?? []))];
   }
 
-  /** Whether it is known which messages tell facts, and no fact came in another way. Only then is it certain who told whom nothing. */
+  /** Whether the known carriers explain every value that a node had. Only then does their absence prove anything. */
   get isProtocolUnderstood(): boolean {
-    return this.#meaning().isComplete && this.#meaning().hasCarriers;
+    const { isComplete, hasCarriers } = this.#getRoles();
+    return isComplete && hasCarriers;
   }
 
-  /** The facts that a client gives, or that one node tells another, in the order in which they stand in the message. */
+  /** The values that a client's request writes or that a message between nodes carries, in the body's order. */
   carriedBy(message: SendEvent): readonly WrittenValue[] {
-    return getOrAdd(this.#told, message.id, () =>
-      isClient(message.src) ? this.writtenValues.inRequest(message.id) : this.#factsIn(message, ["told"]),
+    return getOrAdd(this.#carriedByMessageId, message.id, () =>
+      isClient(message.src)
+        ? this.writtenValues.inRequest(message.id)
+        : this.#findValues(message, ["carrier"]),
     );
   }
 
-  /** The same with those that a message only repeats, as an acknowledgement does. */
+  /** Like `carriedBy`, plus the values to which a message only refers, as an acknowledgement does. */
   mentionedIn(message: SendEvent): readonly WrittenValue[] {
-    return isClient(message.src) ? this.carriedBy(message) : this.#factsIn(message, ["told", "named"]);
+    if (isClient(message.src)) return this.carriedBy(message);
+    return this.#findValues(message, ["carrier", "reference"]);
   }
 
-  #factsIn(message: SendEvent, roles: readonly FieldRole[]): readonly WrittenValue[] {
+  /** Whether messages of this type carry values, even if this one has none: `{"type":"gossip","values":[]}`. */
+  hasCarrierType(message: SendEvent): boolean {
+    return isBetweenNodes(message) && this.#getCarrierTypes().has(typeOf(message));
+  }
+
+  /** Every delivery to a node, in order, including those without values. */
+  receiptsAt(node: string): readonly Receipt[] {
+    return getOrAdd(this.#receiptsByNode, node, () =>
+      this.journal
+        .deliveriesTo(node)
+        .map((delivery): Receipt => ({ ...delivery, values: this.carriedBy(delivery.message) })),
+    );
+  }
+
+  /** For each value, the delivery that first brought it to a node. */
+  firstReceiptsAt(node: string): ReadonlyMap<WrittenValue, Receipt> {
+    return getOrAdd(this.#firstReceiptsByNode, node, () => indexFirstByValue(this.receiptsAt(node)));
+  }
+
+  /**
+   * The position by which the receiver had processed a delivery: when it replied, or passed on one of the
+   * values. Messages that it sent earlier need not reflect the delivery.
+   *
+   * @param assumedDelay the processing time to assume if there is no prompt reply
+   */
+  processedPosition({ message, position, values }: Receipt, assumedDelay: Nanoseconds = 0): TracePosition {
+    const { journal } = this;
+    const reply = journal.replyTo(message);
+    const arrivalTime = journal.timeAt(position);
+    if (reply === undefined || reply.at - arrivalTime > MAX_PROCESSING_TIME_NS)
+      return assumedDelay === 0 ? position : journal.positionAt(arrivalTime + assumedDelay);
+    const passedOn = journal
+      .sentBetween(message.dest, position, journal.sendPosition(reply))
+      .find((sent) => this.carriedBy(sent).some((value) => values.includes(value)));
+    return journal.sendPosition(passedOn ?? reply);
+  }
+
+  /** In the order of sending. */
+  transmissionsFrom(node: string): readonly Transmission[] {
+    return getOrAdd(this.#transmissionsByNode, node, () => {
+      const transmissions: Transmission[] = [];
+      const sentByPeer = new Map<string, Set<WrittenValue>>();
+      for (const message of this.journal.sentBy(node)) {
+        if (!this.hasCarrierType(message)) continue;
+        const values = this.carriedBy(message);
+        const alreadySent = getOrAdd(sentByPeer, message.dest, () => new Set<WrittenValue>());
+        const newValues = values.filter((value) => !alreadySent.has(value));
+        for (const value of newValues) alreadySent.add(value);
+        transmissions.push({ message, position: this.journal.sendPosition(message), values, newValues });
+      }
+      return transmissions;
+    });
+  }
+
+  /** Follows several values in one pass over the trace, and returns a lookup for their spreads. */
+  traceSpreads(values: Iterable<WrittenValue>): (value: WrittenValue) => Spread {
+    const occurrences = this.#getOccurrences();
+    // For each value: the messages that contain it, and whether they certainly carry it.
+    const containing = new Map<WrittenValue, Map<SendEvent, boolean>>();
+    for (const value of values) containing.set(value, new Map());
+    for (const message of this.run.messages.values()) {
+      if (!occurrences.isBetweenNodes(message)) continue;
+      occurrences.paths.visitNumbers(message, (number, path, key) => {
+        const value = this.writtenValues.find(number, key);
+        const messages = value && containing.get(value);
+        if (messages === undefined) return;
+        const role = this.#getRoles().roleOf(path);
+        if (role !== "unrelated") messages.set(message, role === "carrier" || messages.get(message) === true);
+      });
+    }
+    return (value) => this.#buildSpread(value, containing.get(value) ?? new Map());
+  }
+
+  #buildSpread(value: WrittenValue, containing: ReadonlyMap<SendEvent, boolean>): Spread {
+    const { isComplete, hasHiddenCarriers } = this.#getRoles();
+    const carriers: SendEvent[] = [];
+    const doubtful: SendEvent[] = [];
+    for (const [message, isCarrier] of containing) (isCarrier ? carriers : doubtful).push(message);
+    // If no value travelled in a form that we cannot see, a value that is in no message was sent to nobody.
+    const isFullyVisible = isComplete || (containing.size === 0 && !hasHiddenCarriers);
+    const isCertain = carriers.length > 0 || (isFullyVisible && doubtful.length === 0);
+    return {
+      value,
+      messages: isCertain ? carriers : doubtful,
+      isCertain,
+      isCompleteFor: (nodes) => {
+        // A sender had the value already, so an acknowledgement that repeats the value brings it nothing new.
+        const senders = new Set(carriers.map(({ src }) => src));
+        const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
+        return isCertain && isFullyVisible && !doubtful.some(({ dest }) => receivers.has(dest));
+      },
+    };
+  }
+
+  #findValues(message: SendEvent, roles: readonly FieldRole[]): readonly WrittenValue[] {
     if (!isBetweenNodes(message)) return [];
     const found = new Set<WrittenValue>();
-    this.#sightings().paths.visitNumbers(message, (number, place, key) => {
-      const fact = roles.includes(this.#meaning().roleOf(place))
-        ? this.writtenValues.find(number, key)
-        : undefined;
-      if (fact !== undefined) found.add(fact);
+    this.#getOccurrences().paths.visitNumbers(message, (number, path, key) => {
+      if (!roles.includes(this.#getRoles().roleOf(path))) return;
+      const value = this.writtenValues.find(number, key);
+      if (value !== undefined) found.add(value);
     });
     return [...found];
   }
 
-  /** Whether messages of this type tell facts, even if this one has none: `{"type":"gossip","values":[]}`. */
-  hasCarrierType(message: SendEvent): boolean {
-    if (this.#telling.size === 0) {
-      this.#telling.add("");
-      for (const one of this.run.messages.values())
-        if (isBetweenNodes(one) && !this.#telling.has(typeOf(one)) && this.carriedBy(one).length > 0)
-          this.#telling.add(typeOf(one));
+  #findCarrierTypes(): ReadonlySet<string> {
+    // Messages without a type cannot be told apart, so all of them count as carriers.
+    const types = new Set([""]);
+    for (const message of this.run.messages.values()) {
+      if (!isBetweenNodes(message) || types.has(typeOf(message))) continue;
+      if (this.carriedBy(message).length > 0) types.add(typeOf(message));
     }
-    return isBetweenNodes(message) && this.#telling.has(typeOf(message));
-  }
-
-  /** All that reached a node, in the order in which it did. */
-  receiptsAt(node: string): readonly Receipt[] {
-    return getOrAdd(this.#heard, node, () =>
-      this.journal
-        .deliveriesTo(node)
-        .map((arrival) => ({ ...arrival, values: this.carriedBy(arrival.message) })),
-    );
-  }
-
-  /**
-   * When a node has dealt with a message: by the time that it answers, or passes on what the message told. What it sends before that need
-   * not have it.
-   * @param delay of messages that get no answer
-   */
-  processedPosition(
-    { message, position: at, values: facts }: Receipt,
-    delay: Nanoseconds = 0,
-  ): TracePosition {
-    const { journal } = this;
-    const [reply, time] = [journal.replyTo(message), journal.timeAt(at)];
-    if (reply === undefined || reply.at - time > SOON)
-      return delay === 0 ? at : journal.positionAt(time + delay);
-    const until = journal.sendPosition(reply);
-    const sent = journal.sentBetween(message.dest, at, until);
-    const told = sent.find((one) => this.carriedBy(one).some((fact) => facts.includes(fact)));
-    return told === undefined ? until : journal.sendPosition(told);
-  }
-
-  /** What told a node each fact first. */
-  firstReceiptsAt(node: string): ReadonlyMap<WrittenValue, Receipt> {
-    return getOrAdd(this.#first, node, () => indexFirstByValue(this.receiptsAt(node)));
-  }
-
-  /** What a node told others, in the order of sending, lost or not. */
-  transmissionsFrom(node: string): readonly Transmission[] {
-    return getOrAdd(this.#toldBy, node, () => {
-      const known = new Map<string, Set<WrittenValue>>();
-      return this.journal
-        .sentBy(node)
-        .filter((message) => this.hasCarrierType(message))
-        .map((message) => {
-          const [facts, sent] = [
-            this.carriedBy(message),
-            getOrAdd(known, message.dest, () => new Set<WrittenValue>()),
-          ];
-          const news = facts.filter((fact) => !sent.has(fact));
-          for (const fact of news) sent.add(fact);
-          return { message, position: this.journal.sendPosition(message), values: facts, newValues: news };
-        });
-    });
-  }
-
-  /** Follows some facts. The trace is looked through once for all of them. */
-  traceSpreads(facts: Iterable<WrittenValue>): (fact: WrittenValue) => Spread {
-    const seen = new Map(
-      [...facts].map((fact): [WrittenValue, Map<SendEvent, boolean>] => [fact, new Map()]),
-    );
-    for (const message of this.run.messages.values())
-      if (this.#sightings().isBetweenNodes(message))
-        this.#sightings().paths.visitNumbers(message, (number, place, key) => {
-          const fact = this.writtenValues.find(number, key);
-          const messages = fact && seen.get(fact);
-          const role = messages === undefined ? "none" : this.#meaning().roleOf(place);
-          if (messages === undefined || role === "none") return;
-          messages.set(message, role === "told" || messages.get(message) === true);
-        });
-    return (fact) => this.#spread(fact, [...(seen.get(fact) ?? [])]);
-  }
-
-  /** @param seen the messages that have the value, and whether they surely told it */
-  #spread(fact: WrittenValue, seen: readonly (readonly [SendEvent, boolean])[]): Spread {
-    const { isComplete, hasHiddenCarriers: isHidden } = this.#meaning();
-    const telling = seen.flatMap(([message, isTold]) => (isTold ? message : []));
-    const doubtful = seen.flatMap(([message, isTold]) => (isTold ? [] : message));
-    // Where all that nodes came to know is in sight, a value that no message has was told to nobody.
-    const isInSight = isComplete || (seen.length === 0 && !isHidden);
-    const isSure = telling.length > 0 || (isInSight && doubtful.length === 0);
-    return {
-      value: fact,
-      messages: isSure ? telling : doubtful,
-      isCertain: isSure,
-      isCompleteFor: (nodes) => {
-        // Who told it had it anyway, so an acknowledgement that repeats it to him tells him nothing.
-        const had = new Set(telling.map(({ src }) => src));
-        const names = new Set([...nodes].filter((node) => !had.has(node)));
-        return isSure && isInSight && !doubtful.some(({ dest }) => names.has(dest));
-      },
-    };
+    return types;
   }
 }
 
-/** The first that has each fact. */
-export function indexFirstByValue<T extends Pick<Receipt, "values">>(
-  all: readonly T[],
-): ReadonlyMap<WrittenValue, T> {
-  const first = new Map<WrittenValue, T>();
-  for (const one of all) for (const fact of one.values) if (!first.has(fact)) first.set(fact, one);
-  return first;
+/** Maps each value to the first item that contains it. */
+export function indexFirstByValue<Item extends Pick<Receipt, "values">>(
+  items: readonly Item[],
+): ReadonlyMap<WrittenValue, Item> {
+  const firstByValue = new Map<WrittenValue, Item>();
+  for (const item of items) {
+    for (const value of item.values) {
+      if (!firstByValue.has(value)) firstByValue.set(value, item);
+    }
+  }
+  return firstByValue;
 }

@@ -1,56 +1,57 @@
-/** How the values of a set came to the nodes: which message first brought which value to whom. */
-
+/** The routes that a set's values took through the cluster, by plain numbers, for diagrams and reports. */
 import { getOrAdd, type Run } from "@gossip-glomers/checkers";
 import { isClient, isVector, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { ValueFlow } from "./value-flow.ts";
 
-/** When a node first had a value. */
+/** The first delivery of a value to a node. */
 export interface Arrival {
   readonly node: string;
   readonly at: Nanoseconds;
-  /** The message that brought it: a client's request, or another node's. */
+  /** A client's request, or a message from another node. */
   readonly message: SendEvent;
 }
 
 export interface ValueRoutes {
-  /** In the order in which clients gave them. */
+  /** In the order in which clients wrote them. */
   readonly values: readonly number[];
-  /** Who had a value when, in that order; those that got it in no message that we understand are left out. */
+  /** In the order of arrival. A node is missing if no recognised message brought it the value. */
   arrivalsOf(value: number): readonly Arrival[];
-  /** The values that a message between nodes told. */
+  /** The values that a message between nodes carried. */
   carriedBy(message: SendEvent): readonly number[];
-  /** The messages between nodes that told a value, in the order of sending. */
+  /** The messages between nodes that carried a value, in the order of sending. */
   carriersOf(value: number): readonly SendEvent[];
 }
 
 export function traceValueRoutes(run: Run): ValueRoutes {
-  const knowledge = ValueFlow.of(run);
-  const { journal, writtenValues: facts, nodes } = knowledge;
-  const arrivals = facts.all.map((fact): readonly Arrival[] =>
+  const flow = ValueFlow.of(run);
+  const { journal, writtenValues, nodes } = flow;
+  const arrivalsByIndex = writtenValues.all.map((value): readonly Arrival[] =>
     nodes
-      .flatMap((node) => knowledge.firstReceiptsAt(node).get(fact) ?? [])
-      .sort((one, other) => one.position - other.position)
-      .map(({ message, position: at }) => ({ node: message.dest, at: journal.timeAt(at), message })),
+      .flatMap((node) => flow.firstReceiptsAt(node).get(value) ?? [])
+      .sort((a, b) => a.position - b.position)
+      .map(({ message, position }) => ({ node: message.dest, at: journal.timeAt(position), message })),
   );
-  const toldIn = (message: SendEvent): readonly number[] =>
-    isClient(message.src) ? [] : knowledge.carriedBy(message).map(({ value }) => value);
-  const told = new Map<number, readonly SendEvent[]>();
+  const carriedBy = (message: SendEvent): readonly number[] =>
+    isClient(message.src) ? [] : flow.carriedBy(message).map(({ value }) => value);
+  const carriersByValue = new Map<number, readonly SendEvent[]>();
   return {
-    values: facts.all.map(({ value }) => value),
-    arrivalsOf: (value) => arrivals[facts.find(value)?.index ?? -1] ?? [],
-    carriedBy: toldIn,
+    values: writtenValues.all.map(({ value }) => value),
+    arrivalsOf: (value) => arrivalsByIndex[writtenValues.find(value)?.index ?? -1] ?? [],
+    carriedBy,
     carriersOf: (value) =>
-      getOrAdd(told, value, () => [...run.messages.values()].filter((one) => toldIn(one).includes(value))),
+      getOrAdd(carriersByValue, value, () =>
+        [...run.messages.values()].filter((message) => carriedBy(message).includes(value)),
+      ),
   };
 }
 
-/** The last read that each node answered: the values that it has in the end. */
+/** Maps each node to the values in its last successful read. */
 export function findLastReads(run: Run): ReadonlyMap<string, ReadonlySet<unknown>> {
-  const last = new Map<string, readonly unknown[]>();
+  const lastByNode = new Map<string, readonly unknown[]>();
   for (const op of run.history) {
     const node = run.operationEvents.get(op.index)?.node;
     if (op.type === "ok" && op.f === "read" && isVector(op.value) && node !== undefined)
-      last.set(node, op.value);
+      lastByNode.set(node, op.value);
   }
-  return new Map([...last].map(([node, values]) => [node, new Set(values)]));
+  return new Map([...lastByNode].map(([node, values]) => [node, new Set(values)]));
 }

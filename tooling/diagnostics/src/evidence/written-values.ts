@@ -1,16 +1,18 @@
 /**
- * The facts of a run: that a client gave a value, perhaps to a key. There is one object for each, so that facts are compared by
- * reference. Of values that are no numbers there are none, since nobody could find them in messages.
+ * The values that clients wrote in a run: broadcast, added, appended, sent to a log or put in a register.
+ *
+ * Each pair of key and value has one object, so written values can be compared by reference and used as map
+ * keys. Only numbers are indexed, because only they can be recognised in the nodes' messages.
  */
-
 import { getOrAdd, perRun, type Run } from "@gossip-glomers/checkers";
 import type { Datum, OperationEvent } from "@gossip-glomers/history";
-import { type KeyedDatum, valuesWrittenBy } from "./operation-values.ts";
+import { valuesWrittenBy } from "./operation-values.ts";
 
 export interface WrittenValue {
-  /** Counting from 0, in the order in which clients gave them. */
+  /** Counts from 0, in the order in which clients wrote the values. */
   readonly index: number;
   readonly value: number;
+  /** Absent in workloads without keys. */
   readonly key?: string;
 }
 
@@ -18,20 +20,17 @@ export class WrittenValues {
   static readonly of: (run: Run) => WrittenValues = perRun((run) => new WrittenValues(run));
 
   readonly all: WrittenValue[] = [];
-  /** What clients gave by each request, by its id. */
-  readonly #byRequest = new Map<number, readonly WrittenValue[]>();
+  readonly #byRequestId = new Map<number, readonly WrittenValue[]>();
   readonly #byKey = new Map<string | undefined, Map<Datum, WrittenValue>>();
   readonly #byValue = new Map<number, WrittenValue[]>();
 
   private constructor({ operationEvents }: Run) {
-    for (const carrier of operationEvents.values()) {
-      if (carrier.op.type !== "invoke") continue;
-      const facts = this.writtenBy(carrier);
-      if (carrier.request !== undefined && facts.length > 0) this.#byRequest.set(carrier.request, facts);
+    for (const event of operationEvents.values()) {
+      if (event.op.type === "invoke") this.#addInvocation(event);
     }
   }
 
-  /** Whether values belong to keys. */
+  /** Whether the workload has keys. */
   get isKeyed(): boolean {
     return !this.#byKey.has(undefined) && this.#byKey.size > 0;
   }
@@ -40,27 +39,31 @@ export class WrittenValues {
     return this.#byKey.get(key)?.get(value);
   }
 
-  /** The same value may have been given to several keys. */
+  /** Finds a number under every key to which it was written. */
   withValue(value: number): readonly WrittenValue[] {
     return this.#byValue.get(value) ?? [];
   }
 
-  inRequest(id: number): readonly WrittenValue[] {
-    return this.#byRequest.get(id) ?? [];
+  /** The values that a client's request writes. */
+  inRequest(messageId: number): readonly WrittenValue[] {
+    return this.#byRequestId.get(messageId) ?? [];
   }
 
-  writtenBy({ op }: Pick<OperationEvent, "op">): readonly WrittenValue[] {
-    return valuesWrittenBy(op).flatMap((gift) => this.#add(gift) ?? []);
+  #addInvocation({ op, request }: OperationEvent): void {
+    const written: WrittenValue[] = [];
+    for (const [value, key] of valuesWrittenBy(op)) {
+      if (typeof value === "number") written.push(this.#intern(value, key));
+    }
+    if (request !== undefined && written.length > 0) this.#byRequestId.set(request, written);
   }
 
-  #add([value, key]: KeyedDatum): WrittenValue | undefined {
-    if (typeof value !== "number") return undefined;
-    const ofKey = getOrAdd(this.#byKey, key, () => new Map<Datum, WrittenValue>());
-    return getOrAdd(ofKey, value, () => {
-      const fact: WrittenValue = { index: this.all.length, value, ...(key === undefined ? {} : { key }) };
-      this.all.push(fact);
-      getOrAdd(this.#byValue, value, (): WrittenValue[] => []).push(fact);
-      return fact;
+  #intern(value: number, key: string | undefined): WrittenValue {
+    const valuesOfKey = getOrAdd(this.#byKey, key, () => new Map<Datum, WrittenValue>());
+    return getOrAdd(valuesOfKey, value, () => {
+      const written: WrittenValue = { index: this.all.length, value, ...(key === undefined ? {} : { key }) };
+      this.all.push(written);
+      getOrAdd(this.#byValue, value, (): WrittenValue[] => []).push(written);
+      return written;
     });
   }
 }

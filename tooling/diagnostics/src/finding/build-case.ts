@@ -1,5 +1,4 @@
-/** An explanation as it is told: its claims as sentences, and as many steps as a story has room for. */
-
+/** Builds the case of a finding from claims, so that tests can verify each of its sentences. */
 import { selectSteps } from "../steps/arrange.ts";
 import type { Step } from "../story.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
@@ -7,34 +6,28 @@ import type { Advice } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import type { FindingCase } from "./build-findings.ts";
 
-/** What is known of an anomaly beside its claims is told as it is. */
+/** The inherited fields are passed on unchanged, and override those that `buildCase` derives. */
 export interface ClaimedCase extends Omit<FindingCase, "headline" | "because" | "claims" | "steps"> {
-  /** What a client suffered. */
+  /** The symptom. */
   readonly headline: Claim;
-  /** Why, in the order in which a person would say it. */
+  /** The cause, in reading order. */
   readonly claims?: readonly Claim[];
-  /** What may help. It states nothing about the run, since no test can check it. */
+  /** No test can verify advice, so it must state nothing about the run. */
   readonly advice?: Advice | undefined;
-  /** The steps that prove it, what matters most first. */
+  /** The most important step first, because a story has room for only a few. */
   readonly steps: readonly Step[];
 }
 
-export function buildCase({
-  headline,
-  claims = [],
-  advice,
-  steps,
-  ...known
-}: ClaimedCase): FindingCase & { readonly steps: readonly Step[] } {
-  const told = selectSteps(steps);
-  const ascending = (ids: readonly number[]) => ids.toSorted((one, other) => one - other);
+export function buildCase(claimed: ClaimedCase): FindingCase & { readonly steps: readonly Step[] } {
+  const { headline, claims = [], advice, steps, ...overrides } = claimed;
+  const selected = selectSteps(steps);
   return {
     headline: claimToPhrase(headline),
     because: fitWordLimit(...claims.map(claimToPhrase), advice),
     claims: [headline, ...claims],
-    steps: told,
-    operations: ascending(told.flatMap(({ operation }) => operation ?? [])),
-    messages: ascending(told.flatMap(({ message }) => message ?? [])),
-    ...known,
+    steps: selected,
+    operations: selected.flatMap(({ operation }) => operation ?? []).sort((a, b) => a - b),
+    messages: selected.flatMap(({ message }) => message ?? []).sort((a, b) => a - b),
+    ...overrides,
   };
 }

@@ -1,54 +1,133 @@
 /**
- * Many anomalies of one kind as one finding: the first in full, the next few in a line each, the rest as a number.
- * A node that breaks its promise at every request breaks it ten thousand times, and nobody reads ten thousand lines.
+ * Groups all cases of one kind of problem into one finding. A faulty node may repeat its mistake ten thousand
+ * times, so the first case is explained in full, the next few get a line each, and the rest are counted.
  *
- * Every finding is made here, so that each names the messages and the node of its operations, whichever checker it is
- * of: a checker of histories knows neither.
+ * The usual path of an explanation is: a `Cause` (cause.ts), a `FindingCase` (build-case.ts), a `Finding`.
  */
-
 import { groupBy, lazily, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
-import { annotateLateArrivals, selectSteps, sortSteps } from "../steps/arrange.ts";
-import { exchangeSteps, lastReceivedSteps, warnOfOtherRequests } from "../steps/context-steps.ts";
-import { restartStepsWithin } from "../steps/fault-steps.ts";
-import type { Step, StoryCase, StoryStep } from "../story.ts";
-import { headlineIncludesCount } from "../story.ts";
+import { completeSteps, warnOfOtherRequests } from "../steps/context-steps.ts";
+import { headlineIncludesCount, type Step, type StoryCase, type StoryStep } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 
-/** One anomaly; its sentence should stand alone. */
+/** The explanation of one anomaly. */
 export interface FindingCase {
-  /** The headline of its story. */
+  /** The symptom, as a sentence that can stand alone. */
   readonly headline: Phrase;
-  /** Which step went wrong. */
   readonly because?: readonly Phrase[];
   readonly steps?: readonly Step[];
-  /** What tells it from others of its kind, if they are told together; its sentence otherwise. */
+  /** A few words that distinguish this case in a list. The default is the headline. */
   readonly label?: Phrase;
   readonly at?: Nanoseconds;
-  /** Null if it is known to be no one node's; if not given, the node to which all of its operations went. */
+  /** Null if no single node is at fault. The default is the node that received all of the operations. */
   readonly node?: string | null;
   readonly operations?: readonly number[];
-  /** If not given, the requests and replies of its operations. */
+  /** The default is the requests and replies of the operations. */
   readonly messages?: readonly number[];
   readonly details?: readonly Phrase[];
-  /** What its sentences claim. */
+  /** The claims behind `headline` and `because`, the headline's first. */
   readonly claims?: readonly Claim[];
-  /** The details that its story shows; all if not given. */
+  /** The details that the story shows. The default is all of them. */
   readonly quotes?: readonly Phrase[];
 }
 
-/** An anomaly that takes time to tell. Most are never told, as hardly anybody asks for the fifth. */
-type Untold = () => FindingCase;
+/** Explaining is slow and most readers look only at the first case, so a case may be computed on demand. */
+type LazyCase = () => FindingCase;
 
-/** Nobody who reads the others should lose them because of one that cannot be told. */
-function toldIfPossible(anomaly: FindingCase | Untold): FindingCase {
+/** A finding's `details`, `operations` and `messages` cover this many cases, including the first. */
+const MAX_DETAILED_CASES = 4;
+
+/** A story lists this many further cases. The rest are only counted. */
+const MAX_OTHER_CASES = 100;
+
+/**
+ * Returns one finding for all cases, or none if there is no case.
+ *
+ * @param advice applies to all cases, and is shown once
+ * @param omittedCount the number of further cases that the caller does not pass
+ */
+export function buildFindings(
+  run: Run,
+  kind: string,
+  severity: Finding["severity"],
+  cases: readonly (FindingCase | LazyCase)[],
+  advice: Advice = [],
+  omittedCount = 0,
+): readonly Finding[] {
+  const lazyCases = cases.slice(0, MAX_OTHER_CASES + 1).map((source) => lazily(() => evaluateCase(source)));
+  const first = lazyCases[0]?.();
+  if (first === undefined) return [];
+  const { headline, because = [], details = [], quotes: ownQuotes = details } = first;
+
+  const otherCount = cases.length - 1 + omittedCount;
+  const needsCount = otherCount > 0 && !headlineIncludesCount(headline);
+  const countNote = needsCount ? [phrase("more-findings", { count: otherCount })] : [];
+  const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
+  const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
+  const storyBecause = withAdvice.length > 0 ? withAdvice : because;
+
+  const steps = buildSteps(run, first);
+  const quotes = [...warnOfOtherRequests(run, steps, first.steps ?? []), ...ownQuotes];
+  const node = findNode(run, first);
+  const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());
+  const getDetails = () => [...details, ...getDetailedCases().slice(1).map(getLabel)];
+
+  const finding: Finding = {
+    kind,
+    severity,
+    summary: render(summary),
+    story: {
+      headline: render(headline),
+      because: render(storyBecause),
+      steps: steps.map(renderStep),
+      ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote)) }),
+      others: lazyCases.slice(1).map((getCase) => buildStoryCase(run, getCase)),
+      count: otherCount + 1,
+      phrases: { headline, because: storyBecause, quotes },
+    },
+    ...(first.at === undefined ? {} : { at: first.at }),
+    ...(node === null ? {} : { node }),
+    claims: () => lazyCases.flatMap((getCase) => getCase().claims ?? []),
+    get operations() {
+      return getDetailedCases().flatMap(({ operations = [] }) => operations);
+    },
+    get messages() {
+      return [...new Set(getDetailedCases().flatMap((detailed) => listMessageIds(run, detailed)))];
+    },
+    get phrases() {
+      return { summary, details: getDetails() };
+    },
+    get details() {
+      return getDetails().map((detail) => render(detail));
+    },
+  };
+  return [finding];
+}
+
+/** Returns one finding for each node. Only the first few anomalies of a node are explained. */
+export function buildFindingsByNode<Anomaly>(
+  run: Run,
+  kind: string,
+  severity: Finding["severity"],
+  anomalies: readonly Anomaly[],
+  getNode: (anomaly: Anomaly) => string | undefined,
+  explain: (anomaly: Anomaly) => FindingCase,
+): readonly Finding[] {
+  return [...groupBy(anomalies, getNode).values()].flatMap((ofNode) => {
+    const cases = ofNode.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
+    return buildFindings(run, kind, severity, cases, [], ofNode.length - cases.length);
+  });
+}
+
+/** A bug in the explanation of one case must not cost the reader the other cases. */
+function evaluateCase(source: FindingCase | LazyCase): FindingCase {
   try {
-    return typeof anomaly === "function" ? anomaly() : anomaly;
+    return typeof source === "function" ? source() : source;
   } catch (error) {
     return {
       headline: phrase("case-unexplained"),
@@ -57,142 +136,48 @@ function toldIfPossible(anomaly: FindingCase | Untold): FindingCase {
   }
 }
 
-/** How many anomalies a finding's `details` cover, the first included. */
-const MOST_TOLD = 4;
-
-/** So many at most have a story of their own, for a reader who asks for it. Of the others only the number counts. */
-const MOST_CASES = 100;
-
-/**
- * One finding for all anomalies of a kind, or none if there are none.
- *
- * @param advice what the reader should know or do, said once
- * @param unrecorded how many more there were that are known by their number alone
- */
-export function buildFindings(
-  run: Run,
-  kind: string,
-  severity: Finding["severity"],
-  anomalies: readonly (FindingCase | Untold)[],
-  advice: Advice = [],
-  unrecorded = 0,
-): readonly Finding[] {
-  // Most readers look at the first alone, so the others are told when somebody asks for them.
-  const cases = anomalies.slice(0, MOST_CASES + 1).map((one) => lazily(() => toldIfPossible(one)));
-  const first = cases[0]?.();
-  if (first === undefined) return [];
-  const told = () => cases.slice(0, MOST_TOLD).map((tell) => tell());
-  const others = anomalies.length - 1 + unrecorded;
-  const more =
-    others === 0 || headlineIncludesCount(first.headline) ? [] : [phrase("more-findings", { count: others })];
-  const node = nodeIn(run, first);
-  const { headline: sentence, because = [], details = [], quotes: own = details } = first;
-  const steps = stepsOf(run, first);
-  const added = steps.filter(({ message }) => !first.steps?.some((one) => one.message === message));
-  const wrong = steps.find(({ isWrong }) => isWrong);
-  const quotes = [...warnOfOtherRequests(run, added, wrong), ...own];
-  const summary = [sentence, ...because, ...more, ...listPhrases(advice)];
-  const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
-  const reasons = withAdvice.length > 0 ? withAdvice : because;
-  const allDetails = () => [...details, ...told().slice(1).map(labelOf)];
-  return [
-    {
-      kind,
-      severity,
-      summary: render(summary),
-      story: {
-        headline: render(sentence),
-        because: render(reasons),
-        steps: steps.map(renderStep),
-        ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote)) }),
-        others: cases.slice(1).map((told) => caseOf(run, told)),
-        count: others + 1,
-        phrases: { headline: sentence, because: reasons, quotes },
-      },
-      ...(first.at === undefined ? {} : { at: first.at }),
-      ...(node === null ? {} : { node }),
-      claims: () => cases.flatMap((tell) => tell().claims ?? []),
-      get operations() {
-        return told().flatMap(({ operations = [] }) => operations);
-      },
-      get messages() {
-        return [...new Set(told().flatMap((anomaly) => messagesIn(run, anomaly)))];
-      },
-      get phrases() {
-        return { summary, details: allDetails() };
-      },
-      get details() {
-        return allDetails().map((detail) => render(detail));
-      },
-    },
-  ];
-}
-
-/**
- * Condenses the cases of each node on their own: which node it is, is what a person looks for first. There may be thousands of them, in
- * each of which the messages must be searched for, so that only a few are told.
- */
-export function buildFindingsByNode<Case>(
-  run: Run,
-  kind: string,
-  severity: Finding["severity"],
-  cases: readonly Case[],
-  nodeOf: (one: Case) => string | undefined,
-  tell: (one: Case) => FindingCase,
-): readonly Finding[] {
-  return [...groupBy(cases, nodeOf).values()].flatMap((group) => {
-    const told = group.slice(0, MOST_TOLD).map((one) => () => tell(one));
-    return buildFindings(run, kind, severity, told, [], group.length - told.length);
-  });
-}
-
-const labelOf = ({ label: brief, headline: sentence }: FindingCase): Phrase => brief ?? sentence;
-
-function caseOf(run: Run, told: () => FindingCase): StoryCase {
+function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
   return {
     get label() {
-      return render(labelOf(told()));
+      return render(getLabel(getCase()));
     },
     get headline() {
-      return render(told().headline);
+      return render(getCase().headline);
     },
     get because() {
-      return render(told().because ?? []);
+      return render(getCase().because ?? []);
     },
     get steps() {
-      return stepsOf(run, told()).map(renderStep);
+      return buildSteps(run, getCase()).map(renderStep);
     },
     get phrases() {
-      const { headline: sentence, because = [] } = told();
-      return { label: labelOf(told()), headline: sentence, because };
+      const { headline, because = [] } = getCase();
+      return { label: getLabel(getCase()), headline, because };
     },
   };
 }
 
-function renderStep(step: Step): StoryStep {
-  return { ...step, sentence: render(step.phrase), phrase: step.phrase };
+function getLabel({ label, headline }: FindingCase): Phrase {
+  return label ?? headline;
 }
 
-function stepsOf(run: Run, { steps = [], claims = [] }: FindingCase): readonly Step[] {
+function buildSteps(run: Run, { steps = [], claims = [] }: FindingCase): readonly Step[] {
   const [headline] = claims;
-  const isInside = steps.every(({ role, isGuilty }) => role === "answer" || isGuilty !== true);
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
-  const asked = isInside ? exchangeSteps(run, steps, key) : [];
-  const isBare = isInside && asked.length === 0 && steps.every(({ to }) => to === undefined);
-  const more = [...restartStepsWithin(run, steps), ...(isBare ? lastReceivedSteps(run, steps, key) : asked)];
-  const all = annotateLateArrivals(sortSteps(selectSteps([...steps, ...more])));
-  // Where nothing else went wrong before it, the first wrong answer is the step to look at.
-  const wrong = all.some(({ isGuilty }) => isGuilty) ? -1 : all.findIndex(({ isWrong }) => isWrong);
-  return all.map((step, at) => (at === wrong ? { ...step, isGuilty: true } : step));
+  return completeSteps(run, steps, key);
 }
 
-function messagesIn(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {
+function renderStep(step: Step): StoryStep {
+  return { ...step, sentence: render(step.phrase) };
+}
+
+function listMessageIds(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {
   return messages ?? operations.flatMap((index) => operationMessageIds(run, index));
 }
 
-function nodeIn(run: Run, { node, operations = [] }: FindingCase): string | null {
+function findNode(run: Run, { node, operations = [] }: FindingCase): string | null {
   if (node !== undefined) return node;
   const nodes = new Set(operations.map((index) => run.operationEvents.get(index)?.node));
-  const [only] = nodes;
-  return nodes.size === 1 ? (only ?? null) : null;
+  const [onlyNode = null] = nodes;
+  return nodes.size === 1 ? onlyNode : null;
 }

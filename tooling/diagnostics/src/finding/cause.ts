@@ -1,17 +1,17 @@
-/** What went wrong, for explanations that need no more than that: claims, and what may help. */
-
 import type { Claim } from "../wording/claim.ts";
 import type { Advice } from "../wording/phrase.ts";
 
+/** The result of a recogniser: why an anomaly happened, and what may fix it. */
 export interface Cause {
-  /** In the order in which a person would say them. The last message of them went wrong. */
+  /** In reading order. The last message that they cite is marked as the root cause. */
   readonly claims: readonly Claim[];
-  /** What may help. It states nothing about the run, since nobody checks it. */
+  /** No test can verify advice, so it must state nothing about the run. */
   readonly advice?: Advice | undefined;
-  /** Whether it went wrong inside a node, and no message is to blame. */
+  /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
 }
 
+/** Builds a cause with a single claim. */
 export function cause(claim: Claim, advice?: Advice): Cause {
   return { claims: [claim], advice };
 }

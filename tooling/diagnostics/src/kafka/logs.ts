@@ -22,9 +22,12 @@ import type { WrittenValue } from "../evidence/written-values.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
-import { formatBody, quotedStep } from "../steps/quoted-steps.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
+
+import { hasShortBody } from "../wording/body-excerpt.ts";
+
 import type { Claim } from "../wording/claim.ts";
 import { type Operand, type Phrase, phrase } from "../wording/phrase.ts";
 import { type Exchange, exchangesIn, offsetIn } from "./exchanges.ts";
@@ -215,7 +218,7 @@ export class Logs {
     const [message, fact] = [run.messages.get(id), this.factOf(it)];
     if (message === undefined) return [];
     const mark = isGuilty ? { isGuilty } : {};
-    if (fact === undefined || formatBody(message) !== "") return [{ ...quotedStep(run, message), ...mark }];
+    if (fact === undefined || hasShortBody(message)) return [{ ...quotedStep(run, message), ...mark }];
     const messages = knowledge.carriedBy(message).includes(fact) ? [message] : [];
     const spreadOf = () => ({ value: fact, messages, isCertain: true, isCompleteFor: () => false });
     // Other messages may have told other nodes.

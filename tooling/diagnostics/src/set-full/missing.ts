@@ -9,7 +9,7 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Answer, answerWith } from "../causes/box.ts";
-import type { Fate } from "../causes/claims.ts";
+import type { Absence } from "../causes/claims.ts";
 import type { Missing } from "../causes/missing.ts";
 import { missingValueSteps } from "../causes/missing-value-steps.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
@@ -136,14 +136,14 @@ function headlineOf(
     !lacking.includes(origin) &&
     spread.isCompleteFor(lacking) &&
     !spread.messages.some(({ id, dest }) => lacking.includes(dest) && knowledge.run.deliveries.has(id));
-  const never: Fate = isUnheard ? "never heard of" : "never showed";
-  const fate: Fate = shown === lacking.length ? "forgot" : shown > 0 ? "do not show" : never;
+  const never: Absence = isUnheard ? "never-received" : "never-read";
+  const absence: Absence = shown === lacking.length ? "forgotten" : shown > 0 ? "partly-forgotten" : never;
   return {
     kind: "value-missing",
     nodes: lacking,
-    of: reads.nodes.length,
+    nodeCount: reads.nodes.length,
     value: String(fact.value),
-    fate,
+    absence,
     isAcknowledged: add.completion?.type === "ok",
   };
 }

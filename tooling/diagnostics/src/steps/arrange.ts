@@ -1,36 +1,44 @@
-/** Arrange. */
+/** Selects and orders the steps of a story. */
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** Steps in the order in which they happened. Without latency many have the same time; then the ids of messages tell which was first. */
-export function sortSteps(steps: readonly Step[]): readonly Step[] {
-  const turnOf = ({ message = Number.MAX_VALUE }: Step): number => message;
-  return steps.toSorted((one, other) => one.at - other.at || turnOf(one) - turnOf(other));
-}
+const MAX_STEPS = 12;
 
-/** Messages stand where they were sent. That misleads if the receiver does something else of the story before one arrives. */
-export function annotateLateArrivals(steps: readonly Step[]): readonly Step[] {
-  return steps.map((step, place) => {
-    const { to, arrives = 0, phrase: sentence } = step;
-    const later = to === undefined ? [] : steps.slice(place + 1);
-    if (later.some((next) => next.node === to && next.role !== "request" && next.at < arrives))
-      return { ...step, phrase: phrase("step-arriving-at", { step: sentence, at: arrives }) };
-    const isOvertaken = later.some((next) => next.to === to && (next.arrives ?? arrives) < arrives);
-    return isOvertaken ? { ...step, phrase: phrase("step-overtaken", { step: sentence }) } : step;
-  });
-}
-
-const MOST_STEPS = 12;
-
-/** As many steps as a story has room for, one for each message or operation. What comes first counts most. */
+/** Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence. */
 export function selectSteps(steps: readonly Step[]): readonly Step[] {
-  const once = new Map<number | string, Step>();
+  const byIdentity = new Map<string, Step>();
   for (const step of steps) {
-    const { message, operation, phrase: sentence } = step;
-    // Messages and operations are both counted from 0.
-    const identity =
-      message ?? (operation === undefined ? JSON.stringify(sentence) : `operation ${operation}`);
-    once.set(identity, { ...step, ...once.get(identity) });
+    const identity = identify(step);
+    byIdentity.set(identity, { ...step, ...byIdentity.get(identity) });
   }
-  return [...once.values()].slice(0, MOST_STEPS);
+  return [...byIdentity.values()].slice(0, MAX_STEPS);
+}
+
+function identify(step: Step): string {
+  if (step.message !== undefined) return `message ${step.message}`;
+  if (step.operation !== undefined) return `operation ${step.operation}`;
+  return JSON.stringify(step.phrase);
+}
+
+/** Sorts by time. Without latency many steps share a time, so the message id breaks ties. */
+export function sortSteps(steps: readonly Step[]): readonly Step[] {
+  const getTieBreaker = ({ message = Number.MAX_VALUE }: Step): number => message;
+  return steps.toSorted((a, b) => a.at - b.at || getTieBreaker(a) - getTieBreaker(b));
+}
+
+/**
+ * Steps are sorted by send time, which suggests that each message arrives before the next step. This adds a
+ * note where that is false: the receiver acts first, or a later message overtakes.
+ */
+export function annotateLateArrivals(sortedSteps: readonly Step[]): readonly Step[] {
+  return sortedSteps.map((step, index) => {
+    const { to, arrives = 0 } = step;
+    if (to === undefined) return step;
+    const later = sortedSteps.slice(index + 1);
+    if (later.some((next) => next.node === to && next.role !== "request" && next.at < arrives))
+      return { ...step, phrase: phrase("step-arriving-at", { step: step.phrase, at: arrives }) };
+    if (later.some((next) => next.to === to && (next.arrives ?? arrives) < arrives))
+      return { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) };
+    return step;
+  });
 }

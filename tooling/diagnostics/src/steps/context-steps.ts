@@ -1,79 +1,137 @@
-/** Context. */
+/**
+ * Adds context to the steps that an explanation chose.
+ *
+ * If no message is the root cause, the mistake is inside a node. A reader who sees what that node sent and
+ * received before its wrong reply often finds the mistake unaided. So a story has evidence even if no cause
+ * was recognised.
+ */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
 import { type Delivery, isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
 import { mayStoreKey } from "../evidence/service-calls.ts";
 import type { Step } from "../story.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { abbreviateJson } from "../wording/values.ts";
-import { formatBody, quotedStep } from "./quoted-steps.ts";
+import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
+import { restartStepsWithin } from "./fault-steps.ts";
+import { quotedStep } from "./quoted-steps.ts";
 
-/** A wrong answer shows so many of the last exchanges before it, and a right one half as many. */
-const MOST_EXCHANGES = 4;
+const MAX_MESSAGES_PER_WRONG_REPLY = 4;
+const MAX_MESSAGES_PER_OTHER_REPLY = 2;
+const MAX_LAST_RECEIVED = 2;
 
-/** What nodes asked services and each other while they worked on the answers of a story, about its key if it has one. */
-export function exchangeSteps(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
-  const answers = steps.filter(({ role }) => role === "answer");
-  const wrong = answers.find(({ isWrong }) => isWrong);
-  // Without a key, the other answers are much like the wrong one.
-  const others = answers.filter((step) => step !== wrong && key !== undefined);
-  return (wrong === undefined ? [] : [wrong, ...others]).flatMap((step) => {
+/**
+ * Returns the final steps of a story: with context, in order, and with a root cause marked.
+ *
+ * @param key the key that the story is about; messages about other keys are not added
+ */
+export function completeSteps(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
+  const context = [...restartStepsWithin(run, steps), ...quoteMessagesOfNode(run, steps, key)];
+  const arranged = annotateLateArrivals(sortSteps(selectSteps([...steps, ...context])));
+  if (arranged.some(({ isGuilty }) => isGuilty)) return arranged;
+  const firstWrong = arranged.find(({ isWrong }) => isWrong);
+  return arranged.map((step) => (step === firstWrong ? { ...step, isGuilty: true } : step));
+}
+
+function quoteMessagesOfNode(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
+  const hasExternalCause = steps.some(({ role, isGuilty }) => role !== "answer" && isGuilty === true);
+  if (hasExternalCause) return [];
+  const calls = quoteCalls(run, steps, key);
+  const showsNoMessage = calls.length === 0 && steps.every(({ to }) => to === undefined);
+  return showsNoMessage ? quoteLastReceived(run, steps, key) : calls;
+}
+
+/** Quotes the calls to services and peers that nodes made while they prepared the story's replies. */
+function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
+  const replies = steps.filter(({ role }) => role === "answer");
+  const wrong = replies.find(({ isWrong }) => isWrong);
+  if (wrong === undefined) return [];
+  // Without a key, the calls for the other replies would look just like those for the wrong one.
+  const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
+  return [wrong, ...others].flatMap((step) => {
     const { request, reply } = exchangeOf(run, step.operation ?? -1);
-    const all = exchangesBetween(run, request, reply, key);
-    // Of many, errors say most.
-    all.sort((one, other) => Number(containsError(one.body)) - Number(containsError(other.body)));
-    return all.slice(-MOST_EXCHANGES / (step === wrong ? 1 : 2)).map((one) => quotedStep(run, one, key));
+    if (request === undefined || reply === undefined) return [];
+    const messages = findCalls(run, request, reply, key);
+    // Only the last few are kept, and errors say the most.
+    messages.sort((a, b) => Number(containsError(a.body)) - Number(containsError(b.body)));
+    const limit = step === wrong ? MAX_MESSAGES_PER_WRONG_REPLY : MAX_MESSAGES_PER_OTHER_REPLY;
+    return messages.slice(-limit).map((message) => quotedStep(run, message, key));
   });
 }
 
-/** Nothing in a message says for which request it was sent. So a reader is told if the node was handling several. */
-export function warnOfOtherRequests(run: Run, added: readonly Step[], wrong?: Step): readonly Phrase[] {
+/** Finds the messages of the calls that a node completed between a request and its reply. */
+function findCalls(run: Run, request: SendEvent, reply: SendEvent, key?: string): SendEvent[] {
   const journal = Journal.of(run);
-  const { node = "", client } = run.operationEvents.get(wrong?.operation ?? -1) ?? {};
-  const quoted = added.flatMap(({ message = -1 }) => run.messages.get(message) ?? []);
-  const questions = quoted.flatMap((one) => journal.requestOf(one) ?? []).filter(({ src }) => src === node);
-  const isOpen = ({ message, position: at }: Delivery) => {
-    const reply = isClient(message.src) && message.src !== client ? journal.replyTo(message) : undefined;
-    return (
-      reply &&
-      questions.some(
-        (one) => at < journal.sendPosition(one) && journal.sendPosition(one) < journal.sendPosition(reply),
-      )
-    );
-  };
-  const note = phrase("detail-other-requests", { node });
-  return questions.length > 0 && journal.deliveriesTo(node).some(isOpen) ? [note] : [];
+  const end = journal.sendPosition(reply);
+  // Kafka's keys are strings. There, the same digits as a number are more likely an offset.
+  const keyAsSent = key !== undefined && mentions(request, key) ? key : Number(key);
+  const isAboutKey = (message: SendEvent) => !key || mentions(message, key) || mentions(message, keyAsSent);
+
+  const found: SendEvent[] = [];
+  for (const call of journal.sentBetween(request.dest, journal.arrivalPosition(request), end)) {
+    const result = isClient(call.dest) ? undefined : journal.replyTo(call);
+    if (result === undefined || journal.arrivalPosition(result) > end) continue;
+    if (isService(call.dest)) {
+      // The step of a service's reply repeats the request, so the request needs no step.
+      if (!key || mayStoreKey(abbreviateJson(bodyField(call, "key")), key)) found.push(result);
+    } else if (call.dest !== call.src && (isAboutKey(call) || isAboutKey(result))) {
+      found.push(call);
+      // The peer's own calls are followed, but only one level deep.
+      if (isClient(request.src)) found.push(...findCalls(run, call, result, key));
+      if (hasFields(result)) found.push(result);
+    }
+  }
+  return found;
 }
 
-/** The last message with content from each other node before a wrong answer. Nodes that gossip show their state in it. */
-export function lastReceivedSteps(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
+/** Quotes the last messages that peers sent to the node before its wrong reply. Gossip shows their state. */
+function quoteLastReceived(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
   const journal = Journal.of(run);
   const { node = "", at = 0 } = steps.find(({ isWrong }) => isWrong) ?? {};
-  const heard = journal
-    .deliveriesTo(node)
-    .filter(({ message }) => isBetweenNodes(message) && (run.deliveries.get(message.id) ?? at) < at);
-  const last = new Map(heard.map(({ message }) => [`${message.src} ${typeOf(message)}`, message]));
-  // Most requests about a key are for other clients, but an old reply may have been used for this one.
-  const isAbout = (one: SendEvent) => !key || (journal.requestOf(one) && mentions(one, Number(key)));
-  const telling = [...last.values()].filter((one) => formatBody(one, true) !== "" && isAbout(one));
-  return telling.slice(-MOST_EXCHANGES / 2).map((message) => quotedStep(run, message));
+  const lastBySenderAndType = new Map<string, SendEvent>();
+  for (const { message } of journal.deliveriesTo(node)) {
+    if (isBetweenNodes(message) && (run.deliveries.get(message.id) ?? at) < at)
+      lastBySenderAndType.set(`${message.src} ${typeOf(message)}`, message);
+  }
+  // Most requests about a key are for other clients, but the node may have reused an old reply.
+  const isRelevant = (message: SendEvent) =>
+    !key || (journal.requestOf(message) !== undefined && mentions(message, Number(key)));
+  return [...lastBySenderAndType.values()]
+    .filter((message) => hasFields(message) && isRelevant(message))
+    .slice(-MAX_LAST_RECEIVED)
+    .map((message) => quotedStep(run, message));
 }
 
-function exchangesBetween(run: Run, request?: SendEvent, reply?: SendEvent, key?: string): SendEvent[] {
-  if (request === undefined || reply === undefined) return [];
+function hasFields(message: SendEvent): boolean {
+  return excerptBody(message).fields.length > 0;
+}
+
+/**
+ * A call does not say for which client's request it was made. This returns a warning if one that
+ * `completeSteps` added was made while the node also had another client's request open.
+ */
+export function warnOfOtherRequests(
+  run: Run,
+  completedSteps: readonly Step[],
+  originalSteps: readonly Step[],
+): readonly Phrase[] {
   const journal = Journal.of(run);
-  const [from, to] = [journal.arrivalPosition(request), journal.sendPosition(reply)];
-  // Keys of logs are strings, and the same number in a message is more likely an offset.
-  const number = key !== undefined && mentions(request, key) ? key : Number(key);
-  return journal.sentBetween(request.dest, from, to).flatMap((question) => {
-    const answer = isClient(question.dest) ? undefined : journal.replyTo(question);
-    if (answer === undefined || journal.arrivalPosition(answer) > to) return [];
-    if (isService(question.dest))
-      return !key || mayStoreKey(abbreviateJson(bodyField(question, "key")), key) ? [answer] : [];
-    const isAbout = !key || [question, answer].some((one) => mentions(one, key) || mentions(one, number));
-    if (!isAbout || question.dest === question.src) return [];
-    const inner = isClient(request.src) ? exchangesBetween(run, question, answer, key) : [];
-    return [question, ...inner, ...(formatBody(answer, true) === "" ? [] : [answer])];
-  });
+  const wrong = completedSteps.find(({ isWrong }) => isWrong);
+  const { node = "", client } = run.operationEvents.get(wrong?.operation ?? -1) ?? {};
+  const callPositions = completedSteps
+    .filter(({ message }) => !originalSteps.some((original) => original.message === message))
+    .flatMap(({ message = -1 }) => run.messages.get(message) ?? [])
+    .flatMap((added) => journal.requestOf(added) ?? [])
+    .filter(({ src }) => src === node)
+    .map((call) => journal.sendPosition(call));
+  if (callPositions.length === 0) return [];
+
+  const spansCall = ({ message, position }: Delivery): boolean => {
+    const reply = isClient(message.src) && message.src !== client ? journal.replyTo(message) : undefined;
+    if (reply === undefined) return false;
+    return callPositions.some((call) => position < call && call < journal.sendPosition(reply));
+  };
+  return journal.deliveriesTo(node).some(spansCall) ? [phrase("detail-other-requests", { node })] : [];
 }

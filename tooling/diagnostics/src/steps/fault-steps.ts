@@ -1,102 +1,110 @@
-/** The steps of a story that no message tells: the network was cut or is whole again, a node was killed or ended by itself. */
-
+/** Steps for the faults of a run: partitions, kills, restarts, pauses, and nodes that exit by themselves. */
 import { perRun, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { sortSteps } from "./arrange.ts";
 
-/** Every cut, heal, kill and restart between two times, and every node that ended by itself. */
-export function faultSteps(run: Run, from: Nanoseconds, to: Nanoseconds): readonly Step[] {
-  const isWithin = (at: number) => at >= from && at <= to;
-  const planned = run.history.filter(({ process, time }) => process === "nemesis" && isWithin(time));
-  const exits = run.faults.flatMap(({ node, at, fault }): Step[] =>
-    fault.fault === "exited" && isWithin(at)
-      ? [{ role: "killed", phrase: phrase("step-exits", { node }), at, node }]
-      : [],
-  );
-  return sortSteps([...planned.flatMap((operation) => nemesisSteps(run, operation)), ...exits]);
+/** Jepsen's description of a partition: it maps each node to the set of nodes whose messages it drops. */
+type Grudge = ReadonlyMap<unknown, unknown>;
+
+interface NodeFaultStep {
+  readonly role: Step["role"];
+  readonly id: "step-killed" | "step-restarted" | "step-paused" | "step-resumed";
 }
 
-/** The same of the whole run. */
-export const allFaultSteps: (run: Run) => readonly Step[] = perRun((run) =>
-  faultSteps(run, 0, Number.POSITIVE_INFINITY),
-);
-
-/** The first restart of a node between two of its steps in a story. */
-export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly Step[] {
-  const areBefore = ({ node, at }: Step) =>
-    new Set(steps.flatMap((one) => (one.node === node ? one.at < at : [])));
-  return allFaultSteps(run)
-    .filter((step) => step.role === "restarted" && areBefore(step).size === 2)
-    .slice(0, 1);
-}
-
-type NodeFaultId = "step-killed" | "step-restarted" | "step-paused" | "step-resumed";
-
-/** Operations of the nemesis on nodes, by name. Their value says which nodes: `{"n1" :killed}`. */
-const NODE_FAULTS: { readonly [f: string]: { readonly role: Step["role"]; readonly id: NodeFaultId } } = {
+/** The nemesis's operations on nodes, by `:f`. The keys of their value are the nodes: `{"n1" :killed}`. */
+const NODE_FAULTS: { readonly [f: string]: NodeFaultStep } = {
   kill: { role: "killed", id: "step-killed" },
   start: { role: "restarted", id: "step-restarted" },
   pause: { role: "cut", id: "step-paused" },
   resume: { role: "healed", id: "step-resumed" },
 };
 
-/** What an operation of the nemesis did: one step for the network, or one for each node. An invocation has done nothing yet. */
-export function nemesisSteps(run: Run, { f, value, time: at, index }: Operation): readonly Step[] {
-  const known = NODE_FAULTS[f];
-  if (known !== undefined && value instanceof Map) {
-    const { role, id } = known;
+/** The faults between two times, both inclusive, in order. */
+export function faultSteps(run: Run, from: Nanoseconds, to: Nanoseconds): readonly Step[] {
+  const isInRange = (at: Nanoseconds) => at >= from && at <= to;
+  const steps = run.history
+    .filter(({ process, time }) => process === "nemesis" && isInRange(time))
+    .flatMap((operation) => nemesisSteps(run, operation));
+  for (const { node, at, fault } of run.faults) {
+    if (fault.fault === "exited" && isInRange(at))
+      steps.push({ role: "killed", phrase: phrase("step-exits", { node }), at, node });
+  }
+  return sortSteps(steps);
+}
+
+export const allFaultSteps: (run: Run) => readonly Step[] = perRun((run) =>
+  faultSteps(run, 0, Number.POSITIVE_INFINITY),
+);
+
+/** Returns the first restart that falls between two steps of the restarted node, if there is one. */
+export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly Step[] {
+  const restart = allFaultSteps(run).find(({ role, node, at }) => {
+    if (role !== "restarted") return false;
+    const ofNode = steps.filter((step) => step.node === node);
+    return ofNode.some((step) => step.at < at) && ofNode.some((step) => step.at >= at);
+  });
+  return restart === undefined ? [] : [restart];
+}
+
+/** Returns one step for a change of the network, one for each affected node, or none if nothing changed. */
+export function nemesisSteps(run: Run, operation: Operation): readonly Step[] {
+  const { f, value, time: at, index } = operation;
+  const nodeFault = NODE_FAULTS[f];
+  if (nodeFault !== undefined && value instanceof Map) {
+    const { role, id } = nodeFault;
     const nodes = [...value.keys()].map(String);
     return nodes.map((node) => ({ role, phrase: phrase(id, { node }), at, node, operation: index }));
   }
-  const grudge = Array.isArray(value) && value[1] instanceof Map ? value[1] : null;
-  if (grudge !== null) {
-    const sides = sidesOf(grudge);
-    const links = [...grudge].flatMap(([receiver, dropped]) =>
-      dropped instanceof Set && dropped.size > 0
-        ? { receiver: String(receiver), senders: [...dropped].map(String) }
-        : [],
-    );
-    const sentence =
-      sides.length > 1 ? phrase("step-partition", { sides }) : phrase("step-links-cut", { links });
-    return links.length > 0 ? [{ role: "cut", phrase: sentence, at, operation: index, sides }] : [];
+  if (Array.isArray(value) && value[1] instanceof Map) return partitionSteps(value[1], operation);
+  if (!endsPartition(run, operation)) return [];
+  return [{ role: "healed", phrase: phrase("step-healed"), at, operation: index }];
+}
+
+function partitionSteps(grudge: Grudge, { time, index }: Operation): readonly Step[] {
+  const links: { receiver: string; senders: string[] }[] = [];
+  for (const [receiver, senders] of grudge) {
+    if (senders instanceof Set && senders.size > 0)
+      links.push({ receiver: String(receiver), senders: [...senders].map(String) });
   }
-  const isHealed = (f === "stop-partition" || f === "stop-one-way") && value !== null;
-  return isHealed && wasCut(run, f, index)
-    ? [{ role: "healed", phrase: phrase("step-healed"), at, operation: index }]
-    : [];
+  if (links.length === 0) return [];
+  const sides = findComponents(grudge);
+  const cut = sides.length > 1 ? phrase("step-partition", { sides }) : phrase("step-links-cut", { links });
+  return [{ role: "cut", phrase: cut, at: time, operation: index, sides }];
 }
 
-/** Whether there was anything to heal: Maelstrom heals at the end of every run. */
-function wasCut(run: Run, stop: string, before: number): boolean {
-  const start = `start${stop.slice("stop".length)}`;
-  // Without a value it is an invocation, which did nothing yet.
-  const last = run.history.findLast(
-    ({ f, value, index }) => index < before && value !== null && (f === stop || f === start),
+/** Maelstrom heals the network at the end of every run, even if there is no partition. */
+function endsPartition(run: Run, stop: Operation): boolean {
+  // A null value marks an invocation, which has had no effect yet.
+  if (stop.value === null || (stop.f !== "stop-partition" && stop.f !== "stop-one-way")) return false;
+  const startF = stop.f.replace("stop", "start");
+  const previous = run.history.findLast(
+    ({ f, value, index }) => index < stop.index && value !== null && (f === stop.f || f === startF),
   );
-  return last?.f === start && nemesisSteps(run, last).length > 0;
+  return previous?.f === startF && nemesisSteps(run, previous).length > 0;
 }
 
-/** The groups into which a partition splits the nodes. Within a group, every node reaches the others, perhaps through a third. */
-function sidesOf(grudge: ReadonlyMap<unknown, unknown>): readonly (readonly string[])[] {
-  const nodes = [...grudge.keys()].map(String).sort();
-  const drops = (receiver: string, source: string): boolean => {
-    const dropped = grudge.get(receiver);
-    return dropped instanceof Set && dropped.has(source);
+/** The connected components of the network. Two nodes are adjacent unless both directions are cut. */
+function findComponents(grudge: Grudge): readonly (readonly string[])[] {
+  const drops = (receiver: string, sender: string): boolean => {
+    const senders = grudge.get(receiver);
+    return senders instanceof Set && senders.has(sender);
   };
-  const left = new Set(nodes);
-  return nodes.flatMap((first) => {
-    if (!left.delete(first)) return [];
-    const side = new Set([first]);
-    // A set's iteration reaches what is added meanwhile.
-    for (const member of side) {
-      for (const other of left) {
-        if (drops(member, other) && drops(other, member)) continue;
-        left.delete(other);
-        side.add(other);
+  const unvisited = new Set([...grudge.keys()].map(String).sort());
+  const components: string[][] = [];
+  for (const start of unvisited) {
+    unvisited.delete(start);
+    // Breadth-first search: the loop also reaches the nodes that it appends.
+    const component = [start];
+    for (const member of component) {
+      for (const node of unvisited) {
+        if (drops(member, node) && drops(node, member)) continue;
+        unvisited.delete(node);
+        component.push(node);
       }
     }
-    return [[...side].sort()];
-  });
+    components.push(component.sort());
+  }
+  return components;
 }

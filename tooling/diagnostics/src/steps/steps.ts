@@ -1,17 +1,15 @@
 /**
- * The steps of a story, read off the run: who asked, who answered, which message arrived and which was lost, and when
- * the network was cut or a node was killed (fault-steps.ts).
+ * Turns events of a run into the steps of a story. This file has the basic ones: a client's request, its reply,
+ * and a message between nodes. Each comes with a default phrase, which an explanation may override:
  *
- * Each has a sentence of its own. A checker that knows more passes a better one, and marks what is wrong:
+ *     const steps = [
+ *       requestStep(run, add, { gives: ["n0"] }),
+ *       messageStep(run, lostMessage, { isGuilty: true }),
+ *       replyStep(run, read, { phrase: phrase("step-read-without", { node, value }), isWrong: true }),
+ *     ];
  *
- *     const steps = inOrder([
- *       requestStep(run, add, { sentence: phrase("step-gives-value", { … }), gives: ["n0"] }),
- *       messageStep(run, 41, {  isGuilty: true }),
- *       ...faultSteps(run, add.time, read.time),
- *       answerStep(run, read, {  isWrong: true }),
- *     ]);
+ * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
-
 import { abbreviate, bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isClient, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
@@ -21,56 +19,58 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
-type Mark = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
+type OverridableField = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
 
-/** What a checker may say better than the run does. All other fields are forbidden, so that nobody overwrites `message` by accident. */
-export type StepOverrides = Partial<Pick<Step, Mark>> & {
-  readonly [read in Exclude<keyof Step, Mark>]?: never;
+/** The other fields come from the run. They are forbidden, so that a spread cannot overwrite them by accident. */
+export type StepOverrides = Partial<Pick<Step, OverridableField>> & {
+  readonly [Field in Exclude<keyof Step, OverridableField>]?: never;
 };
 
-/** A client asks for an operation: `c4 asks n0 to write 7`. Works with the operation's invocation and with its completion. */
-export function requestStep(run: Run, operation: Operation, marks: StepOverrides = {}): Step {
+/** `c4 asks n0 to write 7`. Accepts the operation's invocation or its completion. */
+export function requestStep(run: Run, operation: Operation, overrides: StepOverrides = {}): Step {
   const invocation = findInvocation(run, operation);
-  const { index, time } = invocation;
-  const { node, request, client } = run.operationEvents.get(operation.index) ?? {};
-  const asking = {
-    client: client ?? `process ${operation.process}`,
-    wish: describeRequest(invocation, node === undefined),
-  };
+  const event = run.operationEvents.get(operation.index);
+  const node = event?.node;
+  const client = event?.client ?? `process ${operation.process}`;
+  const request = describeRequest(invocation, node === undefined);
   return {
     role: "request",
-    // A history by itself names no nodes: `process 1 reads key 0`.
+    // A history without a trace names no nodes: `process 1 reads key 0`.
     phrase:
-      node === undefined ? phrase("step-invokes", asking) : phrase("step-requests", { ...asking, node }),
-    at: time,
+      node === undefined
+        ? phrase("step-invokes", { client, request })
+        : phrase("step-requests", { client, request, node }),
+    at: invocation.time,
     ...(node === undefined ? {} : { node }),
-    operation: index,
-    ...(request === undefined ? {} : { message: request }),
-    ...marks,
+    operation: invocation.index,
+    ...(event?.request === undefined ? {} : { message: event.request }),
+    ...overrides,
   };
 }
 
-/** How the operation that ended with `completion` was answered: `n0 answers 7`, or `n0 gives no answer`. */
-export function replyStep(run: Run, completion: Operation, marks: StepOverrides = {}): Step {
-  const { node: asked, reply } = run.operationEvents.get(completion.index) ?? {};
-  const sent = run.messages.get(reply ?? -1);
-  // A leader may answer for the node that was asked.
-  const node = sent?.src ?? asked;
-  const actor = node ?? `process ${completion.process}`;
-  const isSilent = reply === undefined && (completion.type === "info" || isTimeout(run, completion));
+/** `n0 answers 7`, or `n0 gives no answer`. */
+export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
+  const { node: askedNode, reply: replyId } = run.operationEvents.get(completion.index) ?? {};
+  const reply = run.messages.get(replyId ?? -1);
+  // A leader may reply in place of the node that was asked.
+  const node = reply?.src ?? askedNode;
+  const replier = node ?? `process ${completion.process}`;
+  const isUnanswered = replyId === undefined && (completion.type === "info" || isTimeout(run, completion));
   return {
-    role: isSilent ? "silence" : "answer",
-    phrase: isSilent ? phrase("step-no-reply", { node: actor }) : answered(run, completion, actor),
-    // The client hears it later. By then the node may have learned what its answer lacks.
-    at: sent?.at ?? completion.time,
+    role: isUnanswered ? "silence" : "answer",
+    phrase: isUnanswered
+      ? phrase("step-no-reply", { node: replier })
+      : describeOutcome(run, completion, replier),
+    // The send time matters: by the time the client has the reply, the node may have learned more.
+    at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
     operation: completion.index,
-    ...(reply === undefined ? {} : { message: reply }),
-    ...marks,
+    ...(replyId === undefined ? {} : { message: replyId }),
+    ...overrides,
   };
 }
 
-function answered(run: Run, completion: Operation, node: string): Phrase {
+function describeOutcome(run: Run, completion: Operation, node: string): Phrase {
   const { type, value, error, exception } = completion;
   if (exception !== undefined) {
     const reply = findErrorReply(run, completion);
@@ -80,61 +80,50 @@ function answered(run: Run, completion: Operation, node: string): Phrase {
   }
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
-  const isConfirmed = isSameDatum(findInvocation(run, completion).value, value);
-  return isConfirmed && value !== null
-    ? phrase("step-confirms", { node })
-    : phrase("step-replies", { node, reply: describeReply(completion) });
+  const isAcknowledgement = value !== null && isSameDatum(findInvocation(run, completion).value, value);
+  if (isAcknowledgement) return phrase("step-confirms", { node });
+  return phrase("step-replies", { node, reply: describeReply(completion) });
 }
 
-/**
- * A message as a step: `n0 sends n1 "gossip"`, or that it was lost. A message from or to a client becomes the step of its operation.
- *
- * @param message the message, or its id
- */
-export function messageStep(run: Run, message: SendEvent | number, marks: StepOverrides = {}): Step {
-  const sent = typeof message === "number" ? run.messages.get(message) : message;
-  if (sent === undefined) throw new Error(`messageStep: the run has no message ${message}`);
-  if (isClient(sent.src) || isClient(sent.dest)) return clientStep(run, sent, marks);
-  const { id, src, dest, at } = sent;
+/** `n0 sends n1 "gossip"`, and why it did not arrive. A client's message becomes the step of its operation. */
+export function messageStep(run: Run, messageOrId: SendEvent | number, overrides: StepOverrides = {}): Step {
+  const message = typeof messageOrId === "number" ? run.messages.get(messageOrId) : messageOrId;
+  if (message === undefined) throw new Error(`messageStep: the run has no message ${messageOrId}`);
+  const { id, src, dest, at } = message;
+  if (isClient(src) || isClient(dest)) return clientMessageStep(run, message, overrides);
+
+  const type = bodyField(message, "type");
+  const sends = phrase("step-sends", { from: src, to: dest, type: typeof type === "string" ? type : null });
+  const link = { at, node: src, to: dest };
   const arrives = run.deliveries.get(id);
-  const drop = run.drops.get(id);
-  const type = bodyField(sent, "type");
-  const told = phrase("step-sends", { from: src, to: dest, type: typeof type === "string" ? type : null });
-  return {
-    role: arrives === undefined ? "lost" : "told",
-    phrase:
-      arrives === undefined
-        ? phrase("step-undelivered", { step: told, to: dest, reason: drop?.reason ?? null })
-        : told,
-    at,
-    node: src,
-    to: dest,
-    ...(arrives === undefined ? {} : { arrives }),
-    message: id,
-    ...marks,
-  };
+  if (arrives !== undefined)
+    return { role: "told", phrase: sends, ...link, arrives, message: id, ...overrides };
+  const reason = run.drops.get(id)?.reason ?? null;
+  const undelivered = phrase("step-undelivered", { step: sends, to: dest, reason });
+  return { role: "lost", phrase: undelivered, ...link, message: id, ...overrides };
 }
 
-function clientStep(run: Run, message: SendEvent, marks: StepOverrides): Step {
+function clientMessageStep(run: Run, message: SendEvent, overrides: StepOverrides): Step {
   const { id, src, dest, at, body } = message;
   for (const { op, request, reply } of run.operationEvents.values()) {
-    if (request === id) return requestStep(run, op, marks);
-    if (reply === id) return replyStep(run, op, marks);
+    if (request === id) return requestStep(run, op, overrides);
+    if (reply === id) return replyStep(run, op, overrides);
   }
+  // The message belongs to no operation. Examples are `init` and a misaddressed reply.
   const isRequest = isClient(src);
   const type = bodyField(message, "type");
-  const text =
-    typeof type === "string" ? `"${type}"` : abbreviate(printExactJson(body), MAX_STEP_VALUE_CHARS);
+  const summary =
+    typeof type === "string" ? { type } : { json: abbreviate(printExactJson(body), MAX_STEP_VALUE_CHARS) };
   return {
     role: isRequest ? "request" : "answer",
     phrase: phrase(isRequest ? "step-client-message" : "step-message-to-client", {
       from: src,
       to: dest,
-      text,
+      body: summary,
     }),
     at,
     node: isRequest ? dest : src,
     message: id,
-    ...marks,
+    ...overrides,
   };
 }

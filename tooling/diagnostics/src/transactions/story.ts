@@ -15,9 +15,10 @@ import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase as tellClaims } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
-import { appendDeliveryOutcome, formatBody, quotedStep } from "../steps/quoted-steps.ts";
+import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
+import { hasShortBody } from "../wording/body-excerpt.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { ofCircle } from "./circle.ts";
@@ -119,7 +120,7 @@ function stepFor({ run, isList }: Scene, claim: Claim, message: SendEvent): Step
   const key = keys.find((one) => facts.some((fact) => fact.key === one)) ?? keys[0];
   const elements = facts.flatMap((fact) => (fact.key === key ? fact.value : []));
   const step = quotedStep(run, message, key);
-  if (elements.length === 0 || formatBody(message) !== "") return step;
+  if (elements.length === 0 || hasShortBody(message)) return step;
   const sends = phrase("step-sends-key", { from: src, to: dest, key: String(key), values: elements, isList });
   return { ...step, phrase: appendDeliveryOutcome(run, id, sends) };
 }

@@ -1,8 +1,8 @@
 /**
- * All that explanations claim. A claim is data, so that tests can hold each against the raw trace; its kind is an id in the wording table.
+ * A claim is a phrase that states a fact about the run. Tests verify each claim against the raw trace.
  *
- * Each workload has a table of its own, from the kind of a claim to its words. What is in none of them cannot be said, and what has
- * no check in test/proofs does not compile there.
+ * Each folder declares its claims in a table from kind to wording, and this file joins the tables. A kind
+ * without a proof in test/proofs does not compile there.
  */
 import { ANSWER_CLAIMS } from "../answers/claims.ts";
 import { MISSING_VALUE_CLAIMS } from "../causes/claims.ts";
@@ -48,17 +48,18 @@ export const CLAIM_WORDING: ClaimWording = {
 
 export type ClaimKind = keyof ClaimWording;
 
-/** A claim of one of these kinds, with the messages that show it: the last is the one that went wrong. */
-export type ClaimOf<K extends ClaimKind> = {
-  readonly [One in K]: {
-    readonly kind: One;
+/** A claim's `kind` is its id in the wording table, and its params sit beside it. */
+export type ClaimOf<Kinds extends ClaimKind> = {
+  readonly [Kind in Kinds]: {
+    readonly kind: Kind;
+    /** The ids of the messages that show it, the root cause last. They become steps, and guide the proof. */
     readonly messages?: readonly number[];
-  } & Params[One];
-}[K];
+  } & Params[Kind];
+}[Kinds];
 
 export type Claim = ClaimOf<ClaimKind>;
 
-/** The claim without its evidence. Its kind is the phrase's id. */
+/** Drops the evidence, which is not part of the sentence. */
 export function claimToPhrase(claim: Claim): Phrase;
 export function claimToPhrase({ kind, messages: _, ...params }: Claim): { id: PhraseId; params: unknown } {
   return { id: kind, params };

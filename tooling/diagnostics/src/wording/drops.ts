@@ -1,7 +1,6 @@
-/** How stories say that the network lost a message, by what lost it. */
 import type { DropReason } from "@gossip-glomers/history";
 
-/** Why messages were in vain, after "n1 sent 5 to n0 3 times". */
+/** Says why messages were dropped. Each clause continues a sentence such as "n1 sent 5 to n0 3 times". */
 export const DROP_CLAUSES: { readonly [reason in DropReason]: string } = {
   partition: " while the network was cut",
   "one-way": " while that direction was cut",

@@ -1,46 +1,22 @@
-/** Small pieces of sentences that many findings need: times, counts, names of nodes, quotations, values. */
+/** Grammar for the wording tables: plurals, articles, pronouns and lists of nodes. */
 
-/** `1 message`, `2 messages`. */
-export function pluralize(number: number, singular: string, plural: string = `${singular}s`): string {
-  return `${number} ${number === 1 ? singular : plural}`;
+/** `1 message`, `2 messages` */
+export function pluralize(count: number, singular: string, plural: string = `${singular}s`): string {
+  return `${count} ${count === 1 ? singular : plural}`;
 }
 
-/** `once`, `twice`, `3 times`. */
+/** `once`, `twice`, `3 times` */
 export function formatTimes(times: number): string {
   return ["never", "once", "twice"][times] ?? `${times} times`;
 }
 
-/** More names are told as a number. */
-const MOST_NAMES = 3;
-
-/** Sorts `n9` before `n10`. `localeCompare` can do it, too, but needs some 10 ms for its first comparison. */
-export function compareNodeNames(one: string, other: string): number {
-  const textOf = (name: string): string => name.replace(/\d+$/, "");
-  const [text, otherText] = [textOf(one), textOf(other)];
-  if (text !== otherText) return text < otherText ? -1 : 1;
-  return one.length - other.length || Number(one > other) - Number(one < other);
-}
-
-/**
- * Names of nodes as a sentence has them: `n0`, `n0 and n3`, `n0, n1 and n2`, `19 of 25 nodes`.
- *
- * @param of how many nodes there are
- */
-export function listNodes(names: Iterable<string>, of?: number): string {
-  const sorted = [...new Set(names)].sort(compareNodeNames);
-  const last = sorted.pop() ?? "nobody";
-  if (sorted.length >= MOST_NAMES) return `${sorted.length + 1}${of === undefined ? "" : ` of ${of}`} nodes`;
-  return sorted.length === 0 ? last : `${sorted.join(", ")} and ${last}`;
-}
-
-/** The text with a capital at its start, for the start of a sentence. */
-export function capitalize(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1);
-}
-
-/** `a read`, `an "ack"`. */
+/** `a read`, `an "ack"` */
 export function withArticle(noun: string): string {
   return `${/^"?[aeiou]/i.test(noun) ? "an" : "a"} ${noun}`;
+}
+
+export function capitalize(text: string): string {
+  return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
 /** Avoids "n1 asked n1": a node that is already the subject of the sentence becomes "it". */
@@ -51,4 +27,24 @@ export function nameOrIt(node: string, subject: string): string {
 /** `n2's`, or `its` if the node is already the subject of the sentence. */
 export function possessiveOrIts(node: string, subject: string): string {
   return node === subject ? "its" : `${node}'s`;
+}
+
+/** Sorts `n9` before `n10`. `localeCompare` could do that, but its first call takes about 10 ms. */
+export function compareNodeNames(a: string, b: string): number {
+  const prefixA = a.replace(/\d+$/, "");
+  const prefixB = b.replace(/\d+$/, "");
+  if (prefixA !== prefixB) return prefixA < prefixB ? -1 : 1;
+  if (a.length !== b.length) return a.length - b.length;
+  return Number(a > b) - Number(a < b);
+}
+
+const MAX_LISTED_NODES = 3;
+
+/** `n0`, `n0 and n3`, `n0, n1 and n2`. More nodes are counted: `19 nodes`, or `19 of 25 nodes`. */
+export function listNodes(nodes: Iterable<string>, clusterSize?: number): string {
+  const names = [...new Set(nodes)].sort(compareNodeNames);
+  if (names.length > MAX_LISTED_NODES)
+    return clusterSize === undefined ? `${names.length} nodes` : `${names.length} of ${clusterSize} nodes`;
+  const last = names.pop() ?? "nobody";
+  return names.length === 0 ? last : `${names.join(", ")} and ${last}`;
 }

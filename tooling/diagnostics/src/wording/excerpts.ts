@@ -1,34 +1,37 @@
-/** Excerpts. */
+/** Shortens text that a node wrote. Every cut is marked with an ellipsis, on which the proofs rely. */
 
-/** Longer quotations are cut, as a node may print ten megabytes on one line. */
-const LONGEST_QUOTATION = 1_000;
+/** A node may print ten megabytes on one line. */
+const MAX_LINE_CHARS = 1_000;
 
-/** A text as it is, or its beginning and how much is missing. */
-export function truncateLine(text: string): string {
-  if (text.length <= LONGEST_QUOTATION) return text;
-  return `${text.slice(0, LONGEST_QUOTATION)}… (${text.length - LONGEST_QUOTATION} characters more)`;
+/** Limits an excerpt of a text that has few spaces, such as JSON. */
+const MAX_AVERAGE_WORD_CHARS = 12;
+
+/** Cuts a very long line, and says how much is missing. */
+export function truncateLine(line: string): string {
+  if (line.length <= MAX_LINE_CHARS) return line;
+  return `${line.slice(0, MAX_LINE_CHARS)}… (${line.length - MAX_LINE_CHARS} characters more)`;
 }
 
-/** The beginning of what somebody else wrote: short enough for a headline, which has 15 words. */
-export function firstWords(text: string, words = 5): string {
-  const all = text.trim().split(/\s+/);
-  const kept = all.slice(0, words).join(" ");
-  const longest = words * LONGEST_WORD;
-  if (kept.length > longest) return `${kept.slice(0, longest).replace(/ [\w'-]*$/, "")}…`;
-  return all.length <= words ? kept : `${kept}…`;
+/** The beginning of a text. The default fits into a headline. */
+export function firstWords(text: string, maxWords = 5): string {
+  const words = text.trim().split(/\s+/);
+  const kept = words.slice(0, maxWords).join(" ");
+  const maxChars = maxWords * MAX_AVERAGE_WORD_CHARS;
+  if (kept.length > maxChars) {
+    const withoutPartialWord = kept.slice(0, maxChars).replace(/ [\w'-]*$/, "");
+    return `${withoutPartialWord}…`;
+  }
+  return words.length <= maxWords ? kept : `${kept}…`;
 }
 
-/** On average; a text without blanks would go on for ever. */
-const LONGEST_WORD = 12;
-
-/** An error in few words: of `the answer is no valid read_ok: /value must be present`, the end says what is wrong. */
-export function abbreviateError(text: string, words?: number): string {
-  const kept = firstWords(text, words);
-  return kept.endsWith("…") ? firstWords(text.replace(/^[^"{[]*: /, "… "), words) : kept;
+/** Like `firstWords`, but a long error first loses its prefix: `invalid read_ok: /value must be present`. */
+export function abbreviateError(text: string, maxWords?: number): string {
+  const excerpt = firstWords(text, maxWords);
+  return excerpt.endsWith("…") ? firstWords(text.replace(/^[^"{[]*: /, "… "), maxWords) : excerpt;
 }
 
-/** The same in quotation marks, unless it has some itself, as JSON has. */
-export function quoteExcerpt(text: string, words?: number): string {
-  const kept = abbreviateError(text, words);
-  return kept.includes('"') ? kept : JSON.stringify(kept);
+/** Like `abbreviateError`, but in quotation marks, unless the text has some itself. */
+export function quoteExcerpt(text: string, maxWords?: number): string {
+  const excerpt = abbreviateError(text, maxWords);
+  return excerpt.includes('"') ? excerpt : JSON.stringify(excerpt);
 }

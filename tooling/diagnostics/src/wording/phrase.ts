@@ -1,8 +1,8 @@
 /**
  * Phrases: everything that a finding says, as `{ id, params }`.
  *
- * The types are derived from the wording table (table.ts), so an unknown id or a wrong param does not compile.
- * This file imports only types from the table, so any file may import it without a cycle.
+ * The types are derived from the wording table (table.ts), so an unknown id or a wrong param does not
+ * compile. This file imports only types from the table, so any file may import it without a cycle.
  */
 import { type Datum, type ExactJson, printEdn, printExactJson } from "@gossip-glomers/history";
 import type { Wording } from "./table.ts";
@@ -13,7 +13,7 @@ export type PhraseId = keyof Wording;
 export type Params = {
   readonly [Id in PhraseId]: Wording[Id] extends (params: infer Declared, renderer: never) => string
     ? Declared
-    : unknown;
+    : Record<never, never>;
 };
 
 export type PhraseOf<Ids extends PhraseId> = {
@@ -30,7 +30,7 @@ export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; para
   return { id, params };
 }
 
-/** What may help: one phrase, or several that are shown or left out together. */
+/** A suggestion: one phrase, or several that are shown or left out together. */
 export type Advice = Phrase | readonly Phrase[];
 
 export function listPhrases(advice: Advice | undefined): readonly Phrase[] {

@@ -40,7 +40,7 @@ test("an unknown id or wrong params do not compile", () => {
   expect(phrase("was-down", { node: "n0" })).toEqual({ id: "was-down", params: { node: "n0" } });
 });
 
-test("an override is a template or a function, and also applies to nested phrases", () => {
+test("an override also applies to nested phrases", () => {
   const lost = phrase("step-but-lost", { step: phrase("step-carries-value", { from: "n0", to: "n1" }) });
   expect(render(lost)).toBe("n0 tells n1, but the message is lost");
   expect(render(lost, { overrides: { "step-carries-value": ({ from, to }) => `${from} → ${to}` } })).toBe(
@@ -67,7 +67,7 @@ test("values are printed as EDN, unless the caller formats them", () => {
   expect(render(answersNil, { formatValue: String })).toBe("n0 answers null");
 });
 
-test("text that a node wrote is neither a template nor a value", () => {
+test("text that a node wrote is shown verbatim", () => {
   const line = phrase("detail-output", { stream: "stdout", line: "{stream} $& nil" });
   expect(render(line, { formatValue: String })).toBe("stdout: {stream} $& nil");
 });
@@ -79,7 +79,7 @@ test("integers beyond 2^53 survive a JSON copy", () => {
     phrase("step-service-write", {
       node: "n0",
       service: "lin-kv",
-      name: bodyValue("a"),
+      serviceKey: bodyValue("a"),
       key: null,
       value: bodyValue(big),
     }),

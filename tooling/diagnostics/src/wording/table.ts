@@ -5,6 +5,7 @@ import { CAUSE_WORDING } from "../causes/wording.ts";
 import { COUNTER_WORDING } from "../counter/wording.ts";
 import { ECHO_WORDING } from "../echo/wording.ts";
 import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
+import { FINDING_WORDING } from "../finding/wording.ts";
 import { KAFKA_WORDING } from "../kafka/wording.ts";
 import { REGISTER_WORDING } from "../linearizability/wording.ts";
 import { MODEL_WORDING } from "../model/wording.ts";
@@ -27,6 +28,7 @@ export type Wording = ClaimWording &
   typeof COUNTER_WORDING &
   typeof ECHO_WORDING &
   typeof EXCEPTION_WORDING &
+  typeof FINDING_WORDING &
   typeof STEP_WORDING &
   typeof KAFKA_WORDING &
   typeof REGISTER_WORDING &
@@ -49,6 +51,7 @@ export const WORDING: Wording = {
   ...COUNTER_WORDING,
   ...ECHO_WORDING,
   ...EXCEPTION_WORDING,
+  ...FINDING_WORDING,
   ...STEP_WORDING,
   ...KAFKA_WORDING,
   ...REGISTER_WORDING,

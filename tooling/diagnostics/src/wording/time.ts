@@ -1,12 +1,20 @@
+/** Formats times and durations. */
 import type { Nanoseconds } from "@gossip-glomers/history";
 
+const NS_PER_MS = 1e6;
+const NS_PER_SECOND = 1e9;
 const UNITS = [
-  ["s", 1e9],
-  ["ms", 1e6],
+  ["s", NS_PER_SECOND],
+  ["ms", NS_PER_MS],
   ["µs", 1e3],
 ] as const;
 
-/** Formats a duration in the largest unit that fits: `4.9 s`, `214 µs`. */
+/** A time since the start of the run: `1.250 s`. */
+export function formatTime(at: Nanoseconds): string {
+  return `${(at / NS_PER_SECOND).toFixed(3)} s`;
+}
+
+/** A measured duration, in the largest unit that fits: `4.9 s`, `214 µs`. */
 export function formatDuration(duration: Nanoseconds): string {
   if (duration === 0) return "0 ms";
   for (const [unit, nanoseconds] of UNITS) {
@@ -17,19 +25,14 @@ export function formatDuration(duration: Nanoseconds): string {
   return `${duration} ns`;
 }
 
-/** A time in seconds since the start of the run, to the millisecond. */
-export function formatTime(at: Nanoseconds): string {
-  return `${(at / 1e9).toFixed(3)} s`;
-}
-
-/** `7 ms before`; `before` alone if that was next to nothing, as it also seems where a history tells no times. */
-export function formatTimeBefore(time: Nanoseconds): string {
-  return time >= 1e6 ? `${formatRoughDuration(time)} before` : "before";
-}
-
-/** `7 ms`, `1.2 s`. */
-export function formatRoughDuration(time: Nanoseconds): string {
-  const ms = time / 1e6;
+/** A duration in an explanation, where microseconds do not matter: `1.2 s`, `7 ms`, `less than 1 ms`. */
+export function formatRoughDuration(duration: Nanoseconds): string {
+  const ms = duration / NS_PER_MS;
   if (ms >= 1000) return `${(ms / 1000).toFixed(1)} s`;
   return ms >= 1 ? `${Math.round(ms)} ms` : "less than 1 ms";
+}
+
+/** `7 ms before`. Below 1 ms it is just `before`, which also suits a history without times. */
+export function formatTimeBefore(duration: Nanoseconds): string {
+  return duration >= NS_PER_MS ? `${formatRoughDuration(duration)} before` : "before";
 }

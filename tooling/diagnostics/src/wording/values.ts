@@ -1,8 +1,8 @@
-/** Prints the values among a phrase's params, abbreviated to fit into a sentence. */
-
+/** Formats the values among a phrase's params, abbreviated to fit into a sentence. */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
+  type ExactRecord,
   isExactList,
   isExactRecord,
   printExactJson,
@@ -10,54 +10,63 @@ import {
 } from "@gossip-glomers/history";
 import type { BodyValue, Operand, Renderer } from "./phrase.ts";
 
-export function formatOperand(value: Operand | number, renderer: Renderer, maxLength = 20): string {
-  if (typeof value !== "object") return String(value);
-  const text = renderer.value(value);
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
-}
+/** A step has no word limit, so it has room for longer values than a claim. */
+export const MAX_STEP_VALUE_CHARS = 40;
+const MAX_CLAIM_VALUE_CHARS = 20;
+const MAX_JSON_CHARS = 28;
+const MAX_SHOWN_ELEMENTS = 3;
 
-/** A long object is reduced to one field: `key`, or else the first that differs from `other`. */
-export function formatBodyValue(value: BodyValue, other?: BodyValue, key?: string | null): string {
-  return abbreviateJson(readExactJson(value.json), other && readExactJson(other.json), key ?? undefined);
-}
-
-/** So many of a list's last elements are shown. */
-const LAST_ELEMENTS = 3;
-
-/** So much of a value fits into a sentence. */
-const LONGEST_VALUE = 28;
-
-/**
- * A value of a message as a sentence has it. Of a long list the end matters, as it grows there.
- *
- * A long object is cut down to one field: `key`, or else the first that differs from `other`.
- */
-export function abbreviateJson(value: ExactJson | undefined, other?: ExactJson, key?: string): string {
-  let text = value === undefined || value === null ? "nothing" : printExactJson(value);
-  if (text.length <= LONGEST_VALUE) return text;
-  if (isExactList(value)) text = `[…,${value.slice(-LAST_ELEMENTS).map(printExactJson).join()}]`;
-  if (isExactRecord(value)) {
-    const fields = isExactRecord(other) ? other : value;
-    const names = Object.keys({ ...value, ...fields });
-    const name =
-      names.find((one) => one === key) ?? names.find((one) => !isSameDatum(value[one], fields[one]));
-    if (name !== undefined && !(name in value)) return `{…} without ${abbreviateJson(name)}`;
-    if (name !== undefined)
-      return `{${abbreviateJson(name)}:${abbreviateJson(value[name], fields[name], key)},…}`;
-  }
-  return text.length <= LONGEST_VALUE ? text : `${text.slice(0, LONGEST_VALUE - 1)}…`;
-}
-
-/** A written value as a phrase's params hold it. Sets and counters have no keys. */
+/** A written value as a param. Sets and counters have no keys. */
 export interface KeyedValue {
   readonly value: number;
   readonly key?: string;
 }
 
-/** `5`, or `5 in key 9`. */
+/** `5`, or `5 in key 9` */
 export function formatKeyedValue({ value, key }: KeyedValue): string {
   return key === undefined ? `${value}` : `${value} in key ${key}`;
 }
 
-/** The longest value that the sentence of a step shows. */
-export const MAX_STEP_VALUE_CHARS = 40;
+/** Formats a value from the history in the renderer's notation. Strings and numbers are shown as they are. */
+export function formatOperand(
+  value: Operand | number,
+  renderer: Renderer,
+  maxChars: number = MAX_CLAIM_VALUE_CHARS,
+): string {
+  return typeof value === "object" ? truncate(renderer.value(value), maxChars) : String(value);
+}
+
+/** `abbreviateJson` for a param. */
+export function formatBodyValue(value: BodyValue, comparedTo?: BodyValue, key?: string | null): string {
+  const other = comparedTo && readExactJson(comparedTo.json);
+  return abbreviateJson(readExactJson(value.json), other, key ?? undefined);
+}
+
+/**
+ * Abbreviates a part of a message. A long list keeps its end, because that is where it grows. A long object
+ * keeps one field: `key`, or else the first that differs from `comparedTo`.
+ */
+export function abbreviateJson(value: ExactJson | undefined, comparedTo?: ExactJson, key?: string): string {
+  if (value === undefined || value === null) return "nothing";
+  const json = printExactJson(value);
+  if (json.length <= MAX_JSON_CHARS) return json;
+  if (isExactList(value))
+    return truncate(`[…,${value.slice(-MAX_SHOWN_ELEMENTS).map(printExactJson).join()}]`, MAX_JSON_CHARS);
+  const field = isExactRecord(value)
+    ? abbreviateToField(value, isExactRecord(comparedTo) ? comparedTo : value, key)
+    : null;
+  return field ?? truncate(json, MAX_JSON_CHARS);
+}
+
+function abbreviateToField(record: ExactRecord, other: ExactRecord, key?: string): string | null {
+  const names = Object.keys({ ...record, ...other });
+  const name =
+    names.find((field) => field === key) ?? names.find((field) => !isSameDatum(record[field], other[field]));
+  if (name === undefined) return null;
+  if (!(name in record)) return `{…} without ${abbreviateJson(name)}`;
+  return `{${abbreviateJson(name)}:${abbreviateJson(record[name], other[name], key)},…}`;
+}
+
+function truncate(text: string, maxChars: number): string {
+  return text.length <= maxChars ? text : `${text.slice(0, maxChars - 1)}…`;
+}

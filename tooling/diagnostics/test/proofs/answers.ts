@@ -1,8 +1,14 @@
 /** Checks of what is claimed of how nodes answer their clients. */
-import type { OperationEvent } from "@gossip-glomers/history";
+
+import type { Operation, OperationEvent } from "@gossip-glomers/history";
+import { errorDefinition } from "@gossip-glomers/protocol";
 import type { ANSWER_CLAIMS } from "../../src/answers/claims.ts";
-import { render } from "../../src/wording/render.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ErrorReply } from "../../src/exceptions/client-failure.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
+import { truncateLine } from "../../src/wording/excerpts.ts";
+import type { Phrase } from "../../src/wording/phrase.ts";
+import type { ProofsOf } from "./proof.ts";
+import { exempting } from "./proof.ts";
 import {
   isClient,
   isQuotationOf,
@@ -49,6 +55,8 @@ const toOthersSince = (raw: RawTrace, node: string, place: number): number =>
   ).length;
 const isFrom = (message: Pick<RawMessage, "src" | "dest">, src: string, dest: string): boolean =>
   message.src === src && message.dest === dest;
+
+const NOT_WORDED = "The sentence does not depend on it.";
 
 export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
   "left-one-out": (claim, raw) => {
@@ -98,35 +106,38 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     const all = listCompletions(raw).filter(({ op }) => op.f === name);
     return all.length === times && all.every(({ op }) => op.type !== "ok");
   },
-  "too-few-succeeded": ({ times, of }, raw) => {
+  "too-few-succeeded": ({ times, of, share }, raw) => {
     const begun = raw.events.filter(
       (event) => event.kind === "op" && event.op.type === "invoke" && event.op.process !== "nemesis",
     );
     return (
-      begun.length === of && listCompletions(raw).filter(({ op }) => op.type === "ok").length === of - times
+      (of - times) / of < share &&
+      share <= 1 &&
+      begun.length === of &&
+      listCompletions(raw).filter(({ op }) => op.type === "ok").length === of - times
     );
   },
   "first-to-fail": ({ type, node }, raw) =>
     listCompletions(raw).find(({ op }) => op.type !== "ok" && op.f === type)?.node === node,
   "call-unanswered": (claim, raw) => {
-    const { node, other, text, fate, reason } = claim;
+    const { node, callee, type, outcome, reason } = claim;
     const [question, last] = [raw.message(claim, 0), raw.message(claim, -1)];
     const reply = raw.replyTo(question);
     const drops = raw.events.flatMap((event) =>
       event.kind === "drop" && event.id === last.id ? event.reason : [],
     );
     return (
-      isFrom(question, node, other) &&
-      isQuotationOf(text, question.body.type ?? "a message") &&
+      isFrom(question, node, callee) &&
+      type === (question.body.type ?? "") &&
       (reason === null ? drops.length === 0 : drops.includes(reason)) &&
       {
-        "was lost": question.arrived === Number.POSITIVE_INFINITY,
-        "was answered in vain": last === reply,
+        "request-lost": question.arrived === Number.POSITIVE_INFINITY,
+        "reply-lost": last === reply,
         // It may come when the client has left.
-        "had no answer": listCompletions(raw).some(
+        "no-reply": listCompletions(raw).some(
           ({ op, reply: own }) => own === undefined && op.time <= raw.timeAt(reply?.arrived ?? -1),
         ),
-      }[fate]
+      }[outcome]
     );
   },
   "was-down": ({ node }, raw) =>
@@ -142,12 +153,11 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
         event.op.value instanceof Map &&
         event.op.value.has(node),
     ),
-  "replied-with-failure": ({ node, refusal }, raw) =>
-    isEnded(raw, node, (event, reply) => {
-      const text = render(refusal);
-      const said = /"(.*?)(…|"$)/.exec(text)?.[1] ?? /\d+/.exec(text)?.[0] ?? "";
-      return event.op.type !== "ok" && textOf([reply?.body, event.op.exception?.message]).includes(said);
-    }),
+  "replied-with-failure": exempting(
+    { "outcome.params.isAbridged": NOT_WORDED },
+    ({ node, outcome }: ClaimOf<"replied-with-failure">, raw) =>
+      isEnded(raw, node, ({ op }, reply) => op.type !== "ok" && describesFailure(outcome, op, reply)),
+  ),
   "gave-no-reason": ({ node }, raw) =>
     isEnded(raw, node, ({ op }) => op.type === "fail" && !Array.isArray(op.error)),
   "gave-no-answer": ({ node }, raw) => isEnded(raw, node, (_, reply) => reply === undefined),
@@ -173,9 +183,13 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
   "answered-nothing": (claim, raw) =>
     raw.message(claim, 1).body.in_reply_to === undefined && isPair(claim, raw),
   "answered-a-text": (claim, raw) =>
-    typeof raw.message(claim, 1).body.in_reply_to === "string" && isPair(claim, raw),
+    typeof raw.message(claim, 1).body.in_reply_to === "string" &&
+    quotesInReplyTo(claim, raw) &&
+    isPair(claim, raw),
   "answered-another": (claim, raw) =>
-    raw.message(claim, 1).body.in_reply_to !== raw.message(claim, 0).body.msg_id && isPair(claim, raw),
+    raw.message(claim, 1).body.in_reply_to !== raw.message(claim, 0).body.msg_id &&
+    quotesInReplyTo(claim, raw) &&
+    isPair(claim, raw),
   "has-msg-id": (claim, raw) => raw.message(claim, 0).body.msg_id === claim.number,
   "has-it-itself": (claim, raw) => {
     const { msg_id, in_reply_to } = raw.message(claim, 0).body;
@@ -189,13 +203,11 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
       );
       return reply === undefined && op.f === type && op.time - (begun?.at ?? 0) === time;
     }),
-  "answered-with-an-error": ({ node, type, error }, raw) =>
-    isEnded(
-      raw,
-      node,
-      ({ op }, reply) =>
-        op.f === type && reply?.body.type === "error" && error.code === String(reply.body.code),
-    ),
+  "answered-with-an-error": exempting(
+    { "error.isAbridged": NOT_WORDED },
+    ({ node, type, error }: ClaimOf<"answered-with-an-error">, raw) =>
+      isEnded(raw, node, ({ op }, reply) => op.f === type && quotesError(error, reply)),
+  ),
   "met-an-error": ({ node, type }, raw) =>
     isEnded(raw, node, ({ op }) => op.f === type && op.exception !== undefined),
   "refused-many-cas": (claim, raw) => {
@@ -239,6 +251,36 @@ export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
     return listing.src === claim.node && Object.entries(commit.body.offsets).some(isForgotten);
   },
 };
+
+function describesFailure(outcome: Phrase, op: Operation, reply: RawMessage | undefined): boolean {
+  const [name, text] = Array.isArray(op.error) ? op.error : [];
+  switch (outcome.id) {
+    case "outcome-error-reply":
+      return quotesError(outcome.params, reply);
+    case "outcome-error-text":
+      return typeof text === "string" && outcome.params.text === truncateLine(text);
+    case "outcome-error-name":
+      return outcome.params.error === name?.name;
+    case "outcome-malformed-reply":
+    case "outcome-unusable-reply":
+      return op.exception !== undefined;
+    default:
+      return false;
+  }
+}
+
+function quotesError({ code, name, text }: ErrorReply, reply: RawMessage | undefined): boolean {
+  if (reply?.body.type !== "error" || code !== String(reply.body.code)) return false;
+  const isNamed = name === null || name === errorDefinition(reply.body.code).name;
+  return isNamed && (text === null || isQuotationOf(text, String(reply.body.text)));
+}
+
+function quotesInReplyTo(
+  claim: { readonly text: string; readonly messages?: readonly number[] },
+  raw: RawTrace,
+): boolean {
+  return isQuotationOf(claim.text, textOf(raw.message(claim, 1).body.in_reply_to));
+}
 
 /** Whether the second message of a claim went back to who had sent the first. */
 function isPair(

@@ -1,6 +1,6 @@
 /** Checks of what is claimed of counters. */
 import type { COUNTER_CLAIMS } from "../../src/counter/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import {
   type Body,
   cachePerTrace,
@@ -8,6 +8,7 @@ import {
   isClient,
   isNode,
   lastRead,
+  listCompletions,
   type RawMessage,
   type RawTrace,
   toJson,
@@ -99,7 +100,7 @@ const hasMark = ({ body }: Pick<RawMessage, "body">, name: string, mark: string)
 };
 
 export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
-  "wrong-total": ({ nodes, total: answer, least, most }, raw) => {
+  "wrong-total": ({ nodes, reads, total: answer, least, most }, raw) => {
     const open = addsAt(raw).filter((add) => !isOk(raw, add));
     const sure = total(addsAt(raw)) - total(open);
     // To a client, also an add that never arrived may have counted.
@@ -114,7 +115,10 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
           event.op.f === "read" &&
           String(event.op.value) === answer,
       );
+    const answers = listCompletions(raw).filter(({ op }) => op.f === "read" && String(op.value) === answer);
     return (
+      reads >= nodes.length &&
+      reads <= answers.length &&
       nodes.every(isAnswer) &&
       least <= sure + sum(open.map(({ body }) => Math.min(0, body.delta))) &&
       most >= sure + sum(open.map(({ body }) => Math.max(0, body.delta))) &&
@@ -127,7 +131,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const before = addsAt(raw).filter(({ arrived }) => arrived < reply.sent);
     const made = before.map(({ body }) => body.delta).filter((delta) => delta > 0 === claim.number > 0);
     return (
-      (reply.body.value === claim.number || reply.dest === claim.node) &&
+      ((reply.src === claim.node && reply.body.value === claim.number) || reply.dest === claim.node) &&
       sum(made) === claim.sum &&
       Math.abs(claim.number) > Math.abs(claim.sum) &&
       claim.adds.join() === before.map(({ body }) => body.delta).join()
@@ -189,7 +193,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       return (
         message.dest === node &&
         containsNumber(message.body, delta) &&
-        (hasMark(message, name, own) || hasMark(message, "msg_id", own))
+        (hasMark(message, name, own) || (place === 0 && hasMark(message, "msg_id", own)))
       );
     });
   },
@@ -210,6 +214,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       ))
         if (sent > (reached.get(src) ?? END)) reached.set(dest, Math.min(arrived, reached.get(dest) ?? END));
     return (
+      raw.nodes.includes(claim.to) &&
       add.dest === claim.from &&
       add.body.delta === claim.number &&
       (reached.get(claim.to) ?? END) > (lastRead(raw, claim.to)?.answered ?? 0)
@@ -293,6 +298,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       kept.arrived < END &&
       containsNumber(kept.body, earlier) &&
       (name === "" || (hasMark(told, name, mark) && hasMark(kept, name, before)));
+    if (name === "" ? mark !== "" || before !== "" : !hasMark(told, name, mark)) return false;
     return (
       [told.src, told.dest].join() === [from, to].join() &&
       told.arrived < (lastAnswer(raw, to)?.asked ?? 0) &&
@@ -314,6 +320,8 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       [told.src, told.dest].join() === [from, to].join() &&
       containsNumber(told.body, number) &&
       earlier !== number &&
+      // The trace does not show a node's state, so this is only a bound.
+      Math.abs(earlier) <= sum(deltas(raw).map(Math.abs)) &&
       add !== undefined &&
       !isTold
     );

@@ -1,5 +1,5 @@
 import type { ECHO_CLAIMS } from "../../src/echo/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import type { RawMessage, RawTrace } from "./raw-trace.ts";
 
 /** What clients asked for, and what they got, in the order of the answers. */
@@ -25,8 +25,10 @@ const isOf = ({ src, dest }: RawMessage, client: string, node: string): boolean 
   src === client && dest === node;
 const endOf = (raw: RawTrace, other: RawMessage): number =>
   answered(raw).find(({ request }) => request === other)?.reply?.sent ?? Number.POSITIVE_INFINITY;
-const begins = (text: string, value: unknown): boolean =>
-  JSON.stringify(value ?? null).startsWith(text.replace(/….*$/, "").replace(/"$/, ""));
+const begins = (text: string, value: unknown): boolean => {
+  const json = JSON.stringify(value ?? null);
+  return text.includes("…") ? json.startsWith(text.replace(/….*$/, "")) : json === text;
+};
 
 export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
   "echoed-wrongly": ({ node, text, echo }, raw) =>

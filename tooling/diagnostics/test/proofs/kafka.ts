@@ -5,8 +5,10 @@ import type { KAFKA_CLAIMS } from "../../src/kafka/claims.ts";
 import type { Operand } from "../../src/wording/phrase.ts";
 import { abbreviateJson } from "../../src/wording/values.ts";
 import { logsOf, type RawPoll, type RawSend } from "./log-trace.ts";
-import type { ProofsOf } from "./proofs.ts";
+
+import type { ProofsOf } from "./proof.ts";
 import { containsNumber, isClient, isNode, type RawMessage, type RawTrace } from "./raw-trace.ts";
+
 import { pair } from "./transaction-messages.ts";
 
 /** What a claim is about, though its words do not say it. */
@@ -60,6 +62,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     if (oddity === "nothing-polled")
       return polls.every(({ reply }) => Object.keys(reply.body.msgs).length === 0);
     if (oddity === "circle") return polled.some(({ poll, send }) => poll.reply.sent < send.request.sent);
+    if (oddity !== "nonmonotonic-send") return false;
     return sends.some(({ key, request, offset = END }, place) =>
       sends
         .slice(0, place)
@@ -132,7 +135,8 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     const since = deed === "received" ? message.arrived : (raw.replyTo(message)?.sent ?? END);
     return (
       raw.nodes.includes(node) &&
-      (message.dest === other || !raw.nodes.includes(other)) &&
+      (message.dest === other || (!raw.nodes.includes(other) && raw.to(other).length > 0)) &&
+      /^(received|acknowledged)$/.test(deed) &&
       asked.dest === node &&
       asked.arrived < since &&
       polls.length > 0

@@ -1,7 +1,10 @@
 /** Checks of what is claimed of registers. A claim names the requests of the operations that it is about. */
 import type { OperationEvent } from "@gossip-glomers/history";
 import type { Done, REGISTER_CLAIMS } from "../../src/linearizability/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
+import type { Operand } from "../../src/wording/phrase.ts";
+import type { ProofsOf } from "./proof.ts";
+import { exempting } from "./proof.ts";
 import {
   type Body,
   containsNumber,
@@ -162,7 +165,10 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
       wasWritten(raw, claim.key, claim.wrong.found, until, /^fail$/) === claim.isRefused
     );
   },
-  "no-order-at-all": (claim, raw) => isDone(raw, operations(claim, raw)[0], claim.wrong),
+  "no-order-at-all": (claim, raw) => {
+    const [wrong] = operations(claim, raw);
+    return wrong !== undefined && isDone(raw, wrong, claim.wrong) && keyOf(wrong) === claim.key;
+  },
   "no-order-of-several": (claim, raw) => {
     const told = operations(claim, raw);
     return told.length === claim.count && told.every((event) => keyOf(event) === claim.key);
@@ -194,7 +200,9 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
   },
   "never-refused": ({ count, scope }, raw) => {
     const isOne = ([found, made]: readonly [found: string | null, made: string | null]) =>
-      scope === "all" || (scope === "from-zero" ? found === "0" : found === made);
+      scope === "all" ||
+      (scope === "from-zero" && found === "0") ||
+      (scope === "to-itself" && found === made);
     const all = raw.events.flatMap((event) => (event.kind === "op" && event.op.f === "cas" ? event : []));
     const alike = all.filter((event) => isOne(effectOf(event)));
     const isRefused = ({ op }: OperationEvent) => /precondition-failed/.test(toJson(op.error));
@@ -304,10 +312,19 @@ export const REGISTER_PROOFS: ProofsOf<typeof REGISTER_CLAIMS> = {
         dealtWith(raw, event, claim.nodes[place] ?? "") &&
         (event.node !== claim.nodes[place] || heardFor(raw, event, event.node ?? "").length === 0),
     ),
-  "refused-yet-done": (claim, raw) => {
-    const [event] = operations(claim, raw);
-    return event?.op.type === "fail" && event.node === claim.node && event.op.f !== "read";
-  },
+  "refused-yet-done": exempting(
+    { isSeen: "A value that appeared was also accepted.", "wish.params.isThirdPerson": "It is grammar." },
+    (claim: ClaimOf<"refused-yet-done">, raw) => {
+      const [event] = operations(claim, raw);
+      if (event?.op.type !== "fail" || event.node !== claim.node) return false;
+      const { id, params } = claim.wish;
+      const isRequested = (...operands: readonly (Operand | null)[]) =>
+        operands.map((operand) => (typeof operand === "object" ? operand?.edn : operand)).join() ===
+        [keyOf(event), ...effectOf(event)].join();
+      if (id === "request-write") return isRequested(params.key, null, params.value);
+      return id === "request-cas" && isRequested(params.key, params.from, params.to);
+    },
+  ),
   "another-did-it": (claim, raw) => {
     const [asked, request, reply] = [0, 1, 2].map((place) => raw.message(claim, place));
     const refusal = asked && raw.replyTo(asked);

@@ -1,7 +1,7 @@
 /** Checks of what is claimed of lines that nodes print, and of how they end. */
 import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
 import type { FAULT_CLAIMS } from "../../src/node-faults/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import { isQuotationOf, listCompletions, type RawTrace } from "./raw-trace.ts";
 
 type Fault<Kind extends NodeFault["fault"]> = Extract<NodeFault, { readonly fault: Kind }>;

@@ -1,6 +1,8 @@
 /**
- * A naive check for each kind of claim. It shares no code with what makes the claims, looks only at the raw trace, and may be slow.
- * A kind without a check does not compile.
+ * Verifies claims against the raw trace.
+ *
+ * Each kind of claim has a proof: a naive predicate that shares no code with the explanation that made the
+ * claim. The proofs are tested in turn: each must reject its claim once any one param is falsified.
  */
 import { type Claim, type ClaimKind, type ClaimOf, claimToPhrase } from "../../src/wording/claim.ts";
 import { render } from "../../src/wording/render.ts";
@@ -12,6 +14,7 @@ import { KAFKA_PROOFS } from "./kafka.ts";
 import { REGISTER_PROOFS } from "./linearizability.ts";
 import { MISSING_VALUE_PROOFS } from "./missing-value.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
+import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
 import { SERVICE_PROOFS } from "./service.ts";
 import { SET_PROOFS } from "./set-full.ts";
@@ -19,12 +22,7 @@ import { TRANSACTION_PROOFS } from "./transactions.ts";
 import { TRIAGE_PROOFS } from "./triage.ts";
 import { ID_PROOFS } from "./unique-ids.ts";
 
-/** A check for each claim in a table of words. */
-export type ProofsOf<Words> = {
-  readonly [K in keyof Words & ClaimKind]: (claim: ClaimOf<K>, raw: RawTrace) => boolean;
-};
-
-const PROOFS: { readonly [K in ClaimKind]: (claim: ClaimOf<K>, raw: RawTrace) => boolean } = {
+const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...MISSING_VALUE_PROOFS,
   ...SERVICE_PROOFS,
   ...ANSWER_PROOFS,
@@ -39,25 +37,46 @@ const PROOFS: { readonly [K in ClaimKind]: (claim: ClaimOf<K>, raw: RawTrace) =>
   ...TRANSACTION_PROOFS,
 };
 
-export function isProven<K extends ClaimKind>(claim: ClaimOf<K>, raw: RawTrace): boolean {
-  const proofs: { readonly [One in ClaimKind]: (claim: ClaimOf<One>, raw: RawTrace) => boolean } = PROOFS;
-  const kind: K = claim.kind;
-  return proofs[kind](claim, raw);
+function isProven<Kind extends ClaimKind>(claim: ClaimOf<Kind>, raw: RawTrace): boolean {
+  const proof: Proof<Kind> = PROOFS[claim.kind];
+  return proof(claim, raw);
 }
 
-/** The kinds whose check has rejected a falsified claim. */
-const tried = new Set<ClaimKind>();
-
-/** Whether the check of a claim's kind can fail: it rejects this claim, or an earlier one, with one thing changed. */
-function canFail(claim: Claim, raw: RawTrace): boolean {
-  if (!tried.has(claim.kind) && falsify(claim).some((one) => !isProven(one, raw))) tried.add(claim.kind);
-  return tried.has(claim.kind);
+/** A falsified param may name a field or a case that does not exist, on which a naive proof throws. */
+function isRejected(claim: Claim, raw: RawTrace): boolean {
+  try {
+    return !isProven(claim, raw);
+  } catch {
+    return true;
+  }
 }
 
-/** The sentences that are false or whose check cannot fail, with the data behind them. */
+/** Holds "kind path" for each param that a proof is known to check. Proofs are slow, so once is enough. */
+const checkedParams = new Set<string>();
+
+function findUncheckedParams(claim: Claim, raw: RawTrace): string[] {
+  const { exemptions = {} } = PROOFS[claim.kind];
+  const unchecked: string[] = [];
+  for (const { path, variants } of falsify(claim)) {
+    const param = `${claim.kind} ${path}`;
+    if (path in exemptions || checkedParams.has(param)) continue;
+    if (variants.some((variant) => isRejected(variant, raw))) checkedParams.add(param);
+    else unchecked.push(path);
+  }
+  return unchecked;
+}
+
+/** Returns a line for each claim that is false, and for each whose proof ignores a param. */
 export function verifyClaims(claims: readonly Claim[], raw: RawTrace): readonly string[] {
-  return claims.flatMap((claim) => {
-    const flaw = !isProven(claim, raw) ? "" : canFail(claim, raw) ? null : "Its check cannot fail: ";
-    return flaw === null ? [] : `${flaw}${render(claimToPhrase(claim))} ${JSON.stringify(claim)}`;
-  });
+  const problems: string[] = [];
+  for (const claim of claims) {
+    const describe = () => `${render(claimToPhrase(claim))} ${JSON.stringify(claim)}`;
+    if (!isProven(claim, raw)) {
+      problems.push(`False: ${describe()}`);
+      continue;
+    }
+    const unchecked = findUncheckedParams(claim, raw);
+    if (unchecked.length > 0) problems.push(`The proof ignores ${unchecked.join(", ")}: ${describe()}`);
+  }
+  return problems;
 }

@@ -1,170 +1,234 @@
 /**
- * A trace as plain lists, for checks of what explanations claim. Nothing here is clever, and nothing is shared with what makes the
- * claims: whoever writes the test says which values a message tells, as he knows the nodes.
+ * A trace as plain lists, for the proofs.
+ *
+ * This file deliberately shares no code with `src/evidence`, so that a bug there cannot also hide in a proof.
+ * It infers nothing: the test says which values a message carries (see value-decoders.ts).
+ *
+ * A *position* is an index into the trace's events. It orders events that happen at the same time.
  */
-import type { OperationEvent, SendEvent, TraceEvent } from "@gossip-glomers/history";
+import type { Nanoseconds, OperationEvent, SendEvent, TraceEvent } from "@gossip-glomers/history";
 
-// biome-ignore lint/suspicious/noExplicitAny: whatever a program wrote.
+// biome-ignore lint/suspicious/noExplicitAny: a node may send any JSON, and proofs read it naively.
 export type Body = any;
+
+/** The position of something that never happened. As a bound it means "until the end of the run". */
+export const NEVER: number = Number.POSITIVE_INFINITY;
 
 export interface RawMessage {
   readonly id: number;
   readonly src: string;
   readonly dest: string;
-  /** Places in the trace; what never arrived is at infinity. */
+  /** The position of the send event. */
   readonly sent: number;
+  /** The position of the first delivery, or `NEVER`. */
   readonly arrived: number;
-  /** Every time that it arrived: the network may deliver it twice. */
+  /** The positions of all deliveries. The network may duplicate a message. */
   readonly arrivals: readonly number[];
   readonly body: Body;
-  /** The values that a client gives, or that a node tells another one. */
+  /** The value that a client writes, or the values that one node passes to another. */
   readonly values: readonly number[];
 }
 
+/** A successful read of a set. */
 export interface RawRead {
   readonly node: string;
-  /** Places in the trace: when the request arrived, and when the answer went out. */
+  /** The position at which the request arrived. */
   readonly asked: number;
+  /** The position at which the reply was sent. */
   readonly answered: number;
   readonly values: readonly unknown[];
 }
 
-/** The values that a message from one node to another tells. */
+/** Returns the values that a message between two nodes carries. */
 export type ValueDecoder = (message: SendEvent) => readonly number[];
 
 export interface RawTrace {
   readonly events: readonly TraceEvent[];
+  /** In the order of sending. */
   readonly messages: readonly RawMessage[];
-  /** By node, in order. */
+  /** In the order of completion. */
   readonly reads: readonly RawRead[];
+  /** The nodes to which clients sent requests. */
   readonly nodes: readonly string[];
-  /** The message of a claim, counted from its end if the place is below 0. */
-  message(claim: { readonly messages?: readonly number[] }, place: number): RawMessage;
-  /** All that was sent to somebody, lost or not. */
-  to(node: string): readonly RawMessage[];
+  /** Returns one of the messages that a claim cites. A negative index counts from the end. */
+  message(claim: { readonly messages?: readonly number[] }, index: number): RawMessage;
+  /** All messages to an address, lost ones included. */
+  to(address: string): readonly RawMessage[];
   replyTo(request: RawMessage): RawMessage | undefined;
-  timeAt(place: number): number;
+  timeAt(position: number): Nanoseconds;
 }
 
-/** What is looked up once in a trace, as a hundred claims may ask for it. */
-export function cachePerTrace<Found extends object>(
-  find: (raw: RawTrace) => Found,
-): (raw: RawTrace) => Found {
-  const known = new WeakMap<RawTrace, Found>();
-  return (raw) => {
-    const found = known.get(raw) ?? find(raw);
-    known.set(raw, found);
-    return found;
-  };
-}
-
-export const isClient = (name: string): boolean => name.startsWith("c");
-export const isNode = (name: string): boolean => /^n\d+$/.test(name);
-
-export function readRawTrace(events: readonly TraceEvent[], valuesIn: ValueDecoder): RawTrace {
-  const arrivalsOf = new Map<number, number[]>();
-  events.forEach((event, place) => {
-    if (event.kind === "recv") arrivalsOf.set(event.id, [...(arrivalsOf.get(event.id) ?? []), place]);
-  });
-  const given = new Map<number | undefined, number>();
-  for (const event of events)
-    if (event.kind === "op" && /^(add|broadcast)$/.test(event.op.f) && typeof event.op.value === "number")
-      given.set(event.request, event.op.value);
-  const messages = events.flatMap((event, sent): readonly RawMessage[] => {
-    if (event.kind !== "send") return [];
-    const arrivals = arrivalsOf.get(event.id) ?? [];
-    const arrived = arrivals[0] ?? Number.POSITIVE_INFINITY;
-    const own = given.get(event.id);
-    const values = isNode(event.src) && isNode(event.dest) ? valuesIn(event) : own === undefined ? [] : [own];
-    return [{ ...event, body: unpacked(event.body), sent, arrived, arrivals, values }];
-  });
+export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueDecoder): RawTrace {
+  const messages = listMessages(events, decodeValues);
   const byId = new Map(messages.map((message) => [message.id, message]));
-  const to = new Map<string, RawMessage[]>(messages.map(({ dest }) => [dest, []]));
-  for (const message of messages) to.get(message.dest)?.push(message);
-  const replies = new Map<unknown, RawMessage[]>(messages.map(({ body }) => [body?.in_reply_to, []]));
-  for (const message of messages) replies.get(message.body?.in_reply_to)?.push(message);
-  const reads = events.flatMap((event): readonly RawRead[] => {
-    if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") return [];
-    const [request, reply] = [byId.get(event.request ?? -1), byId.get(event.reply ?? -1)];
-    const values = Array.isArray(event.op.value) ? event.op.value : [];
-    if (event.node === undefined || request === undefined) return [];
-    const answered = reply?.sent ?? events.indexOf(event);
-    return [{ node: event.node, asked: request.arrived, answered, values }];
-  });
+  const byDest = groupMessages(messages, ({ dest }) => dest);
+  const byInReplyTo = groupMessages(messages, ({ body }) => body?.in_reply_to);
   return {
     events,
     messages,
-    reads,
+    reads: listReads(events, byId),
     nodes: [...new Set(events.flatMap((event) => (event.kind === "op" ? (event.node ?? []) : [])))],
-    message: ({ messages: ids = [] }, place) => {
-      const found = byId.get(ids.at(place) ?? -1);
-      if (found === undefined) throw new Error(`the claim has no message at ${place}`);
-      return found;
+    message({ messages: ids = [] }, index) {
+      const message = byId.get(ids.at(index) ?? -1);
+      if (message === undefined) throw new Error(`the claim cites no message at index ${index}`);
+      return message;
     },
-    replyTo: ({ src, dest, body }) =>
-      body?.msg_id === undefined
-        ? undefined
-        : replies.get(body.msg_id)?.find((one) => one.dest === src && one.src === dest),
-    to: (node) => to.get(node) ?? [],
-    timeAt: (place) => events[place]?.at ?? Number.POSITIVE_INFINITY,
+    to: (address) => byDest.get(address) ?? [],
+    replyTo({ src, dest, body }) {
+      if (body?.msg_id === undefined) return undefined;
+      return byInReplyTo.get(body.msg_id)?.find((reply) => isOnLink(reply, dest, src));
+    },
+    timeAt: (position) => events[position]?.at ?? Number.POSITIVE_INFINITY,
   };
 }
 
-/** Lists and objects that a service is given as text, as what they say. */
-function unpacked(body: Body): Body {
-  const isText = (part: unknown) => typeof part === "string" && /^[[{].*[\]}]$/s.test(part);
-  const texts = ["value", "from", "to"].filter((name) => isText(body?.[name]));
-  if (texts.length === 0) return body;
-  return { ...body, ...Object.fromEntries(texts.map((name) => [name, JSON.parse(body[name])])) };
+function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder): RawMessage[] {
+  const arrivalsById = new Map<number, number[]>();
+  const writtenByRequest = new Map<number | undefined, number[]>();
+  for (const [position, event] of events.entries()) {
+    if (event.kind === "recv") arrivalsById.set(event.id, [...(arrivalsById.get(event.id) ?? []), position]);
+    if (event.kind === "op" && /^(add|broadcast)$/.test(event.op.f) && typeof event.op.value === "number")
+      writtenByRequest.set(event.request, [event.op.value]);
+  }
+
+  const messages: RawMessage[] = [];
+  for (const [sent, event] of events.entries()) {
+    if (event.kind !== "send") continue;
+    const arrivals = arrivalsById.get(event.id) ?? [];
+    const isBetweenNodes = isNode(event.src) && isNode(event.dest);
+    messages.push({
+      ...event,
+      body: parseEmbeddedJson(event.body),
+      sent,
+      arrived: arrivals[0] ?? NEVER,
+      arrivals,
+      values: isBetweenNodes ? decodeValues(event) : (writtenByRequest.get(event.id) ?? []),
+    });
+  }
+  return messages;
 }
 
-/** The last read of a node. */
-export const lastRead = (raw: RawTrace, node: string): RawRead | undefined =>
-  raw.reads.findLast((read) => read.node === node);
+function listReads(events: readonly TraceEvent[], byId: ReadonlyMap<number, RawMessage>): RawRead[] {
+  const reads: RawRead[] = [];
+  for (const [position, event] of events.entries()) {
+    if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") continue;
+    const request = byId.get(event.request ?? -1);
+    if (event.node === undefined || request === undefined) continue;
+    reads.push({
+      node: event.node,
+      asked: request.arrived,
+      answered: byId.get(event.reply ?? -1)?.sent ?? position,
+      values: Array.isArray(event.op.value) ? event.op.value : [],
+    });
+  }
+  return reads;
+}
 
-/** All that brought a node values before a place in the trace, in the order of arrival. */
+function groupMessages<Key>(messages: readonly RawMessage[], getKey: (message: RawMessage) => Key) {
+  const groups = new Map<Key, RawMessage[]>(messages.map((message) => [getKey(message), []]));
+  for (const message of messages) groups.get(getKey(message))?.push(message);
+  return groups;
+}
+
+/** Nodes often store a list or an object at a service as a string of JSON. */
+function parseEmbeddedJson(body: Body): Body {
+  let parsed = body;
+  for (const field of ["value", "from", "to"]) {
+    const text = body?.[field];
+    if (typeof text === "string" && /^[[{].*[\]}]$/s.test(text))
+      parsed = { ...parsed, [field]: JSON.parse(text) };
+  }
+  return parsed;
+}
+
+/** Caches a function of the trace, because a hundred claims may need the same result. */
+export function cachePerTrace<Result extends object>(
+  compute: (raw: RawTrace) => Result,
+): (raw: RawTrace) => Result {
+  const cache = new WeakMap<RawTrace, Result>();
+  return (raw) => {
+    const result = cache.get(raw) ?? compute(raw);
+    cache.set(raw, result);
+    return result;
+  };
+}
+
+export function isClient(address: string): boolean {
+  return address.startsWith("c");
+}
+
+export function isNode(address: string): boolean {
+  return /^n\d+$/.test(address);
+}
+
+export function isOnLink(message: Pick<RawMessage, "src" | "dest">, src: string, dest: string): boolean {
+  return message.src === src && message.dest === dest;
+}
+
+export function lastRead(raw: RawTrace, node: string): RawRead | undefined {
+  return raw.reads.findLast((read) => read.node === node);
+}
+
+/** The messages that delivered values to a node before a position, in the order of arrival. */
 export function carriersTo(raw: RawTrace, node: string, until: number): readonly RawMessage[] {
   return raw
     .to(node)
     .filter(({ arrived, values }) => arrived < until && values.length > 0)
-    .sort((one, other) => one.arrived - other.arrived);
+    .sort((a, b) => a.arrived - b.arrived);
 }
 
-/** What a node told another one, lost or not. */
-export const carriersFrom = (raw: RawTrace, from: string, to?: string): readonly RawMessage[] =>
-  raw.messages.filter(
-    ({ src, dest, values }) => src === from && isNode(dest) && dest === (to ?? dest) && values.length > 0,
+/** The messages with values that a node sent to one peer, or to any. Lost ones are included. */
+export function carriersFrom(raw: RawTrace, node: string, peer?: string): readonly RawMessage[] {
+  return raw.messages.filter(
+    ({ src, dest, values }) => src === node && isNode(dest) && dest === (peer ?? dest) && values.length > 0,
   );
-
-/** Whether a node had a value by then. */
-export const hadValue = (raw: RawTrace, node: string, value: number, until: number): boolean =>
-  raw.to(node).some(({ arrived, values }) => arrived < until && values.includes(value));
-
-const texts = new WeakMap<object, string>();
-
-export function toJson(part: unknown): string {
-  const isObject = typeof part === "object" && part !== null;
-  const printed =
-    (isObject ? texts.get(part) : undefined) ??
-    JSON.stringify(part, (_, item) => (typeof item === "bigint" ? String(item) : item)) ??
-    "undefined";
-  if (isObject) texts.set(part, printed);
-  return printed;
 }
 
-/** Whether a number stands anywhere in a part of a message. */
-export const containsNumber = (part: unknown, value: unknown): boolean =>
-  new RegExp(`(^|[^\\d.-])${value}(?![\\d.])`).test(toJson(part));
+/** Whether a value had been delivered to a node before a position. */
+export function hadValue(raw: RawTrace, node: string, value: number, until: number): boolean {
+  return raw.to(node).some(({ arrived, values }) => arrived < until && values.includes(value));
+}
 
-/** Operations of clients that are over. */
-export const listCompletions = (raw: RawTrace): readonly OperationEvent[] =>
-  raw.events.flatMap((event) =>
+/** The events that complete clients' operations. */
+export function listCompletions(raw: RawTrace): readonly OperationEvent[] {
+  return raw.events.flatMap((event) =>
     event.kind === "op" && event.op.type !== "invoke" && event.op.process !== "nemesis" ? event : [],
   );
+}
 
-/** Whether a sentence quotes the beginning of a line. */
-export function isQuotationOf(quotation: string, line: string): boolean {
-  const words = line.trim().split(/\s+/).join(" ");
-  const bare = quotation.replace(/^"|"$/g, "").replace(/…$/, "");
-  return [words, JSON.stringify(words).slice(1)].some((one) => one.startsWith(bare));
+const jsonCache = new WeakMap<object, string>();
+
+/** Like `JSON.stringify`, but also accepts bigints and undefined. */
+export function toJson(value: unknown): string {
+  const print = () =>
+    JSON.stringify(value, (_, part) => (typeof part === "bigint" ? String(part) : part)) ?? "undefined";
+  if (typeof value !== "object" || value === null) return print();
+  const json = jsonCache.get(value) ?? print();
+  jsonCache.set(value, json);
+  return json;
+}
+
+/** Whether a number occurs anywhere in a part of a message, and not merely as digits of another number. */
+export function containsNumber(part: unknown, number: unknown): boolean {
+  return new RegExp(`(^|[^\\d.-])${number}(?![\\d.])`).test(toJson(part));
+}
+
+/**
+ * Whether a quotation reproduces a text, apart from whitespace and enclosing quotation marks. It may leave out
+ * the start or the end only where it has an ellipsis.
+ */
+export function isQuotationOf(quotation: string, text: string): boolean {
+  const original = text.trim().split(/\s+/).join(" ");
+  if (matchesWithEllipses(quotation, original)) return true;
+  const isEnclosed = /^".*"$/s.test(quotation);
+  return isEnclosed && matchesWithEllipses(quotation.slice(1, -1), JSON.stringify(original).slice(1, -1));
+}
+
+function matchesWithEllipses(quotation: string, original: string): boolean {
+  const kept = quotation.replace(/^… ?|…$/g, "");
+  const isStartCut = quotation.startsWith("…");
+  const isEndCut = quotation.endsWith("…");
+  if (isStartCut && isEndCut) return kept !== "" && original.includes(kept);
+  if (isStartCut) return original.endsWith(kept);
+  return isEndCut ? original.startsWith(kept) : original === kept;
 }

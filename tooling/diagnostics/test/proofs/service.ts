@@ -1,187 +1,215 @@
-/** Service. */
-import { readExactJson, type TraceEvent } from "@gossip-glomers/history";
-import type { SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
+/** Proofs of the claims in src/causes/service-claims.ts. */
+import { readExactJson } from "@gossip-glomers/history";
+import type { Overwrite, SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { BodyValue } from "../../src/wording/phrase.ts";
-import type { ProofsOf } from "./proofs.ts";
-import { containsNumber, isClient, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
+import { exempting, type ProofsOf } from "./proof.ts";
+import {
+  containsNumber,
+  isClient,
+  isOnLink,
+  listCompletions,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "./raw-trace.ts";
 
-/** What a service had under the key of a request just before that arrived, and who had stored it. */
-function before(raw: RawTrace, request: RawMessage): RawMessage | undefined {
-  return raw.messages
-    .filter(
-      (one) =>
-        one.dest === request.dest &&
-        /^(write|cas)$/.test(one.body.type) &&
-        toJson(one.body.key) === toJson(request.body.key) &&
-        one.arrived < request.arrived &&
-        /_ok$/.test(raw.replyTo(one)?.body.type),
-    )
-    .sort((one, other) => one.arrived - other.arrived)
-    .at(-1);
-}
-const stored = ({ body }: RawMessage): unknown => (body.type === "cas" ? body.to : body.value);
-const isSame = (one: unknown, other: unknown): boolean => toJson(one ?? null) === toJson(other ?? null);
-/** The last value that a service had told a node before a request; undefined if none. */
-const lastSeen = (raw: RawTrace, { src, dest, sent, body }: RawMessage): RawMessage | undefined =>
-  raw.messages
-    .filter(
-      (one) =>
-        one.src === src && one.dest === dest && one.body.type === "read" && isSame(one.body.key, body.key),
-    )
-    .flatMap((one) => raw.replyTo(one) ?? [])
-    .filter((reply) => reply.arrived < sent)
-    .sort((one, other) => one.arrived - other.arrived)
-    .at(-1);
-/** Whether a service had told a node a value before a request, be it in the second answer to a request that was delivered twice. */
-const hadRead = (raw: RawTrace, { src, dest, sent }: RawMessage, value: unknown, until: number): boolean =>
-  raw.messages.some(
-    (one) =>
-      one.src === dest &&
-      one.dest === src &&
-      // Where there is no such key, a service has nothing to read.
-      (one.body.type === "read_ok" || one.body.code === 20) &&
-      one.arrived < sent &&
-      one.sent < until &&
-      isSame(one.body.value, value),
-  );
-
-const parsed = ({ json }: BodyValue): unknown => readExactJson(json);
+const KEY_DOES_NOT_EXIST = 20;
 
 export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   "overwrote-value": (claim, raw) => {
-    const change = raw.message(claim, -1);
-    const lost = before(raw, change);
-    return (
-      [change.src, change.dest, lost?.src].join() === [claim.node, claim.service, claim.by].join() &&
-      isSame(stored(change), parsed(claim.value)) &&
-      lost !== undefined &&
-      isSame(stored(lost), parsed(claim.lost)) &&
-      (lastSeen(raw, change) === undefined) === claim.isBlind
-    );
+    const update = raw.message(claim, -1);
+    const hadReadKey = raw
+      .to(update.dest)
+      .filter(
+        ({ src, body }) =>
+          src === update.src && body.type === "read" && isSameJson(body.key, update.body.key),
+      )
+      .some((read) => (raw.replyTo(read)?.arrived ?? update.sent) < update.sent);
+    return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === !hadReadKey;
   },
-  "failed-cas-not-retried": ({ service, count, size, number }, raw) => {
-    const answers = raw.messages.flatMap((one) =>
-      one.body.type === "cas" && one.dest === service ? (raw.replyTo(one) ?? []) : [],
-    );
-    const updates = raw.messages.filter(
-      (one) =>
-        isClient(one.src) &&
-        (one.body.type === "add" || /"(w|append)"/.test(JSON.stringify(one.body.txn ?? []))) &&
-        raw.replyTo(one)?.body.type === `${one.body.type}_ok`,
-    );
-    return (
-      answers.length === size &&
-      answers.filter(({ body }) => body.type === "error").length === count &&
-      updates.length === number
-    );
-  },
-  "read-without-service-call": ({ node, service, at }, raw) =>
-    raw.messages.some((read) => {
-      const answered =
-        read.dest === node && /^(read|txn)$/.test(read.body.type) ? raw.replyTo(read)?.sent : undefined;
-      if (answered === undefined) return false;
-      const own = raw.messages.filter(
-        ({ src, sent }) => src === node && sent > read.arrived && sent < answered,
-      );
-      const heard = raw.messages.filter(
-        (one) => one.src === service && one.dest === node && one.arrived < answered,
-      );
-      return (
-        own.every(({ dest }) => dest !== service) &&
-        Math.max(...heard.map(({ arrived }) => raw.timeAt(arrived))) === at
-      );
-    }),
+
   "overwrote-newer-value": (claim, raw) => {
-    const change = raw.message(claim, -1);
-    const lost = before(raw, change);
-    return (
-      [change.src, change.dest, lost?.src].join() === [claim.node, claim.service, claim.by].join() &&
-      isSame(stored(change), parsed(claim.value)) &&
-      lost !== undefined &&
-      isSame(stored(lost), parsed(claim.lost)) &&
-      // What was there in between was stored after the read.
-      hadRead(raw, change, parsed(claim.read), lost.arrived) &&
-      !isSame(parsed(claim.read), parsed(claim.lost)) &&
-      lost.sent < change.sent
-    );
+    const update = raw.message(claim, -1);
+    const overwritten = findPreviousUpdate(raw, update);
+    if (overwritten === undefined || !describesUpdates(claim, overwritten, update)) return false;
+    // Any reply counts, also the second reply to a request that was delivered twice.
+    const hadReadOlderValue = raw
+      .to(claim.node)
+      .filter(
+        ({ src, body }) =>
+          src === claim.service && (body.type === "read_ok" || body.code === KEY_DOES_NOT_EXIST),
+      )
+      .filter(({ sent, arrived }) => sent < overwritten.arrived && arrived < update.sent)
+      .some(({ body }) => equalsParam(body.value, claim.read));
+    return hadReadOlderValue && claim.read.json !== claim.lost.json && overwritten.sent < update.sent;
   },
-  "writes-reordered": (claim, raw) => {
-    const [lost, change] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return (
-      [change.src, change.dest, lost.src].join() === [claim.node, claim.service, claim.by].join() &&
-      isSame(stored(change), parsed(claim.value)) &&
-      isSame(stored(lost), parsed(claim.lost)) &&
-      lost.arrived < change.arrived &&
-      [lost, change].every((one) => /_ok$/.test(raw.replyTo(one)?.body.type)) &&
-      change.sent < lost.sent
-    );
-  },
+
   "overwrote-after-restart": (claim, raw) => {
-    const [lost, change] = [raw.message(claim, 0), raw.message(claim, 1)];
-    const isKill = (event: TraceEvent) =>
-      event.kind === "op" && event.op.f === "kill" && event.at === claim.at;
+    const overwritten = raw.message(claim, 0);
+    const update = raw.message(claim, 1);
+    const wasKilledBetween = raw.events
+      .slice(overwritten.sent, update.sent)
+      .some((event) => event.kind === "op" && event.op.f === "kill" && event.at === claim.at);
     return (
-      [lost, change].every(({ src, dest }) => src === claim.node && dest === claim.service) &&
-      before(raw, change) === lost &&
-      isSame([stored(lost), stored(change)], [parsed(claim.lost), parsed(claim.value)]) &&
-      raw.events.slice(lost.sent, change.sent).some(isKill)
+      describesUpdates(claim, overwritten, update) &&
+      claim.by === claim.node &&
+      findPreviousUpdate(raw, update) === overwritten &&
+      wasKilledBetween
     );
   },
+
+  "writes-reordered": (claim, raw) => {
+    const overwritten = raw.message(claim, 0);
+    const update = raw.message(claim, 1);
+    return (
+      describesUpdates(claim, overwritten, update) &&
+      update.sent < overwritten.sent &&
+      update.arrived > overwritten.arrived &&
+      hasSucceeded(raw, overwritten) &&
+      hasSucceeded(raw, update)
+    );
+  },
+
+  "stale-service-read": exempting(
+    { key: "It only selects the part of a long value to show." },
+    proveStaleRead,
+  ),
+
   "no-op-cas-succeeded": (claim, raw) => {
     const cas = raw.message(claim, 0);
-    const value = parsed(claim.value);
     return (
-      cas.src === claim.node &&
-      cas.dest === claim.service &&
-      isSame([cas.body.type, cas.body.from, cas.body.to], ["cas", value, value]) &&
+      isOnLink(cas, claim.node, claim.service) &&
+      equalsParam(cas.body.from, claim.value) &&
+      equalsParam(cas.body.to, claim.value) &&
       raw.replyTo(cas)?.body.type === "cas_ok"
     );
   },
 
-  "stale-service-read": (claim, raw) => {
-    const [change, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
-    const asked = raw.messages.find(
-      ({ src, dest, body }) =>
-        src === answer.dest && dest === answer.src && body.msg_id === answer.body.in_reply_to,
-    );
-    const confirmations = raw.messages.filter(
-      ({ src, dest, body }) =>
-        src === change.dest && dest === change.src && body.in_reply_to === change.body.msg_id,
-    );
-    return (
-      [answer.src, answer.dest, change.src, change.dest].join() ===
-        [claim.service, claim.node, claim.by, claim.service].join() &&
-      isSame([asked?.body.type, asked?.body.key], ["read", change.body.key]) &&
-      isSame([answer.body.value, stored(change)], [parsed(claim.value), parsed(claim.lost)]) &&
-      !isSame(parsed(claim.value), parsed(claim.lost)) &&
-      confirmations.some(
-        ({ body, sent }) =>
-          /_ok$/.test(body.type) &&
-          sent < answer.sent &&
-          raw.timeAt(answer.sent) - raw.timeAt(sent) === claim.time,
+  "read-without-service-call": ({ node, service, at }, raw) =>
+    raw.to(node).some((read) => {
+      const reply = /^(read|txn)$/.test(read.body.type) ? raw.replyTo(read) : undefined;
+      if (reply === undefined) return false;
+      const calledService = raw
+        .to(service)
+        .some(({ src, sent }) => src === node && sent > read.arrived && sent < reply.sent);
+      const receiptTimes = raw
+        .to(node)
+        .filter(({ src, arrived }) => src === service && arrived < reply.sent)
+        .map(({ arrived }) => raw.timeAt(arrived));
+      return !calledService && Math.max(...receiptTimes) === at;
+    }),
+
+  "failed-cas-not-retried": ({ service, acknowledgedCount, failedCount, casCount }, raw) => {
+    const casReplies = raw
+      .to(service)
+      .filter(({ body }) => body.type === "cas")
+      .flatMap((cas) => raw.replyTo(cas) ?? []);
+    const acknowledged = raw.messages
+      .filter(
+        ({ src, body }) => isClient(src) && (body.type === "add" || /"(w|append)"/.test(toJson(body.txn))),
       )
+      .filter((request) => raw.replyTo(request)?.body.type === `${request.body.type}_ok`);
+    return (
+      casReplies.length === casCount &&
+      casReplies.filter(({ body }) => body.type === "error").length === failedCount &&
+      acknowledged.length === acknowledgedCount
     );
   },
+
   "acknowledged-failed-update": (claim, raw) => {
-    const [request, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
-    const found = before(raw, request);
+    const { node, clientValue, isAdd } = claim;
+    const update = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    const previous = findPreviousUpdate(raw, update);
+    const isCounter = raw.to(node).some(({ src, body }) => isClient(src) && body.delta !== undefined);
+    const wasAcknowledged = listCompletions(raw)
+      .filter((event) => event.node === node && event.op.type === "ok")
+      .some(
+        ({ op }) =>
+          op.value === clientValue || (Array.isArray(op.value) && containsNumber(op.value, clientValue)),
+      );
     return (
-      [request.src, request.dest, request.body.type].join() ===
-        [claim.node, claim.service, claim.type].join() &&
-      isSame(stored(request), parsed(claim.value)) &&
-      isSame(request.body.from, parsed(claim.from)) &&
-      raw.replyTo(request) === answer &&
-      answer.body.type === "error" &&
-      isSame(found === undefined ? null : stored(found), parsed(claim.found)) &&
-      (claim.isAdd || containsNumber(parsed(claim.value), claim.gift)) &&
-      raw.events.some(
-        (event) =>
-          event.kind === "op" &&
-          event.op.type === "ok" &&
-          (event.op.value === claim.gift ||
-            (Array.isArray(event.op.value) && containsNumber(event.op.value, claim.gift))) &&
-          event.node === claim.node,
-      )
+      isOnLink(update, node, claim.service) &&
+      update.body.type === claim.type &&
+      equalsParam(getStoredValue(update), claim.value) &&
+      equalsParam(update.body.from, claim.from) &&
+      raw.replyTo(update) === reply &&
+      reply.body.type === "error" &&
+      equalsParam(previous && getStoredValue(previous), claim.found) &&
+      isAdd === isCounter &&
+      (isAdd || containsNumber(readExactJson(claim.value.json), clientValue)) &&
+      wasAcknowledged
     );
   },
 };
+
+function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): boolean {
+  const { node, service, by } = claim;
+  const update = raw.message(claim, 0);
+  const staleReply = raw.message(claim, 1);
+  const read = raw
+    .to(service)
+    .find(({ src, body }) => src === node && body.msg_id === staleReply.body.in_reply_to);
+  // An update that was delivered twice has two acknowledgements.
+  const wasAcknowledgedBefore = raw
+    .to(by)
+    .filter(
+      ({ src, body }) => src === service && body.in_reply_to === update.body.msg_id && /_ok$/.test(body.type),
+    )
+    .some(
+      ({ sent }) => sent < staleReply.sent && raw.timeAt(staleReply.sent) - raw.timeAt(sent) === claim.time,
+    );
+  return (
+    isOnLink(update, by, service) &&
+    isOnLink(staleReply, service, node) &&
+    read?.body.type === "read" &&
+    isSameJson(read.body.key, update.body.key) &&
+    equalsParam(staleReply.body.value, claim.value) &&
+    equalsParam(getStoredValue(update), claim.lost) &&
+    claim.value.json !== claim.lost.json &&
+    wasAcknowledgedBefore
+  );
+}
+
+/** Whether a claim names the senders and the values of two updates correctly. */
+function describesUpdates(
+  claim: Overwrite & { readonly service: string },
+  overwritten: RawMessage | undefined,
+  update: RawMessage,
+): boolean {
+  return (
+    overwritten !== undefined &&
+    isOnLink(overwritten, claim.by, claim.service) &&
+    equalsParam(getStoredValue(overwritten), claim.lost) &&
+    isOnLink(update, claim.node, claim.service) &&
+    equalsParam(getStoredValue(update), claim.value)
+  );
+}
+
+/** The last successful write or cas of the same key that reached the service before a request did. */
+function findPreviousUpdate(raw: RawTrace, request: RawMessage): RawMessage | undefined {
+  return raw
+    .to(request.dest)
+    .filter(({ body }) => /^(write|cas)$/.test(body.type) && isSameJson(body.key, request.body.key))
+    .filter((update) => update.arrived < request.arrived && hasSucceeded(raw, update))
+    .sort((a, b) => a.arrived - b.arrived)
+    .at(-1);
+}
+
+function hasSucceeded(raw: RawTrace, request: RawMessage): boolean {
+  return /_ok$/.test(raw.replyTo(request)?.body.type);
+}
+
+function getStoredValue({ body }: RawMessage): unknown {
+  return body.type === "cas" ? body.to : body.value;
+}
+
+/** A missing field equals null. */
+function isSameJson(a: unknown, b: unknown): boolean {
+  return toJson(a ?? null) === toJson(b ?? null);
+}
+
+function equalsParam(field: unknown, param: BodyValue): boolean {
+  return isSameJson(field, readExactJson(param.json));
+}

@@ -1,6 +1,6 @@
 /** Checks of what is claimed of sets. */
 import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import { carriersFrom, carriersTo, hadValue, lastRead, type RawTrace } from "./raw-trace.ts";
 
 const _END = Number.POSITIVE_INFINITY;

@@ -1,62 +1,56 @@
-/** Checks of steps that state more than what their message says. */
-
-import type { Finding } from "../../src/finding.ts";
+/** Verifies the steps that state more than that a message was sent. */
 import type { StoryStep } from "../../src/story.ts";
-import { carriersTo, isClient, type RawTrace } from "./raw-trace.ts";
+import { carriersTo, hadValue, isClient, isOnLink, NEVER, type RawTrace, toJson } from "./raw-trace.ts";
 
-const WITHOUT = /^(\w+) sends (\w+) "(.*)" without (\d+)$/;
-const WITH = /a message with ("?)(-?\d+)\1 in it/;
-
-const speaksForSilence = ({ role, sentence }: StoryStep): boolean =>
-  role === "silence" && /^\w+ (answers|confirms)\b/.test(sentence);
-
-/** Steps that say of a message that it lacks a value, though it has it, or its sender did not know of it. */
-export function verifySteps(findings: readonly Finding[], raw: RawTrace): readonly string[] {
-  const stories = findings.flatMap(({ story }) => [story, ...story.others]);
-  const wrong = stories.flatMap(({ steps }) => falseMarks(steps, raw));
-  const isSo = ({ sentence, message }: StoryStep) => {
-    const [, quote, value] = WITH.exec(sentence) ?? [];
-    const body = raw.messages.find(({ id }) => id === message)?.body;
-    return value === undefined || JSON.stringify(body)?.includes(`"${value}"`) === (quote === '"');
-  };
-  return [
-    ...wrong,
-    ...stories.flatMap(({ steps }) => steps.filter(speaksForSilence).map(({ sentence }) => sentence)),
-    ...stories.flatMap(({ steps }) => steps.filter((step) => !isSo(step)).map(({ sentence }) => sentence)),
-    ...stories
-      .flatMap(({ steps }) => steps)
-      .flatMap(({ sentence, message }) => {
-        const [, from = "", to, type, value] = WITHOUT.exec(sentence) ?? [];
-        if (value === undefined) return [];
-        const sent = raw.messages.find(({ id }) => id === message);
-        const isSo =
-          [sent?.src, sent?.dest, sent?.body.type].join() === [from, to, type].join() &&
-          sent?.values.includes(Number(value)) === false &&
-          carriersTo(raw, from, sent.sent).some(({ values }) => values.includes(Number(value)));
-        return isSo ? [] : [sentence];
-      }),
-  ];
+/** Returns a line for each false statement in the steps of one story. */
+export function verifySteps(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
+  const falseSteps = steps.filter((step) => !isTrueStep(step, raw));
+  return [...falseSteps.map(({ sentence }) => `False step: ${sentence}`), ...verifyHolders(steps, raw)];
 }
 
-/** Nodes that are marked as told of the value where they were not yet, and those that were told and are not marked. */
-function falseMarks(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
-  const value = Number(/ gives (-?\d+) to /.exec(steps.map(({ sentence }) => sentence).join("\n"))?.[1]);
-  if (!steps.some(({ gives = [] }) => gives.length > 0)) return [];
-  const nodes = new Set(steps.flatMap(({ node = "", to = "" }) => [node, to]));
-  const marked = new Map<string, number>();
-  return steps.flatMap(({ sentence, at, arrives = at, gives = [] }) => {
-    const wrong = [...nodes].filter((node) => {
-      const came = carriersTo(raw, node, Number.POSITIVE_INFINITY).filter(({ values }) =>
-        values.includes(value),
-      );
-      // A client's request is marked as soon as it is sent.
-      const first = Math.min(
-        ...came.map(({ src, sent, arrived }) => raw.timeAt(isClient(src) ? sent : arrived)),
-      );
-      const since = marked.get(node) ?? Number.POSITIVE_INFINITY;
-      return since > at ? first < at : first > at;
-    });
-    for (const node of gives) marked.set(node, Math.min(marked.get(node) ?? arrives, arrives));
-    return wrong.map((node) => `Whether ${node} was told of ${value} is marked wrongly at: ${sentence}`);
-  });
+function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
+  // Each workload has its own phrases for replies, so this looks at the sentence as a reader would.
+  if (step.role === "silence" && /^\w+ (answers|confirms)\b/.test(step.sentence)) return false;
+
+  let { phrase } = step;
+  while ("step" in phrase.params) phrase = phrase.params.step;
+  const message = raw.messages.find(({ id }) => id === step.message);
+  if (phrase.id === "step-may-carry-value") {
+    const { value, isString } = phrase.params;
+    return message !== undefined && toJson(message.body).includes(`"${value}"`) === isString;
+  }
+  if (phrase.id === "step-sends-without") {
+    const { from, to, type, value } = phrase.params;
+    if (message === undefined || !isOnLink(message, from, to) || message.body.type !== type) return false;
+    return !message.values.includes(value) && hadValue(raw, from, value, message.sent);
+  }
+  return true;
+}
+
+/** At each step, the nodes that earlier steps marked with `gives` must be those that have the story's value. */
+function verifyHolders(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
+  const write = steps.map(({ phrase }) => phrase).find((phrase) => phrase.id === "step-gives-value");
+  if (write === undefined || !steps.some(({ gives = [] }) => gives.length > 0)) return [];
+  const value = Number(write.params.value.edn);
+
+  const problems: string[] = [];
+  for (const node of new Set(steps.flatMap(({ node = "", to = "" }) => [node, to]))) {
+    const heldSince = findFirstReceiptTime(raw, node, value);
+    let markedSince = Number.POSITIVE_INFINITY;
+    for (const { sentence, at, arrives = at, gives = [] } of steps) {
+      const isMarked = markedSince <= at;
+      if (isMarked ? heldSince > at : heldSince < at)
+        problems.push(`Whether ${node} has ${value} is marked wrongly at: ${sentence}`);
+      if (gives.includes(node)) markedSince = Math.min(markedSince, arrives);
+    }
+  }
+  return problems;
+}
+
+/** A client's request counts from the time it is sent, because its step has no arrival time. */
+function findFirstReceiptTime(raw: RawTrace, node: string, value: number): number {
+  const times = carriersTo(raw, node, NEVER)
+    .filter(({ values }) => values.includes(value))
+    .map(({ src, sent, arrived }) => raw.timeAt(isClient(src) ? sent : arrived));
+  return Math.min(...times);
 }

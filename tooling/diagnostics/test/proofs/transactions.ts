@@ -1,6 +1,6 @@
 /** Checks of what is claimed of transactions. A raw trace has pairs of keys and values here; see transaction-messages.ts. */
 import type { TRANSACTION_CLAIMS } from "../../src/transactions/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import {
   carriersTo,
   containsNumber,
@@ -91,16 +91,22 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
         ),
     );
   },
-  "found-nothing": (claim, raw) => isOld(raw, claim, "nothing"),
-  "read-without": (claim, raw) => isOld(raw, claim),
+  "found-nothing": (claim, raw) => about(claim).got === "nothing" && isOld(raw, claim, "nothing"),
+  "read-without": (claim, raw) => isOld(raw, claim, about(claim).got),
   "read-replaced": (claim, raw) => isOld(raw, claim, claim.got),
   half: ({ node, key, value, otherKey, otherValue }, raw) =>
     some(raw, node, (reader) => shows(reader, otherKey, otherValue) && lacks(reader, key, value)) &&
     txnsIn(raw).some((writer) => wrote(writer, key, value) && wrote(writer, otherKey, otherValue)),
-  "both-wrote-over": ({ client, other, key, got }, raw) => {
+  "both-wrote-over": ({ client, other, key, got, ...claim }, raw) => {
     const isMeant = (txn: RawTxn) =>
       didRead(txn, key, got) && txn.steps.some(([f, name]) => f !== "r" && String(name) === String(key));
-    return between(raw, client, other, (one, two) => isMeant(one) && isMeant(two));
+    return between(
+      raw,
+      client,
+      other,
+      (one, two) =>
+        isMeant(one) && isMeant(two) && [one, two].some((txn) => wrote(txn, key, about(claim).value)),
+    );
   },
   "each-missed": ({ client, other, key, otherKey, ...claim }, raw) =>
     between(
@@ -151,7 +157,8 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
       )
     );
   },
-  "wrong-order": ({ key, value, otherValue }, raw) =>
+  "wrong-order": ({ key, value, otherValue, ...claim }, raw) =>
+    raw.nodes.includes(about(claim).node) &&
     txnsIn(raw).some((one) =>
       txnsIn(raw).some(
         (two) =>
@@ -202,6 +209,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     );
   },
   "not-stored": ({ node, service, client }, raw) =>
+    raw.to(service).length > 0 &&
     txnsIn(raw).some(
       (txn) =>
         txn.client === client &&
@@ -256,7 +264,8 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     }),
   "two-orders": ({ node, by, key, value, got }, raw) =>
     some(raw, node, (txn) => didRead(txn, key, got)) && some(raw, by, (txn) => didRead(txn, key, value)),
-  "had-it-late": (claim, raw) => isLate(raw, claim, claim.other, claim.key),
+  "had-it-late": (claim, raw) =>
+    claim.text === (isNode(claim.node) ? "got" : "stored") && isLate(raw, claim, claim.other, claim.key),
   "first-try": (claim, raw) => {
     const { node, service, key, got } = claim;
     const [answer, stored] = [raw.message(claim, -2), raw.message(claim, -1)];
@@ -291,6 +300,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     return (
       [change.src, change.dest].join() === [by, node].join() &&
       didStore(raw, change) &&
+      raw.messages.some(({ src, body }) => isClient(src) && toJson(body.txn).includes(`,${key},${value}]`)) &&
       !has(change) &&
       has(before.at(-1))
     );
@@ -315,6 +325,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     if (isNode(node))
       return (
         first.dest === node &&
+        raw.to(other).some(({ src, sent }) => src === node && sent > first.arrived) &&
         raw.timeAt(first.arrived) === at &&
         tells(first, key, value) &&
         some(raw, node, (txn) => txn.answered > first.arrived && lacks(txn, key, value))
@@ -334,6 +345,7 @@ export const TRANSACTION_PROOFS: ProofsOf<typeof TRANSACTION_CLAIMS> = {
     const { key } = about(claim);
     const [first, last] = [raw.message(claim, 0), raw.message(claim, -1)];
     return (
+      txnsIn(raw).some((txn) => wrote(txn, key, value) && wrote(txn, about(claim).otherKey, otherValue)) &&
       first !== last &&
       [first, last].every(({ src, dest }) => src === by && dest === last.dest) &&
       containsNumber(first.body, otherValue) &&
@@ -485,6 +497,9 @@ const about = (
   readonly key: string;
   readonly value: number | string;
   readonly otherValue: number | string;
+  readonly otherKey: string;
+  readonly got: string;
+  readonly node: string;
   readonly client: string;
   readonly other: string;
 } => Object(claim);

@@ -2,7 +2,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { keyword, printExactJson } from "@gossip-glomers/history";
 import type { TRIAGE_CLAIMS } from "../../src/triage/claims.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
+import type { ProofsOf } from "./proof.ts";
+import { exempting } from "./proof.ts";
 import { type Body, isClient, listCompletions, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 interface ReplyClaim {
@@ -25,7 +27,11 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
     const { type = null } = raw.message(claim, 1).body;
     return isReply(claim, raw) && type !== `${claim.type}_ok` && printExactJson(type) === claim.found.json;
   },
-  "reply-lacks-field": (claim, raw) => isReply(claim, raw) && !(claim.name in raw.message(claim, 1).body),
+  "reply-lacks-field": exempting(
+    { name: "A reply lacks every field that it does not have." },
+    (claim: ClaimOf<"reply-lacks-field">, raw) =>
+      isReply(claim, raw) && !(claim.name in raw.message(claim, 1).body),
+  ),
   "reply-has-extra-field": (claim, raw) =>
     isReply(claim, raw) &&
     Object.keys(raw.message(claim, 1).body).some((name) => containsQuotation(name, claim.name)),

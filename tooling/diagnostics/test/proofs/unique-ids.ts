@@ -2,7 +2,7 @@
 import { printEdn } from "@gossip-glomers/history";
 import type { ID_CLAIMS } from "../../src/unique-ids/claims.ts";
 import type { Operand } from "../../src/wording/phrase.ts";
-import type { ProofsOf } from "./proofs.ts";
+import type { ProofsOf } from "./proof.ts";
 import { cachePerTrace, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 /** The ids that clients were given, in order. */
@@ -80,6 +80,7 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     const [request, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
     return (
       isFrom(request, claim.node, claim.service) &&
+      String(request.body.from) === claim.before &&
       String(request.body.to) === claim.text &&
       answer.body.type === "error" &&
       raw.replyTo(request) === answer &&

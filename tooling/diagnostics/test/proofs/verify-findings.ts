@@ -1,4 +1,4 @@
-/** Holds all that is claimed of a run against its raw trace. */
+/** The entry point for tests: verifies everything that findings say against the raw trace. */
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { Finding } from "../../src/finding.ts";
 import type { Claim } from "../../src/wording/claim.ts";
@@ -10,34 +10,35 @@ import { verifySteps } from "./steps.ts";
 export interface Verification {
   readonly claims: readonly Claim[];
   readonly raw: RawTrace;
-  /** The claims that are false, and the texts that are longer than a reader has patience for. */
+  /** One line for each false claim, weak proof, false step or overlong story. */
   readonly problems: readonly string[];
 }
 
 export function verifyFindings(
   findings: readonly Finding[],
   events: readonly TraceEvent[],
-  valuesIn: ValueDecoder,
+  decodeValues: ValueDecoder,
 ): Verification {
-  const claims = claimsOf(findings);
-  const raw = readRawTrace(events, valuesIn);
-  return {
-    claims,
-    raw,
-    problems: [...verifyClaims(claims, raw), ...verifySteps(findings, raw), ...findOverlongStories(findings)],
-  };
+  const claims = listClaims(findings);
+  const raw = readRawTrace(events, decodeValues);
+  const stories = findings.flatMap(({ story }) => [story, ...story.others]);
+  const problems = [
+    ...verifyClaims(claims, raw),
+    ...stories.flatMap(({ steps }) => verifySteps(steps, raw)),
+    ...findOverlongStories(findings),
+  ];
+  return { claims, raw, problems };
 }
 
-const claimsOf = (findings: readonly Finding[]): readonly Claim[] =>
-  findings.flatMap((finding) => finding.claims?.() ?? []);
-
-/** The same of findings alone, where nodes tell each other no values. */
+/** Verifies only the claims, in a run whose nodes pass no values to each other. */
 export function verifyClaimsOf(
   findings: readonly Finding[],
   events: readonly TraceEvent[],
 ): readonly string[] {
-  return verifyClaims(
-    claimsOf(findings),
-    readRawTrace(events, () => []),
-  );
+  const raw = readRawTrace(events, () => []);
+  return verifyClaims(listClaims(findings), raw);
+}
+
+function listClaims(findings: readonly Finding[]): readonly Claim[] {
+  return findings.flatMap((finding) => finding.claims?.() ?? []);
 }

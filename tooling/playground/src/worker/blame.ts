@@ -45,7 +45,7 @@ export function blameRootCause(
   }
   // The read that lacks a value is rarely the bug. More often, the handler that received it did not store it.
   const { headline } = story.phrases;
-  if (headline.id !== "value-missing" || headline.params.fate !== "never showed") return null;
+  if (headline.id !== "value-missing" || headline.params.absence !== "never-read") return null;
   const { value } = headline.params;
   const line = findReceivingHandler(value, nodeLackingValue, run, lines);
   if (line === null) return null;

@@ -31,8 +31,8 @@ const JAVASCRIPT_WORDING: Overrides = {
   // Broadcast
   "value-missing": (params) => {
     // "n0 never showed 0" would read as if n0 had shown nothing.
-    const isMissingEverywhere = params.of > 1 && params.nodes.length === params.of;
-    const needsNoun = params.fate === "never showed" && !isMissingEverywhere;
+    const isMissingEverywhere = params.nodeCount > 1 && params.nodes.length === params.nodeCount;
+    const needsNoun = params.absence === "never-read" && !isMissingEverywhere;
     return render(
       phrase("value-missing", needsNoun ? { ...params, value: `the number ${params.value}` } : params),
     );

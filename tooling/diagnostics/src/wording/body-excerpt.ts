@@ -1,0 +1,44 @@
+/** The beginning of a message body, as a param of a phrase. A whole body may have megabytes. */
+import { typeOf } from "@gossip-glomers/checkers";
+import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
+
+type Field = { readonly name: string; readonly json: string };
+
+export type BodyExcerpt = {
+  readonly type: string;
+  /** The first fields beside the envelope. The JSON of the last one may be cut off. */
+  readonly fields: readonly Field[];
+};
+
+const MAX_FIELDS_CHARS = 64;
+
+export function excerptBody(message: SendEvent): BodyExcerpt {
+  const { body } = message;
+  const fields: Field[] = [];
+  if (!isExactRecord(body) || typeof body.type !== "string") return { type: typeOf(message), fields };
+  for (const [name, value] of Object.entries(body)) {
+    if (ENVELOPE_FIELDS.includes(name) || value === undefined) continue;
+    fields.push({ name, json: printExactJson(value).slice(0, MAX_FIELDS_CHARS) });
+    if (formatFields(fields).length > MAX_FIELDS_CHARS) break;
+  }
+  return { type: body.type, fields };
+}
+
+/** Whether a message has fields beside its envelope, and all of them fit into a sentence. */
+export function hasShortBody(message: SendEvent): boolean {
+  const { fields } = excerptBody(message);
+  return fields.length > 0 && formatFields(fields).length <= MAX_FIELDS_CHARS;
+}
+
+/** `"ack": key 1, value 5` */
+export function formatBodyExcerpt({ type, fields }: BodyExcerpt): string {
+  if (fields.length === 0) return `"${type}"`;
+  const text = formatFields(fields);
+  return `"${type}": ${text.length > MAX_FIELDS_CHARS ? `${text.slice(0, MAX_FIELDS_CHARS)}…` : text}`;
+}
+
+function formatFields(fields: readonly Field[]): string {
+  const formatName = (name: string) => (/^\w+$/.test(name) ? name : printExactJson(name));
+  return fields.map(({ name, json }) => `${formatName(name)} ${json}`).join(", ");
+}
