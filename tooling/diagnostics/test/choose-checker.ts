@@ -1,4 +1,4 @@
-/** The checker of a recorded run. */
+/** Chooses the checker for a recorded run from its header. */
 
 import {
   type Checker,

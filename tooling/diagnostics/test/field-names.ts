@@ -1,14 +1,13 @@
-/** Names for the places of a message, which have none. */
 import { isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import type { FieldPath, FieldPaths } from "../src/evidence/field-paths.ts";
 
-/** Each place in a message with a number in it, and the field of the body that has it. */
-export function nameFieldPaths(places: FieldPaths, message: SendEvent): ReadonlyMap<FieldPath, string> {
+/** Field paths have no names. This maps each path with a number to the top-level field that contains it. */
+export function nameFieldPaths(paths: FieldPaths, message: SendEvent): ReadonlyMap<FieldPath, string> {
   const found = new Map<FieldPath, string>();
   const { type = "", ...fields } = isExactRecord(message.body) ? message.body : {};
   for (const [name, part] of Object.entries(fields))
-    places.visitNumbers({ ...message, body: { type, [name]: part ?? null } }, (_, place) =>
-      found.set(place, name),
+    paths.visitNumbers({ ...message, body: { type, [name]: part ?? null } }, (_, path) =>
+      found.set(path, name),
     );
   return found;
 }

@@ -1,4 +1,4 @@
-/** A finding's story as a test compares it: headline, reason, and a line for each step. */
+/** Prints a story for comparison in tests: the headline, the cause, and one line for each step. */
 import type { Finding } from "../src/finding.ts";
 
 export function formatStory({ story: { headline, because, steps } }: Finding): string {

@@ -1,18 +1,18 @@
-/** A run of which only messages are known, told line by line. */
+/** Builds a run that has only messages. */
 
 import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
 
-/** Who says what to whom; each arrives before the next is said, unless it is lost. */
-export type ScriptedMessage = readonly [src: string, dest: string, body: SendEvent["body"], fate?: "lost"];
+/** Each message arrives before the next is sent, unless it is lost. */
+export type ScriptedMessage = readonly [src: string, dest: string, body: SendEvent["body"], outcome?: "lost"];
 
-/** The messages' ids are their places in the list, their times as many milliseconds. */
-export function runFromMessages(...talk: readonly ScriptedMessage[]): Run {
+/** A message's index in the list is its id, and also its time in milliseconds. */
+export function runFromMessages(...messages: readonly ScriptedMessage[]): Run {
   return runOfEvents(
-    talk.flatMap(([src, dest, body, fate], id): TraceEvent[] => {
+    messages.flatMap(([src, dest, body, outcome], id): TraceEvent[] => {
       const at = id * 1_000_000;
       const sent: TraceEvent = { kind: "send", at, id, src, dest, body };
-      return fate === "lost" ? [sent] : [sent, { kind: "recv", at, id }];
+      return outcome === "lost" ? [sent] : [sent, { kind: "recv", at, id }];
     }),
   );
 }

@@ -28,7 +28,7 @@ export interface Call {
   readonly msgId: number;
 }
 
-/** Messages arrive at once. Only `wait` advances the clock. */
+/** Messages arrive immediately. The clock advances on `wait`, `call` and `timeOut`. */
 export class RunBuilder {
   readonly events: TraceEvent[] = [];
   #now = 0;

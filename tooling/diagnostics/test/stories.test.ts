@@ -1,9 +1,8 @@
 /**
- * The stories of recorded runs, as a reader gets them. Each folder of `stories/` has the trace of a small run of a node with one
- * planted fault, after which it is named, or of a correct one that must not be accused, and what is told of it.
- * Each claim is held against the raw trace.
+ * Golden tests of explanations. Each folder of `stories/` has the trace of a small run and the text of its
+ * findings. The node has one bug, after which the folder is named, or is correct and must not be accused.
  *
- * To look at new wording: `npx -y pnpm@12 exec vitest run test/stories.test.ts -u`, then read the diff.
+ * To update the texts, run `npx -y pnpm@12 exec vitest run test/stories.test.ts -u`, and read the diff.
  */
 
 import { readdirSync } from "node:fs";
@@ -33,9 +32,9 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
   stories.push(...findings.map(({ story }) => story));
 
-  test("is told as before", async () => {
-    const told = findings.length === 0 ? "Nothing was found." : findings.map(formatStory).join("\n\n");
-    await expect(`${told}\n`).toMatchFileSnapshot(join(directory, "story.txt"));
+  test("matches story.txt", async () => {
+    const text = findings.length === 0 ? "Nothing was found." : findings.map(formatStory).join("\n\n");
+    await expect(`${text}\n`).toMatchFileSnapshot(join(directory, "story.txt"));
   });
 
   test("can be rendered again from a JSON copy of its phrases", () => {
@@ -59,15 +58,15 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
       }
   });
 
-  test("has its messages in the order of the trace", () => {
+  test("lists its messages in trace order", () => {
     const sent = events.flatMap((event) => (event.kind === "send" ? event.id : []));
     for (const { story } of findings) {
-      const told = story.steps.flatMap(({ message }) => message ?? []);
-      expect(told).toEqual(sent.filter((id) => told.includes(id)));
+      const cited = story.steps.flatMap(({ message }) => message ?? []);
+      expect(cited).toEqual(sent.filter((id) => cited.includes(id)));
     }
   });
 
-  test("is told briefly, with one step to look at", () => {
+  test("keeps to the length limits, and marks at most one root cause", () => {
     expect(findOverlongStories(findings)).toEqual([]);
     for (const { story } of findings)
       expect(story.steps.filter(({ isGuilty }) => isGuilty).length).toBeLessThanOrEqual(1);
@@ -84,7 +83,7 @@ test("a story says if the messages that it quotes may belong to other requests",
   ]);
 });
 
-test("no id or value is an object that cannot be printed", () => {
+test("no story contains a value that was printed wrongly", () => {
   const ids = stories.flatMap(({ steps }) =>
     steps.flatMap(({ message, operation }) => [message ?? 0, operation ?? 0]),
   );

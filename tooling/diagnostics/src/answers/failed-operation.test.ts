@@ -8,14 +8,14 @@ import { claimToPhrase } from "../wording/claim.ts";
 import { render } from "../wording/render.ts";
 import { explainFailedOperation } from "./failed-operation.ts";
 
-/** A request to n1 at 0.010 s that ends without an answer, and what is said between nodes meanwhile. */
-function because(talk: (script: Script) => void): string {
+/** Explains a request to n1 that times out, after `addMessages` has added what happens meanwhile. */
+function explainTimeout(addMessages: (script: Script) => void): string {
   const script = new Script();
   script.operation(10, 3, "n1", "generate", null, { at: 12, type: "info", error: keyword("net-timeout") });
   // The completion is written last, after what happened until then.
   const completion = script.events.pop();
   if (completion === undefined) throw new Error("the script has an operation");
-  talk(script);
+  addMessages(script);
   if (completion.kind !== "op") throw new Error("an operation ends last");
   const events = [...script.events, { ...completion, at: 5e9, op: { ...completion.op, time: 5e9 } }];
   const run = runOfEvents(events);
@@ -29,61 +29,63 @@ function because(talk: (script: Script) => void): string {
   return claims.map((claim) => render(claimToPhrase(claim))).join(" ");
 }
 
-test("its node asked another, and the question was lost", () => {
+test("reports a call to a peer that was lost", () => {
   const lost = (script: Script) => script.drop(13, script.lost(12, "n1", "n0", { type: "next", msg_id: 1 }));
-  expect(because(lost)).toBe(
+  expect(explainTimeout(lost)).toBe(
     'n1 had first sent "next" to n0, but the question was lost while the network was cut.',
   );
 });
 
-test("its node asked another, and the answer was lost", () => {
-  const talk = (script: Script) => {
+test("reports a call whose reply was lost", () => {
+  const addMessages = (script: Script) => {
     script.message(12, "n1", "n0", { type: "next", msg_id: 1 });
     script.drop(15, script.lost(14, "n0", "n1", { type: "next_ok", in_reply_to: 1 }));
   };
-  expect(because(talk)).toBe(
+  expect(explainTimeout(addMessages)).toBe(
     'n1 had first sent "next" to n0, but the answer was lost while the network was cut.',
   );
 });
 
-test("its node asked another, which did not answer", () => {
+test("reports a call that the peer did not answer", () => {
   const ask = (script: Script) => void script.message(12, "n1", "n0", { type: "next", msg_id: 1 });
-  expect(because(ask)).toBe('n1 had first sent "next" to n0, which did not answer in time.');
+  expect(explainTimeout(ask)).toBe('n1 had first sent "next" to n0, which did not answer in time.');
 });
 
-test("nothing is said of an errand that was not in vain, or that may have been for something else", () => {
+test("blames no call that returned, or that may belong to another request", () => {
   const none = "n1 gave no answer.";
-  expect(because(() => {})).toBe(none);
+  expect(explainTimeout(() => {})).toBe(none);
   const answered = (script: Script) => {
     script.message(12, "n1", "n0", { type: "next", msg_id: 1 });
     script.message(14, "n0", "n1", { type: "next_ok", in_reply_to: 1 });
   };
-  expect(because(answered)).toBe(none);
+  expect(explainTimeout(answered)).toBe(none);
   const another = (script: Script) => {
     script.message(12, "n2", "n1", { type: "news" });
     script.drop(16, script.lost(15, "n1", "n0", { type: "news" }));
   };
-  expect(because(another)).toBe(none);
+  expect(explainTimeout(another)).toBe(none);
 });
 
-test("a service refused it again and again, as there was no such key", () => {
-  const refusals = (code: number) => (script: Script) => {
+test("reports repeated cas failures, and whether the key was missing", () => {
+  const failCas = (code: number) => (script: Script) => {
     for (let step = 0; step < 10; step++) {
       const cas = { type: "cas", key: "sum", from: 0, to: 1, create_if_not_exists: true, msg_id: step };
       script.message(20 + 4 * step, "n1", "lww-kv", cas);
       script.message(22 + 4 * step, "lww-kv", "n1", { type: "error", code, in_reply_to: step });
     }
   };
-  expect(because(refusals(20))).toBe("Meanwhile lww-kv refused 10 cas of n1, as there was no such key.");
-  expect(because(refusals(22))).toBe(
+  expect(explainTimeout(failCas(20))).toBe(
+    "Meanwhile lww-kv refused 10 cas of n1, as there was no such key.",
+  );
+  expect(explainTimeout(failCas(22))).toBe(
     "Meanwhile lww-kv refused 10 cas of n1, as it did not have what they expected.",
   );
 });
 
-test("its node had ended", () => {
+test("reports a node that was down", () => {
   const exits = (script: Script) => {
     script.fault(5, "n1", { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] });
     script.events.push({ kind: "drop", at: 11e6, id: 0, reason: "down" });
   };
-  expect(because(exits)).toBe("n1 was down.");
+  expect(explainTimeout(exits)).toBe("n1 was down.");
 });

@@ -66,7 +66,7 @@ interface LostMessages extends ValueOnLink {
 }
 
 export const MISSING_VALUE_CLAIMS = {
-  "value-missing": formatMissingValue,
+  "value-missing": (p: MissingValue): string => formatMissingValue(p),
 
   // A node had the value, and dropped it.
   "value-dropped-by-rule": (p: DroppedValue): string =>
@@ -91,7 +91,7 @@ export const MISSING_VALUE_CLAIMS = {
       : `${p.node}'s last read lacks values only between ${p.min} and ${p.max}.`,
 
   // The network dropped the value.
-  "value-messages-lost": formatLostMessages,
+  "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),
   "stopped-sending-after-ack": (p: ValueOnLink & { by: string; ackType: string }): string =>
     `After ${p.by}'s "${p.ackType}" for it, ${p.from} never told ${p.to} of ${formatKeyedValue(p)} again.`,
   "stopped-sending-to-peer": (p: { from: string; to: string }): string =>

@@ -16,60 +16,60 @@ const quote = (text: string) => phrase("detail-error-message", { text });
 
 const run = runOfEvents(twoReads().events);
 
-function finding(...anomalies: readonly FindingCase[]) {
-  return buildFindings(run, "kind", "error", anomalies)[0];
+function buildFinding(...cases: readonly FindingCase[]) {
+  return buildFindings(run, "kind", "error", cases)[0];
 }
 
 describe("a finding", () => {
-  test("names the messages of its operations, each once, and their node", () => {
-    expect(finding({ headline: quote("So."), operations: [0, 1] })).toMatchObject({
+  test("derives its messages and its node from its operations", () => {
+    expect(buildFinding({ headline: quote("So."), operations: [0, 1] })).toMatchObject({
       node: "n0",
       messages: [0, 1],
     });
   });
 
-  test("of operations at two nodes is no one node's", () => {
-    const both = finding({ headline: quote("So."), operations: [1, 3] });
+  test("has no node if its operations went to different nodes", () => {
+    const both = buildFinding({ headline: quote("So."), operations: [1, 3] });
     expect(both).toMatchObject({ messages: [0, 1, 2, 3] });
     expect(both).not.toHaveProperty("node");
   });
 
-  test("keeps what its checker knows better", () => {
-    const told = finding({ headline: quote("So."), operations: [1], messages: [9], node: "n7" });
-    expect(told).toMatchObject({ node: "n7", messages: [9] });
-    expect(finding({ headline: quote("So."), operations: [1], node: null })).not.toHaveProperty("node");
+  test("prefers the node and the messages that the case specifies", () => {
+    const built = buildFinding({ headline: quote("So."), operations: [1], messages: [9], node: "n7" });
+    expect(built).toMatchObject({ node: "n7", messages: [9] });
+    expect(buildFinding({ headline: quote("So."), operations: [1], node: null })).not.toHaveProperty("node");
   });
 
-  test("of a history without a trace names operations alone", () => {
-    const [told] = buildFindings(runOfHistory(run.history), "kind", "error", [
+  test("has only operations if the run has no trace", () => {
+    const [built] = buildFindings(runOfHistory(run.history), "kind", "error", [
       { headline: quote("So."), operations: [1] },
     ]);
-    expect(told).toMatchObject({ operations: [1], messages: [] });
-    expect(told).not.toHaveProperty("node");
+    expect(built).toMatchObject({ operations: [1], messages: [] });
+    expect(built).not.toHaveProperty("node");
   });
 
-  test("of many anomalies tells the first, three briefly, and the rest as a number", () => {
+  test("explains the first case, labels the next three, and counts all", () => {
     const many = [1, 2, 3, 4, 5, 6].map((n) => ({ headline: quote(`Anomaly ${n}.`), label: quote(`${n}`) }));
     expect(buildFindings(run, "kind", "error", many, quote("Do better."), 10)).toMatchObject([
       { summary: "Anomaly 1. There are 15 more findings. Do better.", details: ["2", "3", "4"] },
     ]);
   });
 
-  test("of many that take time to tell asks only for those that are shown", () => {
-    const asked: number[] = [];
+  test("computes a lazy case only when it is read", () => {
+    const computed: number[] = [];
     const many = [0, 1, 2, 3, 4, 5].map((n) => () => {
-      asked.push(n);
+      computed.push(n);
       return { headline: quote(`Anomaly ${n}.`), because: [quote("It is late.")] };
     });
     const story = buildFindings(run, "kind", "error", many)[0]?.story;
-    expect(asked).toStrictEqual([0]);
+    expect(computed).toStrictEqual([0]);
     expect(story?.others.map(({ headline }) => headline)).toStrictEqual(
       [1, 2, 3, 4, 5].map((n) => `Anomaly ${n}.`),
     );
-    expect(asked).toStrictEqual([0, 1, 2, 3, 4, 5]);
+    expect(computed).toStrictEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  test("has the other cases even if one of them cannot be told", () => {
+  test("keeps the other cases if explaining one throws", () => {
     const many = [0, 1, 2, 3, 4, 5].map((n) => () => {
       if (n === 4) throw new Error("a bug");
       return { headline: quote(`Anomaly ${n}.`) };
@@ -79,17 +79,17 @@ describe("a finding", () => {
     expect(last).toMatchObject({ headline: "Anomaly 5." });
   });
 
-  test("of none is none", () => {
+  test("is not built if there are no cases", () => {
     expect(buildFindings(run, "kind", "error", [])).toStrictEqual([]);
   });
 });
 
-test("each node has findings of its own", () => {
+test("buildFindingsByNode builds one finding for each node", () => {
   const nodeOf = (index: number) => run.operationEvents.get(index)?.node;
-  const told = buildFindingsByNode(run, "kind", "warning", [1, 3, 0], nodeOf, (index) => {
+  const built = buildFindingsByNode(run, "kind", "warning", [1, 3, 0], nodeOf, (index) => {
     return { headline: quote(`Operation ${index}.`), operations: [index] };
   });
-  expect(told).toMatchObject([
+  expect(built).toMatchObject([
     { node: "n0", operations: [1, 0] },
     { node: "n1", operations: [3] },
   ]);

@@ -13,18 +13,18 @@ function scripted(write: (script: Script) => void) {
   return runOfEvents(script.events);
 }
 
-describe("an operation", () => {
+describe("the steps of an operation", () => {
   const run = scripted((script) => {
     script.operation(0, 4, "n0", "read", null, { at: 5, type: "ok", value: 7, reply: { type: "read_ok" } });
     script.operation(10, 4, "n0", "write", 8, { at: 15, type: "ok", reply: { type: "write_ok" } });
     script.operation(20, 4, "n0", "write", 9, { at: 5020, type: "info", error: keyword("net-timeout") });
   });
-  const sentences = (one: typeof run) =>
-    one.history.map((op) =>
-      render((op.type === "invoke" ? requestStep(one, op) : replyStep(one, op)).phrase),
+  const sentences = (source: typeof run) =>
+    source.history.map((op) =>
+      render((op.type === "invoke" ? requestStep(source, op) : replyStep(source, op)).phrase),
     );
 
-  test("is a request and what came of it", () => {
+  test("describe the request and its outcome", () => {
     expect(sentences(run)).toEqual([
       "c4 asks n0 to read",
       "n0 answers 7",
@@ -35,7 +35,7 @@ describe("an operation", () => {
     ]);
   });
 
-  test("has its time, node and ids, whichever half of it is given", () => {
+  test("have the same time, node and ids for the invocation and the completion", () => {
     const [invocation, completion] = run.history as [Operation, Operation];
     const request = { role: "request", at: 0, node: "n0", operation: 0, message: 0 };
     expect(requestStep(run, invocation)).toMatchObject(request);
@@ -50,7 +50,7 @@ describe("an operation", () => {
     });
   });
 
-  test("is its process's where there is no trace", () => {
+  test("name the process if the run has no trace", () => {
     expect(sentences(runOfHistory(run.history)).slice(0, 2)).toEqual([
       "process 4 reads",
       "process 4 answers 7",
@@ -58,7 +58,7 @@ describe("an operation", () => {
   });
 });
 
-test("a message was told or lost", () => {
+test("the step of a message says whether it arrived, and why not", () => {
   const run = scripted((script) => {
     script.message(0, "n0", "n1", { type: "gossip" });
     script.drop(2, script.lost(1, "n0", "n2", { type: "gossip" }));
@@ -72,7 +72,7 @@ test("a message was told or lost", () => {
   ]);
 });
 
-test("faults are steps of the network or of a node, and what changed nothing is none", () => {
+test("only operations of the nemesis that had an effect become steps", () => {
   const grudge = (cut: { [node: string]: string[] }) => [
     keyword("isolated"),
     new Map(Object.entries(cut).map(([node, dropped]) => [node, new Set(dropped)])),
@@ -82,7 +82,7 @@ test("faults are steps of the network or of a node, and what changed nothing is 
   };
   const history = [
     nemesis("stop-partition", keyword("network-healed"), 0),
-    nemesis("start-partition", keyword("one"), 1),
+    nemesis("start-partition", keyword("source"), 1),
     nemesis("start-partition", grudge({ n0: ["n1"], n1: ["n0", "n2"], n2: ["n1"] }), 2),
     nemesis("kill", new Map([["n1", keyword("killed")]]), 3),
     nemesis("stop-partition", null, 4),

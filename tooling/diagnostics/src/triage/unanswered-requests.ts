@@ -71,7 +71,7 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 /** Whether the node's RPC for this request was lost, or it kept retrying after a later loss. */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
-  if (rpc !== null && rpc.claims[0].fate !== "had no answer") return true;
+  if (rpc !== null && rpc.claims[0].outcome !== "no-reply") return true;
   const loss = [...run.drops.values()].find(({ id, at }) => {
     const message = run.messages.get(id);
     if (at < request.at || message === undefined || involvesClient(message)) return false;

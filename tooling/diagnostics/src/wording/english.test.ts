@@ -13,7 +13,7 @@ test("nodes are sorted by their numbers", () => {
   expect(listNodes(["n10", "n2", "n2"])).toBe("n2 and n10");
 });
 
-test("a long text is cut between words, and an error where it says the least", () => {
+test("a long text is cut between words, and a long error loses its prefix", () => {
   expect(firstWords("internationalisation considerations", 2)).toBe("internationalisation…");
   expect(abbreviateError("the handler's answer is no valid read_ok: /value must be present", 7)).toBe(
     "… /value must be present",

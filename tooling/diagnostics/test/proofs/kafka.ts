@@ -199,8 +199,9 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     raw.nodes.includes(to) &&
     told(raw, from, null, pair(key, value)).length > 0 &&
     told(raw, from, to, pair(key, value)).length === 0,
-  "told-no-node": ({ from, key, value }, raw) =>
+  "told-no-node": ({ from, key, value, ...rest }, raw) =>
     raw.nodes.includes(from) &&
+    (!("to" in rest) || raw.nodes.includes(String(rest.to))) &&
     told(raw, from, null, pair(key, value)).length === 0 &&
     raw.messages.some(
       ({ src, dest, body }) =>

@@ -1,4 +1,4 @@
-/** The checks of claims that no recorded run makes: each accepts a true claim, and rejects it with one thing changed. */
+/** Exercises the proofs of claims that no recorded run makes. */
 
 import { Script } from "@gossip-glomers/checkers/testing";
 import { type Datum, keyword } from "@gossip-glomers/history";
@@ -8,24 +8,26 @@ import { entriesIn } from "./log-trace.ts";
 import { verifyClaims } from "./proofs.ts";
 import { readRawTrace } from "./raw-trace.ts";
 
-function holds({ events }: Script, ...claims: readonly Claim[]): void {
+function expectProven({ events }: Script, ...claims: readonly Claim[]): void {
   expect(verifyClaims(claims, readRawTrace(events, entriesIn(events)))).toEqual([]);
 }
 
 const node = "n0";
 
-test("of answers that a client cannot use", () => {
+test("proves claims about unusable replies", () => {
   const script = new Script();
   const exception = { class: "Error", message: "Malformed RPC response. /echo must be present" };
   const error = { type: "error", code: 13, in_reply_to: 2 };
   script.operation(0, 0, node, "echo", "a", { at: 5, type: "info", exception, reply: { type: "ok" } });
   script.operation(10, 0, node, "echo", "b", { at: 15, type: "info", exception, reply: error });
   script.operation(20, 0, node, "echo", "c", {
-    ...{ at: 25, type: "fail", asked: { echo: "c" } },
+    at: 25,
+    type: "fail",
+    asked: { echo: "c" },
     reply: { type: "error", in_reply_to: 3 },
   });
   const echo = { node, type: "echo" };
-  holds(
+  expectProven(
     script,
     { kind: "too-few-succeeded", times: 3, of: 3, share: 1 },
     { kind: "gave-no-reason", node },
@@ -41,17 +43,17 @@ test("of answers that a client cannot use", () => {
   );
 });
 
-test("of two messages that are printed into each other", () => {
+test("proves a claim about interleaved output", () => {
   const script = new Script();
   script.fault(0, node, { fault: "not-json", line: '{"dest":{"dest":"c1"}"c2"}', reason: "" });
-  holds(script, { kind: "printed-two-mixed", node });
+  expectProven(script, { kind: "printed-two-mixed", node });
 });
 
-test("of an add, and what becomes of it", () => {
+test("proves claims about a lost add", () => {
   const script = new Script();
   script.operation(0, 0, node, "add", 3, { at: 5, type: "ok", asked: { delta: 3 } });
   for (const at of [6, 7, 8, 9]) script.message(at, node, "n1", { type: "gossip" });
-  holds(
+  expectProven(
     script,
     { kind: "missing-in-a-history", value: "3", isAcknowledged: true },
     { kind: "read-too-late", value: "3", given: 0, until: 9e6 },
@@ -59,55 +61,59 @@ test("of an add, and what becomes of it", () => {
   );
 });
 
-test("of ids that are all the same", () => {
+test("proves a claim about identical ids", () => {
   const script = new Script();
   for (const at of [0, 10, 20])
     script.operation(at, 0, node, "generate", null, { at: at + 5, type: "ok", value: 7 });
-  holds(script, { kind: "all-are-one", count: 3 });
+  expectProven(script, { kind: "all-are-one", count: 3 });
 });
 
-test("of a read that no order explains", () => {
+test("proves a claim about a read that cannot be linearized", () => {
   const script = new Script();
   script.operation(0, 0, node, "read", [0, null], { at: 5, type: "ok", value: [0, 4] });
   const wrong = { node, f: "read", found: "4", made: null } as const;
-  holds(script, { kind: "no-order-at-all", key: "0", wrong, messages: [0] });
+  expectProven(script, { kind: "no-order-at-all", key: "0", wrong, messages: [0] });
 });
 
-test("of transactions that read the future", () => {
+test("proves claims about a read of a later write", () => {
   const script = new Script();
   const steps: readonly Datum[] = [
     [keyword("r"), 1, 5],
     [keyword("w"), 1, 5],
     [keyword("r"), 1, 5],
   ];
-  for (const [place, step] of steps.entries())
-    script.operation(10 * place, 0, node, "txn", [step], { at: 10 * place + 5, type: "ok" });
-  holds(script, { kind: "circle", count: 3 }, { kind: "shows-early", node, key: "1", value: "5" });
+  for (const [index, step] of steps.entries())
+    script.operation(10 * index, 0, node, "txn", [step], { at: 10 * index + 5, type: "ok" });
+  expectProven(script, { kind: "circle", count: 3 }, { kind: "shows-early", node, key: "1", value: "5" });
 });
 
-test("of logs, and of who was told of their messages", () => {
+test("proves claims about logs and their replication", () => {
   const script = new Script();
-  for (const [place, msg] of [5, 6, 7].entries())
-    script.operation(10 * place, 0, node, "send", null, {
-      ...{ at: 10 * place + 5, type: "ok", asked: { key: "1", msg } },
-      reply: { type: "send_ok", offset: -place, in_reply_to: place + 1 },
+  for (const [index, msg] of [5, 6, 7].entries())
+    script.operation(10 * index, 0, node, "send", null, {
+      at: 10 * index + 5,
+      type: "ok",
+      asked: { key: "1", msg },
+      reply: { type: "send_ok", offset: -index, in_reply_to: index + 1 },
     });
   script.operation(30, 1, "n1", "poll", null, {
-    ...{ at: 35, type: "ok", asked: { offsets: { 1: 0, 2: 0 } } },
+    at: 35,
+    type: "ok",
+    asked: { offsets: { 1: 0, 2: 0 } },
     reply: { type: "poll_ok", msgs: { 1: [[0, 9]], 2: [] }, in_reply_to: 4 },
   });
   script.lost(40, node, "n1", { type: "copy", key: "1", msg: 5 });
   script.message(41, node, "n2", { type: "copy", key: "1", msg: 6 });
-  const way = { from: node, to: "n1", key: "1" };
-  holds(
+  const link = { from: node, to: "n1", key: "1" };
+  expectProven(
     script,
     { kind: "odd", oddity: "nonmonotonic-send" },
     { kind: "odd", oddity: "empty-transaction-graph" },
     { kind: "sent-by-nobody", node: "n1", key: "1", value: "9" },
     { kind: "has-offset", key: "1", value: "6", offset: -1 },
     { kind: "always-empty", key: "2" },
-    { kind: "told-and-lost", ...way, value: 5, times: 1 },
-    { kind: "told-others", ...way, value: 6 },
-    { kind: "told-no-node", ...way, value: 7 },
+    { kind: "told-and-lost", ...link, value: 5, times: 1 },
+    { kind: "told-others", ...link, value: 6 },
+    { kind: "told-no-node", ...link, value: 7 },
   );
 });

@@ -1,5 +1,6 @@
 /** Verifies the steps that state more than that a message was sent. */
 import type { StoryStep } from "../../src/story.ts";
+import type { Phrase } from "../../src/wording/phrase.ts";
 import { carriersTo, hadValue, isClient, isOnLink, NEVER, type RawTrace, toJson } from "./raw-trace.ts";
 
 /** Returns a line for each false statement in the steps of one story. */
@@ -12,8 +13,7 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
   // Each workload has its own phrases for replies, so this looks at the sentence as a reader would.
   if (step.role === "silence" && /^\w+ (answers|confirms)\b/.test(step.sentence)) return false;
 
-  let { phrase } = step;
-  while ("step" in phrase.params) phrase = phrase.params.step;
+  const phrase = withoutDeliveryNotes(step.phrase);
   const message = raw.messages.find(({ id }) => id === step.message);
   if (phrase.id === "step-may-carry-value") {
     const { value, isString } = phrase.params;
@@ -25,6 +25,18 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
     return !message.values.includes(value) && hadValue(raw, from, value, message.sent);
   }
   return true;
+}
+
+function withoutDeliveryNotes(phrase: Phrase): Phrase {
+  switch (phrase.id) {
+    case "step-but-lost":
+    case "step-but-late":
+    case "step-arriving-at":
+    case "step-overtaken":
+      return withoutDeliveryNotes(phrase.params.step);
+    default:
+      return phrase;
+  }
 }
 
 /** At each step, the nodes that earlier steps marked with `gives` must be those that have the story's value. */

@@ -1,4 +1,7 @@
-/** Which values the messages of recorded nodes and learners tell. Whoever reads those nodes knows their fields; explanations must find out. */
+/**
+ * Extracts the values from the messages of the nodes that our tests run. These decoders know the nodes' field
+ * names, whereas `src/evidence` has to infer them.
+ */
 import {
   type ExactJson,
   isExactList,
@@ -10,18 +13,16 @@ import { entriesIn } from "./log-trace.ts";
 import type { ValueDecoder } from "./raw-trace.ts";
 import { pairsIn } from "./transaction-messages.ts";
 
-/** The language of the nodes in a run. */
 export function chooseDecoder(workload: string, events: readonly TraceEvent[]): ValueDecoder {
   if (workload === "kafka") return entriesIn(events);
   return workload.startsWith("txn") ? pairsIn : decodeSetValues;
 }
 
-/** Fields that have values. */
-const VALUES =
+const VALUE_FIELD =
   /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part|event|run|have|inventory|known)$/;
 
-/** What repeats values, and tells nobody of them; of others that end so it depends on whether they have a list. */
-const ACKNOWLEDGEMENT =
+/** These types only repeat values. Other types that end in `ok` or `ack` carry values if they have a list. */
+const ACK_TYPE =
   /^(batch|packet|delta|replicat|sync|pass|forward|deliver)(_ok|_ack|_received|ed)$|^(receipt|heard)$/;
 
 export function decodeSetValues({ body }: SendEvent): readonly number[] {
@@ -29,17 +30,17 @@ export function decodeSetValues({ body }: SendEvent): readonly number[] {
   const { world = {}, runs } = body;
   if (isExactList(runs) && runs.every(isExactList))
     return runs.flatMap(([first, last]) =>
-      Array.from({ length: Number(last) - Number(first) + 1 }, (_, place) => Number(first) + place),
+      Array.from({ length: Number(last) - Number(first) + 1 }, (_, index) => Number(first) + index),
     );
   const parts = Object.entries({ ...body, ...(isExactRecord(world) ? world : {}) }).flatMap(
     ([name, part]) => {
       // One node calls its value a number. Others number their messages, or the values in them.
-      const isValue = VALUES.test(name) || (name === "number" && body.type === "forward");
+      const isValue = VALUE_FIELD.test(name) || (name === "number" && body.type === "forward");
       return isValue && part !== undefined ? [part] : [];
     },
   );
   const type = String(body.type);
-  if (ACKNOWLEDGEMENT.test(type) || (/(^|[_-])(ok|ack)$/.test(type) && !parts.some(isExactList))) return [];
+  if (ACK_TYPE.test(type) || (/(^|[_-])(ok|ack)$/.test(type) && !parts.some(isExactList))) return [];
   return parts.flatMap(numbersIn);
 }
 

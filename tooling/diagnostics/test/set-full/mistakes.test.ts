@@ -77,8 +77,11 @@ describe.each<readonly [string, Make, name: string]>([
   });
 
   test("is drawn as told of the value from when it was", () => {
-    for (const { run, findings } of runs)
-      expect(verifySteps(findings, readRawTrace(run.events, decodeSetValues))).toEqual([]);
+    for (const { run, findings } of runs) {
+      const raw = readRawTrace(run.events, decodeSetValues);
+      const stories = findings.flatMap(({ story }) => [story, ...story.others]);
+      expect(stories.flatMap(({ steps }) => verifySteps(steps, raw))).toEqual([]);
+    }
   });
 
   test("is recognised", () => {
