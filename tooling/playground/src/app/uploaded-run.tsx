@@ -1,6 +1,5 @@
 /** Checks and explains a run that was made elsewhere, with menus for the run and its workload. */
-import { workloadNames } from "@gossip-glomers/engine";
-import type { WorkloadName } from "@gossip-glomers/protocol";
+import { exampleNames, workloadNames } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
@@ -22,7 +21,7 @@ const NO_RUN_FOUND = "It holds no run: no history.edn, history.txt or trace.json
 export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
   const [files, setFiles] = useState(NO_FILES);
   const [selectedPath, setSelectedPath] = useState<string | null>(null);
-  const [workload, setWorkload] = useState<WorkloadName | null>(null);
+  const [workload, setWorkload] = useState<string | null>(null);
   const [response, setResponse] = useState<RunResponse | null>(null);
   const paths = useMemo(() => listRuns(files), [files]);
   const path = paths.find((candidate) => candidate === selectedPath) ?? paths.at(-1) ?? null;
@@ -116,18 +115,19 @@ function RunMenu({ files, paths, selectedPath, onSelect }: RunMenuProps): JSX.El
 
 interface WorkloadMenuProps {
   /** Null for the workload that the run recorded. */
-  readonly workload: WorkloadName | null;
-  readonly onSelect: (workload: WorkloadName | null) => void;
+  readonly workload: string | null;
+  readonly onSelect: (workload: string | null) => void;
 }
 
 function WorkloadMenu({ workload, onSelect }: WorkloadMenuProps): JSX.Element {
-  const select = (value: string): void => onSelect(workloadNames.find((name) => name === value) ?? null);
+  const names = [...workloadNames, ...exampleNames];
+  const select = (value: string): void => onSelect(names.find((name) => name === value) ?? null);
   return (
     <label>
       Workload
       <select value={workload ?? ""} onChange={({ currentTarget }) => select(currentTarget.value)}>
         <option value="">as recorded</option>
-        {workloadNames.map((name) => (
+        {names.map((name) => (
           <option key={name}>{name}</option>
         ))}
       </select>

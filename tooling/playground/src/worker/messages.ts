@@ -4,7 +4,6 @@
  */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { MetricName } from "@gossip-glomers/engine";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { PageData } from "@gossip-glomers/report";
 
 /** Runs a learner's node in the simulator, and checks the run. */
@@ -31,7 +30,7 @@ export interface CheckRequest {
   /** The path of a run's folder, or of a history file. */
   readonly path: string;
   /** Null to use the workload that the run recorded. */
-  readonly workload: WorkloadName | null;
+  readonly workload: string | null;
 }
 
 export type RunRequest = SimulateRequest | CheckRequest;
