@@ -68,7 +68,7 @@ test.each([
   expect((await glomers(path, "test", ...SERVER, ...CONTENDED, "-w", file)).code).toBe(0);
 });
 
-test("sweep finds the bug, and shrinks it to a script that fails until the bug is fixed", async () => {
+test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
   const path = createProject();
   const { code, out } = await glomers(
     path,
@@ -82,7 +82,7 @@ test("sweep finds the bug, and shrinks it to a script that fails until the bug i
   );
   expect(code).toBe(1);
   const again = findAgain(out.slice(out.indexOf("Shrunk")));
-  expect(again.join(" ")).toMatch(/-w \.\/lock\.ts .* acquire \{:lock/);
+  expect(again.slice(0, 3)).toEqual(["test", "-w", "./lock.ts"]);
   expect((await glomers(path, ...again)).code).toBe(1);
   expect((await glomers(path, ...again.slice(0, again.indexOf("--")))).code).toBe(0);
 });
@@ -91,6 +91,22 @@ test("explore finds the bug with its default operations, and none in the correct
   const path = createProject();
   expect((await glomers(path, "explore", ...SERVER, "--losses", "0", ...BUG)).code).toBe(1);
   expect((await glomers(path, "explore", ...SERVER, "--losses", "0")).code).toBe(0);
+});
+
+test("a whole program is swept in worker threads, which load the file themselves", async () => {
+  const sweep = [
+    "sweep",
+    "-w",
+    "./lock.ts",
+    "--module",
+    fixture("local-locks.mjs"),
+    "--seeds",
+    "4",
+    "--budget",
+    "0",
+  ];
+  expect((await glomers(createProject(), ...sweep, "--node-counts", "1")).code).toBe(0);
+  expect((await glomers(createProject(), ...sweep, "--node-counts", "2")).code).toBe(1);
 });
 
 test("simulate takes the workload itself", async () => {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type CliResult, fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { type CliResult, fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
 const LOCK = readFileSync(new URL("workloads/lock.ts", import.meta.url), "utf8");
@@ -155,3 +155,16 @@ test("a mistake in an imported file is reported there, also by check and sweep",
     expect(code).toBe(254);
   }
 });
+
+test.each([
+  ["throws", "null.length", "generate threw TypeError"],
+  ["loops forever", "(() => { for (;;); })()", "generate does not return"],
+])(
+  "a generator that %s in a program's worker thread is not blamed on the program",
+  async (_, lock, message) => {
+    const { path } = createDirectory();
+    writeFileSync(join(path, "lock.ts"), LOCK.replace(CHOICE, lock));
+    const args = ["test", "-w", "./lock.ts", "--module", fixture("local-locks.mjs")];
+    expectMistake(await glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, path, ...args), LOCK, CHOICE, message);
+  },
+);

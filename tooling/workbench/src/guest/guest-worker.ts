@@ -87,8 +87,7 @@ class GuestWorker {
       const ending = await this.#supervise(job, signal);
       if ("run" in ending) return ending;
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
-      const frames = this.#hasEnded ? [] : await this.#collectLastWords();
-      this.end();
+      const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
       const crash = { reason: describeStop(ending, node, frames), isNodesFault: true };
       return { run: { options: job.options, seed: job.seed, crash, files: [] } };
     } finally {
@@ -140,16 +139,23 @@ class GuestWorker {
     });
   }
 
-  /** Has the worker send its remaining events, and returns the guest's stack. Both may fail. */
+  /**
+   * Has the worker send its remaining events, and returns the guest's stack. Both may fail.
+   *
+   * @throws {WorkloadError} if the worker is stuck in the workload's code, and not in a guest
+   */
   async #collectLastWords(): Promise<readonly string[]> {
     let timer: NodeJS.Timeout | undefined;
-    const frames = new Promise<readonly string[]>((resolve) => {
+    const frames = new Promise<readonly string[]>((resolve, reject) => {
       timer = setTimeout(resolve, LAST_WORDS_TIMEOUT_MS, []);
       this.#thread.once("exit", () => resolve([]));
       this.#thread.on("message", (report: Report) => {
         if (report.kind === "last-words") resolve(report.frames);
+        if (report.kind === "failed" && report.isWorkloadError) reject(new WorkloadError(report.message));
       });
     });
+    // The rejection may come before it is awaited.
+    frames.catch(() => {});
     const disconnect = await interruptWorker(this.#name, `${LAST_WORDS_FUNCTION}()`);
     try {
       return await frames;

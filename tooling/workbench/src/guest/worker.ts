@@ -9,6 +9,7 @@ import {
   asGuests,
   buildTestCommand,
   type CreateEnvironment,
+  explainStuckWorkload,
   judgeRecording,
   type Recording,
   recordRun,
@@ -188,6 +189,9 @@ setInterval(() => {
 
 // The inspector calls this on top of whatever the thread is doing, so the stack shows where a guest is stuck.
 Reflect.set(globalThis, LAST_WORDS_FUNCTION, () => {
+  const workloadError = explainStuckWorkload();
+  if (workloadError !== null)
+    return report({ kind: "failed", message: workloadError.message, isWorkloadError: true });
   const frames = loaded.describeStack();
   sendEvents();
   report({ kind: "last-words", frames });

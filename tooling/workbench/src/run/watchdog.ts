@@ -67,7 +67,7 @@ setInterval(() => {
   if (missedHeartbeats > ${HEARTBEATS_PER_TIMEOUT}) return;
   require("node:fs").writeSync(2,
     "glomers: no progress for " + timeoutMs / 1000 + " s, with seed " + seed + ". " +
-    "Unless a long history is being checked, a node is probably stuck in an endless loop. " +
+    "Unless a long history is being checked, a node is probably stuck in an endless loop, or else your workload file is. " +
     "Ctrl-C does not work in this state. To stop the process, run: kill -9 " + pid + "\\n");
 }, timeoutMs / ${HEARTBEATS_PER_TIMEOUT});
 `;

@@ -6,6 +6,17 @@ import { isMutationError, printCanonically } from "@gossip-glomers/checkers";
 import { ForbiddenCall, runDeterministically } from "./determinism.ts";
 import { createWorkloadError, type Locate, type PartPath, WorkloadError } from "./workload-error.ts";
 
+/** The function that is being called. */
+let running: UserFunction | null = null;
+
+/**
+ * Returns the error for a function of a workload that has not returned, or null if none is running. This is
+ * for code that interrupts a stuck thread, and so runs on top of that function's stack.
+ */
+export function explainStuckWorkload(): WorkloadError | null {
+  return running?.explainStuck() ?? null;
+}
+
 /** One function of a definition. */
 export class UserFunction {
   readonly #locate: Locate;
@@ -21,14 +32,22 @@ export class UserFunction {
     return createWorkloadError(this.#locate, { part: this.#part, problem, notes });
   }
 
+  explainStuck(): WorkloadError {
+    const problem = "does not return, and is probably in an endless loop";
+    return createWorkloadError(this.#locate, { part: this.#part, problem, cause: new Error(problem) });
+  }
+
   /** @param describeArguments - completes "It was called with …" */
   call(action: () => unknown, describeArguments: () => string): unknown {
     let result: unknown;
+    running = this;
     try {
       result = action();
     } catch (error) {
       if (error instanceof WorkloadError) throw error;
       throw explainThrown(this.#locate, this.#part, error, [`It was called with ${describeArguments()}.`]);
+    } finally {
+      running = null;
     }
     if (!(result instanceof Promise)) return result;
     // A rejection would otherwise end the process before this mistake is printed.
