@@ -108,6 +108,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     );
   },
   "got-twice": ({ client, ...it }, raw) =>
+    (!("other" in it) || it.other === textOf(it.value)) &&
     pollsOf(raw, it.key)
       .flatMap((poll) => (poll.request.src === client ? poll.shown.map(([, value]) => String(value)) : []))
       .some((value, place, all) => value === String(it.value) && all[place + 1] === value),
