@@ -7,6 +7,7 @@ export type SpecificationPart =
   | "key"
   | "isReadOnly"
   | "leadsTo"
+  | "canIgnore"
   | "fingerprint"
   | "describeState"
   | "parse"

@@ -70,6 +70,8 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
    * overwritten unseen. That is only correct if updates always succeed and return nothing about the state.
    */
   leadsTo?(state: State, read: Op): boolean;
+  /** Whether an operation of unknown outcome can be left out, because no order needs it. */
+  canIgnore?(op: OperationFacts): boolean;
   /** Two states are equal if their fingerprints are. By default, states are compared by content. */
   fingerprint?(state: State): string | number;
   /** Prints a state for the report. The default resembles JSON. */

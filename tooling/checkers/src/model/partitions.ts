@@ -51,6 +51,8 @@ export function partitionCalls(calls: readonly RecordedCall[], model: AnyModel):
     const isReadOnly =
       hasFailed || guard("isReadOnly", call.invocation, () => model.isReadOnly?.(op) === true);
     if (type === "info" && isReadOnly) continue;
+    if (type === "info" && guard("canIgnore", call.invocation, () => model.canIgnore?.(call.recorded)))
+      continue;
     const key = model.key ? guard("key", call.invocation, () => printCanonically(model.key?.(op))) : null;
     getOrAdd(partitions, key, () => []).push({
       call,

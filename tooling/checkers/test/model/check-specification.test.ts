@@ -122,6 +122,11 @@ describe("the search", () => {
     expect(analysis.keys[0]?.deadEnd?.blocked.text).toBe("dequeue()");
   });
 
+  test("is quick without the indeterminate operations that the model can ignore", () => {
+    const model: Model = { ...queue.model, canIgnore: () => true };
+    expect(checkSpecification(hard, { model }, { configurations: 10 }).valid).toBe(false);
+  });
+
   test("reports its progress, and stops when the monitor says so", () => {
     const progress: number[] = [];
     const monitor = {

@@ -39,7 +39,9 @@ export const MODEL_WORDING = {
     `After ${p.call}, the state is ${p.state}.`,
   "model-state-unchanged": (p: { state: string }): string => `The state is still ${p.state}.`,
   "model-several-states": (p: { count: number; hasMore: boolean }): string =>
-    p.hasMore ? "No state that is possible there allows it." : `The state there is one of ${p.count}.`,
+    p.hasMore
+      ? "None of the possible states allows it."
+      : `There are ${p.count} possible states at that point.`,
   "model-witness": (p: { count: number }): string =>
     p.count === 1
       ? "No choice of the other operations explains it."

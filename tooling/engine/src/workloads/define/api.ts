@@ -196,6 +196,11 @@ export interface Model<M extends Messages, State> {
    * much faster to check. It is only correct if updates always succeed, and their replies reveal nothing.
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
+  /**
+   * Whether a call of unknown outcome can be taken to have had no effect, like an enqueue of a value that
+   * nobody got. Each such call multiplies the orders to check. If some order needs it, a correct node fails.
+   */
+  readonly canIgnore?: (call: Call<M>, history: readonly Call<M>[]) => boolean;
   /** Prints a state for the report. */
   readonly describeState?: (state: NoInfer<State>) => string;
 }

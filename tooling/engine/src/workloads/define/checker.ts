@@ -19,9 +19,11 @@ import { createWorkloadError, type Locate, WorkloadError } from "./workload-erro
 export function createChecker(definition: Definition): Checker {
   const { messages, model, invariant, locate } = definition;
   return (run, { monitor }) => {
-    const calls = invariant === null ? [] : readCalls(messages, run.history);
+    const canIgnore = model?.canIgnore ?? null;
+    const calls = invariant === null && canIgnore === null ? [] : readCalls(messages, run.history);
+    const ignoring = canIgnore !== null && { canIgnore: adaptCanIgnore(canIgnore, calls) };
     const specification = {
-      ...(model !== null && { model: createModel(definition, model) }),
+      ...(model !== null && { model: { ...createModel(definition, model), ...ignoring } }),
       ...(invariant !== null && { invariant: () => findViolations(invariant, calls, locate) }),
     };
     try {
@@ -37,6 +39,16 @@ export function createChecker(definition: Definition): Checker {
       });
     }
   };
+}
+
+/** Only a plain true ignores a call, so that a careless predicate cannot fail a correct node. */
+function adaptCanIgnore(
+  canIgnore: UncheckedFunction,
+  calls: readonly Call[],
+): (op: { readonly invokedAt: number }) => boolean {
+  const history = Object.freeze([...calls]);
+  const byStart = new Map(calls.map((call) => [call.start, call]));
+  return ({ invokedAt }) => canIgnore(byStart.get(invokedAt), history) === true;
 }
 
 /** A `Model` has one list of errors, but an error is an observation only for the messages that declare it. */

@@ -27,6 +27,7 @@ export interface ModelDefinition {
   readonly steps: readonly { readonly message: Message; readonly step: UncheckedFunction }[];
   readonly fingerprint: UncheckedFunction | null;
   readonly leadsTo: UncheckedFunction | null;
+  readonly canIgnore: UncheckedFunction | null;
   readonly describeState: UncheckedFunction | null;
 }
 
@@ -169,10 +170,10 @@ function parseErrors(input: unknown, part: PartPath): Message["errors"] {
   return errors;
 }
 
-const MODEL_KEYS = ["initial", "key", "step", "fingerprint", "leadsTo", "describeState"];
+const MODEL_KEYS = ["initial", "key", "step", "fingerprint", "leadsTo", "canIgnore", "describeState"];
 
 function parseModel(input: unknown, messages: Messages): ModelDefinition {
-  const { initial, key, step, fingerprint, leadsTo, describeState } = parseObject(
+  const { initial, key, step, fingerprint, leadsTo, canIgnore, describeState } = parseObject(
     input,
     ["model"],
     MODEL_KEYS,
@@ -194,6 +195,7 @@ function parseModel(input: unknown, messages: Messages): ModelDefinition {
     })),
     fingerprint: parseOptionalFunction(fingerprint, ["model", "fingerprint"]),
     leadsTo: parseOptionalFunction(leadsTo, ["model", "leadsTo"]),
+    canIgnore: parseOptionalFunction(canIgnore, ["model", "canIgnore"]),
     describeState: parseOptionalFunction(describeState, ["model", "describeState"]),
   };
 }

@@ -19,6 +19,11 @@ export default defineWorkload({
   },
   model: {
     initial: [] as readonly Json[],
+    // If nobody got the value of an unanswered enqueue, every order also works without that enqueue.
+    canIgnore(call, history) {
+      if (call.type !== "enqueue" || typeof call.request.value === "object") return false;
+      return !history.some((other) => other.type === "dequeue" && other.reply?.value === call.request.value);
+    },
     step: {
       enqueue: (values, { value }) => ({ state: [...values, value] }),
       dequeue: ([value, ...rest]) =>

@@ -48,60 +48,62 @@ export function LinearizationView({ linearization }: { readonly linearization: L
         {isLongest ? "The longest order that the model accepts" : "The longest order that the search found"}
         {key !== null && `, for key ${abbreviateMiddle(key, MAX_CELL_CHARS)}`}
       </h2>
-      <div class="scroller">
-        <div class="drawing">
-          <LaneDrawing lanes={lanes} height={lines.length * LINE_HEIGHT_PX} active={hovered ?? selected} />
+      <div class="tables">
+        <div class="scroller">
+          <div class="drawing">
+            <LaneDrawing lanes={lanes} height={lines.length * LINE_HEIGHT_PX} active={hovered ?? selected} />
+          </div>
+          <table onPointerLeave={() => setHovered(null)}>
+            <thead>
+              <tr>
+                <LaneHeading lanes={lanes} />
+                <th>{hasNodes ? "began" : "index"}</th>
+                <th>{hasNodes ? "node" : "process"}</th>
+                <th>operation</th>
+                <th>result</th>
+                <th>state after it</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr class="start">
+                <td colSpan={3} />
+                <td colSpan={2}>
+                  {omittedCount === 0 ? "start" : `after ${groupDigits(omittedCount)} operations`}
+                </td>
+                <td class="value">{abbreviateMiddle(startState, MAX_CELL_CHARS)}</td>
+              </tr>
+              {lines.map((line, number) => (
+                <TableLine
+                  key={isOperation(line) ? line.invocation : `line ${number}`}
+                  line={line}
+                  hasNodes={hasNodes}
+                  isSelected={line === selected}
+                  onHover={setHovered}
+                  onSelect={(row) => setSelected(row === selected ? null : row)}
+                  onExpand={expand}
+                />
+              ))}
+            </tbody>
+          </table>
         </div>
-        <table onPointerLeave={() => setHovered(null)}>
-          <thead>
-            <tr>
-              <LaneHeading lanes={lanes} />
-              <th>{hasNodes ? "began" : "index"}</th>
-              <th>{hasNodes ? "node" : "process"}</th>
-              <th>operation</th>
-              <th>result</th>
-              <th>state after it</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr class="start">
-              <td colSpan={3} />
-              <td colSpan={2}>
-                {omittedCount === 0 ? "start" : `after ${groupDigits(omittedCount)} operations`}
-              </td>
-              <td class="value">{abbreviateMiddle(startState, MAX_CELL_CHARS)}</td>
-            </tr>
-            {lines.map((line, number) => (
-              <TableLine
-                key={isOperation(line) ? line.invocation : `line ${number}`}
-                line={line}
-                hasNodes={hasNodes}
-                isSelected={line === selected}
-                onHover={setHovered}
-                onSelect={(row) => setSelected(row === selected ? null : row)}
-                onExpand={expand}
-              />
-            ))}
-          </tbody>
-        </table>
+        {blocked !== undefined && <Alternatives blocked={blocked} linearization={linearization} />}
       </div>
       <p class="legend">
         A bar runs from a request to its reply, and a dot marks where the operation takes effect. A dotted
         line has no reply.{isLongest && " The operations in bold contradict each other."}
       </p>
       <div aria-live="polite">{selected !== null && <RowDetails row={selected} />}</div>
-      {blocked !== undefined && <Alternatives blocked={blocked} linearization={linearization} />}
     </div>
   );
 }
 
 function LaneHeading({ lanes: { processes, laneWidth } }: { readonly lanes: Lanes }): JSX.Element {
   return (
-    <th class="lanes" style={{ minWidth: processes.length * laneWidth }} aria-label="clients">
+    <th class="lanes" style={{ minWidth: `${processes.length * laneWidth}px` }} aria-label="clients">
       {laneWidth < MIN_LABELLED_LANE_PX
         ? `${processes.length} clients`
         : processes.map((process) => (
-            <span key={process} title={`process ${process}`} style={{ width: laneWidth }}>
+            <span key={process} title={`process ${process}`} style={{ width: `${laneWidth}px` }}>
               {process}
             </span>
           ))}
@@ -193,7 +195,7 @@ function Alternatives({ blocked, linearization }: AlternativesProps): JSX.Elemen
     MAX_COMPARED_CHARS,
   );
   return (
-    <div class="scroller alternatives">
+    <div class="scroller">
       <table>
         <thead>
           <tr>
