@@ -13,7 +13,7 @@ import {
   type Server,
   workloadNames,
 } from "@gossip-glomers/engine";
-import { readJudgedRun } from "@gossip-glomers/engine/stored";
+import { checkRun, NO_OVERRIDES, readJudgedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
 import { readTitle } from "@gossip-glomers/report/html";
@@ -122,6 +122,33 @@ function overflowsHorizontally(): Promise<boolean> {
 }
 
 describe.runIf(hasBrowser)("the page", () => {
+  it("of a model's failure shows the order that leads to it, with the clients' values as text", async () => {
+    const markup = "<img src=x>";
+    const puts = Array.from({ length: 30 }, (_, number) => ["put", `${markup}${number}`]);
+    const lines = [...puts, ["get", "stale"]].flatMap(([f, value]) =>
+      ["invoke", "ok"].map((type) => JSON.stringify({ process: 0, type, f, value: ["k", value] })),
+    );
+    const file = join(folder, "kv.json");
+    writeFileSync(file, lines.join("\n"));
+    const checked = checkRun(file, { ...NO_OVERRIDES, workload: "kv" }, disk);
+    writeFileSync(`${file}.html`, renderRunPage(file, toJudgedRun(checked)));
+    await open(pathToFileURL(`${file}.html`).href);
+
+    const rows = page.locator(".linearization tr.linearized");
+    expect(await rows.count()).toBe(8);
+    expect(await rows.last().locator("td").last().textContent()).toBe(`"${markup}29"`);
+    expect(await page.locator(".linearization tr.blocked").first().textContent()).toContain('"stale"');
+    await page.getByRole("button", { name: "22 more" }).click();
+    await expect.poll(() => rows.count()).toBe(30);
+    // The drawing lies over the table, so their lines must coincide.
+    const row = await rows.last().boundingBox();
+    const dot = await page.locator(".linearization circle").last().boundingBox();
+    expect(row && dot && Math.abs(row.y + row.height / 2 - dot.y - dot.height / 2)).toBeLessThan(2);
+    expect(await findViolations()).toEqual([]);
+    await page.setViewportSize(PHONE);
+    await expect.poll(overflowsHorizontally).toBe(false);
+  });
+
   it.each(workloadNames)(
     "of %s has a headline, and shows the failing step on the first screen",
     async (workload) => {

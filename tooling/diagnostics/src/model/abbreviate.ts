@@ -20,7 +20,8 @@ export function abbreviateToDifference(texts: readonly string[], maxChars: numbe
   while (shared < first.length && others.every((other) => other[shared] === first[shared])) shared++;
   const start = Math.max(shared - CONTEXT_CHARS, 0);
   return (text) => {
-    const rest = start === 0 ? text : `…${text.slice(start)}`;
+    // The first character is the opening quote or bracket.
+    const rest = start <= 1 ? text : `${text.charAt(0)}…${text.slice(start)}`;
     return rest.length <= maxChars ? rest : `${rest.slice(0, maxChars - 1)}…`;
   };
 }

@@ -52,11 +52,11 @@ describe("a history that contradicts a model", () => {
     ]);
     expect(sentences(findings[0])).toEqual([
       'c2 calls append("b") on n0',
-      'append("b") succeeded',
+      `c2's append("b") succeeded`,
       "n0 is killed",
       expect.stringContaining("n0 starts again"),
       "c8 calls get() on n0",
-      'get() returned "a"',
+      `c8's get() returned "a"`,
     ]);
   });
 
@@ -106,7 +106,7 @@ describe("a history that contradicts a model", () => {
     const [start, end] = ["x".repeat(300), "y".repeat(300)];
     const [finding] = new LogRun().append("n0", `${start}1${end}`).get("n0", `${start}2${end}`).explain();
     expect(finding?.story.headline).toMatch(
-      /^get\(\) returned …x{10}2y+…, but the model allows only …x{10}1y+…/,
+      /^get\(\) returned "…x{10}2y+…, but the model allows only "…x{10}1y+…/,
     );
   });
 

@@ -140,7 +140,7 @@ function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: Described
 
 function describeWitness({ witness, assumedCount }: Counterexample): Phrase {
   if (assumedCount === 0) return phrase("model-witness", { count: witness.length });
-  return phrase("model-witness-with-earlier", { count: assumedCount + witness.length - 1 });
+  return phrase("model-witness-with-earlier", { count: witness.length, earlierCount: assumedCount });
 }
 
 /** Names a node that confirmed one of the earlier calls, and was killed before the last one completed. */

@@ -13,7 +13,7 @@ import { abbreviateMiddle } from "./abbreviate.ts";
 /** A thousand rows with a large state each would dominate a page or `--json`. */
 const MAX_ROW_VALUE_CHARS = 160;
 const MAX_STATE_CHARS = 2000;
-const MAX_STATES = 10;
+const MAX_STATES = 6;
 
 export type Linearization = {
   /** The printed key, or null if the model has no keys. */

@@ -57,30 +57,27 @@ export function nodeOf(run: Run, { invocation }: DescribedCall): string | undefi
   return run.operationEvents.get(invocation.index)?.node;
 }
 
-function describeRequest(run: Run, call: DescribedCall): Step {
-  const { invocation, completion, text } = call;
-  const { client = `process ${invocation.process}`, node = null } =
-    run.operationEvents.get(invocation.index) ?? {};
-  const sentence = phrase("step-model-request", {
-    client,
-    node,
-    call: abbreviateMiddle(text, MAX_VALUE_CHARS),
-  });
-  return requestStep(run, completion ?? invocation, { phrase: sentence });
+function clientOf(run: Run, { invocation }: DescribedCall): string {
+  return run.operationEvents.get(invocation.index)?.client ?? `process ${invocation.process}`;
 }
 
-function describeReply(
-  run: Run,
-  { completion, text, outcome }: DescribedCall,
-  isWrong: boolean,
-): readonly Step[] {
-  if (completion === null) return [];
-  const call = abbreviateMiddle(text, MAX_VALUE_CHARS);
-  const sentence = phrase("step-model-reply", {
-    call,
-    outcome: abbreviateOutcome(outcome, (output) => abbreviateMiddle(output, MAX_REPLY_CHARS)),
+function describeRequest(run: Run, call: DescribedCall): Step {
+  const sentence = phrase("step-model-request", {
+    client: clientOf(run, call),
+    node: nodeOf(run, call) ?? null,
+    call: abbreviateMiddle(call.text, MAX_VALUE_CHARS),
   });
-  return [replyStep(run, completion, { phrase: sentence, ...(isWrong && { isWrong }) })];
+  return requestStep(run, call.completion ?? call.invocation, { phrase: sentence });
+}
+
+function describeReply(run: Run, call: DescribedCall, isWrong: boolean): readonly Step[] {
+  if (call.completion === null) return [];
+  const sentence = phrase("step-model-reply", {
+    client: clientOf(run, call),
+    call: abbreviateMiddle(call.text, MAX_VALUE_CHARS),
+    outcome: abbreviateOutcome(call.outcome, (output) => abbreviateMiddle(output, MAX_REPLY_CHARS)),
+  });
+  return [replyStep(run, call.completion, { phrase: sentence, ...(isWrong && { isWrong }) })];
 }
 
 /** Returns the partition in force when the calls began and the faults during them, their own nodes' first. */

@@ -46,8 +46,10 @@ export const MODEL_WORDING = {
     p.count === 1
       ? "No choice of the other operations explains it."
       : `These ${p.count} operations contradict each other, whichever others took effect.`,
-  "model-witness-with-earlier": (p: { count: number }): string =>
-    `No order explains it, given the ${pluralize(p.count, "earlier operation")}.`,
+  "model-witness-with-earlier": (p: { count: number; earlierCount: number }): string =>
+    p.count === 1
+      ? `No order of the ${pluralize(p.earlierCount, "earlier operation")} explains it.`
+      : `These ${p.count} operations contradict each other, given the ${p.earlierCount} before them.`,
   "model-killed-after-reply": (p: { node: string; call: string }): string =>
     `${p.node} confirmed ${p.call} and was then killed.`,
   "advice-save-before-reply": "Does it save each change before it replies?",
@@ -69,5 +71,6 @@ export const MODEL_WORDING = {
 
   "step-model-request": (p: { client: string; node: string | null; call: string }): string =>
     p.node === null ? `${p.client} calls ${p.call}` : `${p.client} calls ${p.call} on ${p.node}`,
-  "step-model-reply": (p: CallOutcome): string => `${p.call} ${printOutcome(p.outcome)}`,
+  "step-model-reply": (p: CallOutcome & { readonly client: string }): string =>
+    `${p.client}'s ${p.call} ${printOutcome(p.outcome)}`,
 } as const;

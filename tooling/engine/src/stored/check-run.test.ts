@@ -88,6 +88,6 @@ test("an exception on an :info in a history file gets no warning", () => {
 
 test("a problem with an operation is reported with its line and advice", () => {
   expect(() => check(["; a comment", call("write", "[0 [nil 3]]", "[0 [1 3]]")])).toThrow(
-    /history\.edn, line 3, column 36: this write was invoked .* versions are not supported$/,
+    /history\.edn, line 3, column 36: this write was invoked .* pass its file with -w$/,
   );
 });

@@ -232,6 +232,15 @@ describe("a :key field", () => {
     ).toStrictEqual(['["a" 1]', "[1 [1 2]]", '["a" 1]']);
   });
 
+  test("names the key of a get, put or append, as in Porcupine's histories", () => {
+    expect(
+      values(
+        '{:process 0, :type :invoke, :f :append, :key "0", :value "x"}',
+        '{:process 1, :type :invoke, :f :get, :key "4", :value nil}',
+      ),
+    ).toStrictEqual(['["0" "x"]', '["4" nil]']);
+  });
+
   test("pairs concurrent reads that have no :process", () => {
     const text = `{:type :invoke, :f :read, :key 1} {:type :invoke, :f :read, :key 2}
       {:type :ok, :f :read, :key 2, :value 5}`;

@@ -1,3 +1,5 @@
+import { runOfHistory } from "@gossip-glomers/checkers";
+import type { Datum, Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import type { Json } from "../define/api.ts";
 import { type Handlers, runDefined } from "../define/run-defined.fixture.ts";
@@ -33,7 +35,7 @@ const NODES: { readonly [name: string]: () => Handlers } = {
     const values = new Map<Json, Json>();
     const apply = ([f, key, value]: readonly [string, Json, Json]): Json => {
       if (f === "write") values.set(key, value);
-      return [f, key, values.get(key) ?? null];
+      return [f, key, values.get(key) ?? 0];
     };
     return { txn: ({ txn }) => ({ txn: Array.isArray(txn) ? txn.map(apply) : [] }) };
   },
@@ -100,4 +102,37 @@ test.each(exampleNames.filter((name) => name !== "bank"))(
 test("the bank fails a node that loses money", async () => {
   const node = (): Handlers => ({ transfer: () => ({}), read: () => ({ balances: { 0: 60, 1: 39 } }) });
   expect((await runDefined(selectWorkload("bank"), node)).valid).toBe(false);
+});
+
+describe("on a history from another tool", () => {
+  type Line = readonly [f: string, input: Datum, type: "ok" | "info", output?: Datum];
+
+  function check(name: string, ...lines: readonly Line[]) {
+    const history = lines.flatMap(([f, value, type, output = value], process): Operation[] => [
+      { index: 2 * process, time: 0, type: "invoke", process, f, value },
+      { index: 2 * process + 1, time: 0, type, process, f, value: output },
+    ]);
+    const checker = selectWorkload(name).createChecker({ consistencyModels: [] });
+    return checker(runOfHistory(history), { maelstromCompat: false }).valid;
+  }
+
+  test("the bank takes its total from the first read, and forbids overdrafts", () => {
+    const read = (...balances: readonly number[]): Line => ["read", null, "ok", new Map(balances.entries())];
+    expect(check("bank", read(20, 10), read(5, 25))).toBe(true);
+    expect(check("bank", read(20, 10), read(5, 24))).toBe(false);
+    expect(check("bank", read(20, 10), read(-1, 31))).toBe(false);
+  });
+
+  test("the queue ignores only those unanswered enqueues whose values nobody got", () => {
+    const timeouts = Array.from({ length: 30 }, (_, value): Line => ["enqueue", value, "info"]);
+    const dequeue: Line = ["dequeue", null, "ok", 7];
+    expect(check("queue", ...timeouts, dequeue)).toBe(true);
+    expect(check("queue", ...timeouts, dequeue, dequeue)).toBe(false);
+  });
+
+  test("kv decides ten unanswered appends, which have millions of orders", () => {
+    const timeouts = [..."abcdefghij"].map((text): Line => ["append", ["k", text], "info"]);
+    expect(check("kv", ...timeouts, ["get", ["k", null], "ok", ["k", "jcb"]])).toBe(true);
+    expect(check("kv", ...timeouts, ["get", ["k", null], "ok", ["k", "jcj"]])).toBe(false);
+  });
 });

@@ -27,6 +27,7 @@ import {
 
 /** A cell shows this much. Selecting its row shows the rest. */
 const MAX_CELL_CHARS = 34;
+const MAX_CALL_CHARS = 44;
 const MAX_COMPARED_CHARS = 60;
 /** Narrower lanes have no room for the number of their process. */
 const MIN_LABELLED_LANE_PX = 18;
@@ -41,6 +42,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
   // Only a run has nodes and meaningful times. A history file may just number its lines.
   const hasNodes = rows.some((row) => isOperation(row) && row.node !== null);
   const blocked = rows.filter(isOperation).find(({ kind }) => kind === "blocked");
+  const witnessCount = rows.filter((row) => isOperation(row) && row.isWitness).length;
   const expand = (gap: Gap): void => setShown(new Set([...shown, ...expandGap(gap)]));
   return (
     <div class="linearization" style={{ "--line": `${LINE_HEIGHT_PX}px` }}>
@@ -90,7 +92,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
       </div>
       <p class="legend">
         A bar runs from a request to its reply, and a dot marks where the operation takes effect. A dotted
-        line has no reply.{isLongest && " The operations in bold contradict each other."}
+        line has no reply.{witnessCount > 1 && " The operations in bold contradict each other."}
       </p>
       <div aria-live="polite">{selected !== null && <RowDetails row={selected} />}</div>
     </div>
@@ -150,7 +152,7 @@ function TableLine({ line, hasNodes, isSelected, onHover, onSelect, onExpand }: 
       <td>{hasNodes ? line.node : line.process}</td>
       <td class="value">
         <button type="button" aria-pressed={isSelected} onClick={() => onSelect(line)}>
-          {abbreviateMiddle(line.call, MAX_CELL_CHARS)}
+          {abbreviateMiddle(line.call, MAX_CALL_CHARS)}
         </button>
       </td>
       <td class="value">{abbreviateMiddle(line.result, MAX_CELL_CHARS)}</td>

@@ -1,0 +1,43 @@
+/**
+ * Measures the CPU time of a workload's checker on history files, without starting Node or reading the files.
+ *
+ *     node bench/search.ts WORKLOAD FILE…
+ *
+ * Each file gets a process of its own. Its first round includes compiling the checker, as in `glomers check`.
+ */
+import { spawnSync } from "node:child_process";
+import { basename } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { runOfHistory } from "@gossip-glomers/checkers";
+import { selectWorkload } from "@gossip-glomers/engine/data";
+import { readStoredRun } from "@gossip-glomers/history";
+import { disk } from "@gossip-glomers/history/store";
+
+const ROUNDS = 20;
+
+/** V8 compiles and collects garbage on other threads. This lets it finish with the reader first. */
+const SETTLE_MS = 300;
+
+async function measureFile(workload: string, path: string): Promise<void> {
+  const run = runOfHistory(readStoredRun(path, disk).history);
+  const check = selectWorkload(workload).createChecker({ consistencyModels: ["strict-serializable"] });
+  await setTimeout(SETTLE_MS);
+  const rounds = Array.from({ length: ROUNDS }, () => {
+    const start = process.cpuUsage();
+    const { valid } = check(run, { maelstromCompat: false });
+    const { user, system } = process.cpuUsage(start);
+    return { valid, ms: (user + system) / 1000 };
+  });
+  const [first] = rounds;
+  const bestMs = Math.min(...rounds.map(({ ms }) => ms));
+  const times = `first round ${first?.ms.toFixed(1)} ms, best ${bestMs.toFixed(1)} ms`;
+  process.stdout.write(`${basename(path)}: valid ${first?.valid}, ${times}\n`);
+}
+
+const [workload, ...paths] = process.argv.slice(2);
+if (workload === undefined || paths.length === 0)
+  throw new Error("Usage: node bench/search.ts WORKLOAD FILE…");
+for (const path of paths) {
+  if (paths.length === 1) await measureFile(workload, path);
+  else spawnSync(process.execPath, [import.meta.filename, workload, path], { stdio: "inherit" });
+}
