@@ -13,7 +13,7 @@ export {
   noOtherMetrics,
 } from "./challenges/grade.ts";
 export { describeLoad } from "./challenges/machine-load.ts";
-export { matchChallenges } from "./challenges/match-challenges.ts";
+export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export * from "./challenges/metrics.ts";
 export { findPartitions, findSides, parseGrudge, summarizePartition } from "./challenges/partitions.ts";
 export * from "./options/command-line.ts";

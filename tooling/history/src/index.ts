@@ -44,18 +44,31 @@ export { isRun, operationError, readStoredRun, type StoredRun } from "./run-stor
 export { StoreError } from "./run-store/store-error.ts";
 export { decodeText, excerpt } from "./text.ts";
 export type {
+  BlockedHandler,
+  ConcurrencyFault,
+  DataRace,
+  Deadlock,
+  GoroutineWait,
+  LockCall,
+  LockWait,
+  MemoryAccess,
+  Preemption,
+  SourceLine,
+} from "./trace/concurrency.ts";
+export type {
   DropEvent,
   DropReason,
   LogEvent,
   NodeFault,
   NodeFaultEvent,
   OperationEvent,
+  PreemptionEvent,
   SendEvent,
   SourceLocation,
   TraceEvent,
   TraceHeader,
   TraceSink,
 } from "./trace/events.ts";
-export { parseTrace } from "./trace/read.ts";
+export { parseConcurrencyFault, parsePreemption, parseTrace } from "./trace/read.ts";
 export { traceHeaderLine, traceLine } from "./trace/write.ts";
 export { wireJson } from "./wire-json.ts";

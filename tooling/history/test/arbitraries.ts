@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { type Datum, EdnList, EdnSymbol, Float, keyword, recordOf, Tagged } from "../src/datum.ts";
 import type { ExactJson } from "../src/exact-json.ts";
 import type { Operation } from "../src/operation.ts";
+import { WAIT_KINDS } from "../src/trace/concurrency.ts";
 import { DROP_REASONS, type NodeFault, type TraceEvent } from "../src/trace/events.ts";
 
 const name: fc.Arbitrary<string> = fc.stringMatching(/^[a-z][a-z0-9-]{0,8}[?!]?$/);
@@ -92,6 +93,24 @@ export const operation: fc.Arbitrary<Operation> = fc.record(
   { requiredKeys: ["index", "time", "type", "process", "f", "value"], noNullPrototype: true },
 );
 
+const source = fc.record({ file: text, line: fc.nat(), text });
+const message = fc.option(fc.nat());
+const access = fc.record({
+  kind: fc.constantFrom<"read" | "write">("read", "write"),
+  expression: text,
+  source,
+  message,
+});
+const lockCall = fc.record({
+  goroutine: fc.nat(),
+  message,
+  mutex: text,
+  isRead: fc.boolean(),
+  age: time,
+  source,
+});
+const wait = fc.record({ on: fc.constantFrom(...WAIT_KINDS), callee: text, age: time, source });
+
 const fault: fc.Arbitrary<NodeFault> = fc.oneof(
   fc.record({ fault: fc.constant<"not-json">("not-json"), line: text, reason: text }),
   fc.record({ fault: fc.constant<"malformed-message">("malformed-message"), line: text, reason: text }),
@@ -116,10 +135,43 @@ const fault: fc.Arbitrary<NodeFault> = fc.oneof(
     line: text,
     reason: text,
   }),
+  fc.record({
+    fault: fc.constant<"data-race">("data-race"),
+    isMap: fc.boolean(),
+    first: access,
+    second: access,
+  }),
+  fc.record({
+    fault: fc.constant<"deadlock">("deadlock"),
+    cause: fc.constantFrom<"cycle" | "leak">("cycle", "leak"),
+    waits: fc.array(fc.record({ waiter: lockCall, blocker: lockCall, isQueued: fc.boolean() }), {
+      minLength: 1,
+      maxLength: 3,
+    }),
+  }),
+  fc.record({
+    fault: fc.constant<"blocked-handler">("blocked-handler"),
+    messages: fc.array(fc.nat(), { minLength: 1 }),
+    wait,
+    holder: fc.option(fc.record({ lock: lockCall, hasEnded: fc.boolean(), wait: fc.option(wait) })),
+  }),
   fc.record({ fault: fc.constant<"repeated">("repeated"), of: name, count: fc.nat() }),
 );
 
 export const event: fc.Arbitrary<TraceEvent> = fc.oneof(
+  fc.record({
+    kind: fc.constant<"preempt">("preempt"),
+    at: time,
+    node: name,
+    preemption: fc.record({
+      age: time,
+      duration: time,
+      source,
+      message,
+      overtakenBy: fc.array(fc.nat()),
+      gap: fc.option(fc.record({ mutex: text, unlock: source, lock: source })),
+    }),
+  }),
   fc.record(
     {
       kind: fc.constant<"op">("op"),

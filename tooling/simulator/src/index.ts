@@ -28,6 +28,7 @@ export {
   reserve,
 } from "./generator/threads.ts";
 export { type GoProgram, loadGoProgram } from "./host/guest/go/go-guest.ts";
+export { checkRacesAndLocks } from "./host/guest/go/hooks-host.ts";
 export { HOST_CALLS, HOST_EVENTS } from "./host/guest/go/host-calls.ts";
 export { compileWasm, type WasmModule } from "./host/guest/go/webassembly.ts";
 export { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./host/guest/guest.ts";

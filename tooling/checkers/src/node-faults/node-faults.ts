@@ -20,6 +20,9 @@ const FATAL_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<NodeFault["fault"]
   "unknown-address",
   "late-reply",
   "exited",
+  // Maelstrom cannot see these two, but they are proven bugs. A blocked handler might still finish.
+  "data-race",
+  "deadlock",
 ]);
 
 export interface NodeFaultsAnalysis {
@@ -34,7 +37,7 @@ export interface NodeFaultsAnalysis {
   readonly lateness: Nanoseconds;
 }
 
-/** Invalid if a node did something after which Maelstrom would ignore it or stop the test. */
+/** Invalid after a data race or a deadlock, and if Maelstrom would ignore a node or stop the test. */
 export function checkNodeFaults(
   run: Run,
   { lateness = 0, maelstromCompat }: CheckOptions,

@@ -74,7 +74,7 @@ export function runOfEvents(events: readonly TraceEvent[]): Run {
     else if (event.kind === "op") operations.push(event);
     else if (event.kind === "drop") drops.set(event.id, event);
     else if (event.kind === "fault") faults.push(event);
-    else getOrAdd(logs, event.node, (): LogEvent[] => []).push(event);
+    else if (event.kind === "log") getOrAdd(logs, event.node, (): LogEvent[] => []).push(event);
   }
   const history = operations.map(({ op }) => op);
   // Only findings need this index, and most runs have none.

@@ -2,6 +2,7 @@
 
 import { getOrAdd, type NodeFaultsAnalysis, type Run } from "@gossip-glomers/checkers";
 import type { NodeFaultEvent } from "@gossip-glomers/history";
+import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
@@ -20,6 +21,7 @@ export function explainNodeFaults(
   const repetitions = new Map<string, number>();
   for (const event of faults) {
     const { node, fault } = event;
+    if (CONCURRENCY_FAULTS.has(fault.fault)) continue;
     if (fault.fault === "repeated") repetitions.set(`${node} ${fault.of}`, fault.count);
     else getOrAdd(groups, `${node} ${fault.fault}`, (): NodeFaultEvent[] => []).push(event);
   }

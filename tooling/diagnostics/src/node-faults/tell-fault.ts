@@ -53,6 +53,10 @@ export function tellFault(run: Run, event: NodeFaultEvent): ClaimedCase {
     }
     case "flood":
       return explainExcessiveOutput(run, node, fault, at);
+    case "data-race":
+    case "deadlock":
+    case "blocked-handler":
+      throw new Error(`${fault.fault} of ${node} is explained in the folder concurrency`);
     case "repeated":
       throw new Error(`tellFault: ${fault.of} of ${node} is told with those that were recorded`);
   }

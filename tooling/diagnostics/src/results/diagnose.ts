@@ -16,9 +16,11 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword } from "@gossip-glomers/history";
 import { explainAnswers } from "../answers/answers.ts";
+import { addPreemption } from "../concurrency/preemption.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { describeUncheckable } from "../transactions/unchecked.ts";
+import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainStorm } from "../triage/storm.ts";
 import { triage } from "../triage/triage.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -45,7 +47,7 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
       ...(verdict.disagreement === null
         ? []
         : explainDisagreement(run, verdict.disagreement, options.maelstromCompat)),
-    ]),
+    ]).map((finding) => (questionAnsweredBy(finding) === null ? addPreemption(run, finding) : finding)),
   );
   const { "valid?": validity, ...parts } = resultsDatum(withReadableError(run, verdict));
   const datum: DatumRecord = { ...parts, findings: undefined, "valid?": validity };

@@ -1,6 +1,7 @@
 /** Routes each checker's analysis to the code that explains it. */
 import type { MalformedOperationError, PartVerdict, Run } from "@gossip-glomers/checkers";
 import { explainAvailability } from "../availability/findings.ts";
+import { explainConcurrencyFaults } from "../concurrency/findings.ts";
 import { explainCounter } from "../counter/findings.ts";
 import { explainEcho } from "../echo/findings.ts";
 import { explainExceptions } from "../exceptions/findings.ts";
@@ -39,7 +40,7 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
     case "model-error":
       return explainModelError(run, analysis.error);
     case "node-faults":
-      return explainNodeFaults(run, analysis);
+      return [...explainConcurrencyFaults(run, analysis), ...explainNodeFaults(run, analysis)];
     case "set-full":
       return explainSet(run, analysis.history, analysis.outcomes);
     case "specification":

@@ -44,6 +44,14 @@ const MUTING_KINDS: ReadonlySet<string> = new Set([
 export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean {
   if (isMuting(cause) && isFailure(run, effect) && isLaterOnSameNode(effect, cause)) return true;
   switch (questionAnsweredBy(cause)) {
+    case "deadlock":
+      if (effect.kind === "blocked-handler") return effect.node === cause.node;
+      return followsFromCrash(run, effect, cause);
+    case "data-race":
+      // A race can cause anything, but the trace does not prove that it did.
+      return false;
+    case "blocked-handler":
+      return followsFromBlockedHandler(run, effect, cause);
     case "crash":
       return followsFromCrash(run, effect, cause);
     case "bad-output":
@@ -80,6 +88,11 @@ function followsFromCrash(run: Run, effect: Finding, crash: Finding): boolean {
   return isFailure(run, effect) && (isLaterOnSameNode(effect, crash) || sharesEvidence(effect, crash));
 }
 
+function followsFromBlockedHandler(run: Run, effect: Finding, cause: Finding): boolean {
+  if (isNothingChecked(effect)) return concernsRead(run, cause);
+  return isFailure(run, effect) && sharesEvidence(effect, cause);
+}
+
 function followsFromBadOutput(run: Run, effect: Finding, cause: Finding): boolean {
   if (cause.kind === "duplicate-reply") return effect.kind === "late-reply" && sharesEvidence(effect, cause);
   if (
@@ -102,7 +115,7 @@ function followsFromStorm(run: Run, effect: Finding): boolean {
   if (WRONG_SUM_KINDS.has(effect.kind) && repetition?.isClientRequest && isCirculating(repetition))
     return true;
   const question = questionAnsweredBy(effect);
-  if (question === "no-reply" || question === "busy-machine") return true;
+  if (question === "blocked-handler" || question === "no-reply" || question === "busy-machine") return true;
   // Without timeouts, nothing shows that the storm delayed anything.
   if (timeouts === 0) return false;
   return isNothingChecked(effect) || MISSING_UPDATE_KINDS.has(effect.kind) || isAboutTimeout(run, effect);

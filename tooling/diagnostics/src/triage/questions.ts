@@ -2,11 +2,24 @@
 
 import type { Finding } from "../finding.ts";
 
-export const QUESTIONS = ["crash", "bad-output", "storm", "no-reply", "busy-machine"] as const;
+/** A deadlock comes before a crash, because Go ends a program in which all goroutines wait. */
+export const QUESTIONS = [
+  "deadlock",
+  "crash",
+  "data-race",
+  "bad-output",
+  "storm",
+  "blocked-handler",
+  "no-reply",
+  "busy-machine",
+] as const;
 
 export type Question = (typeof QUESTIONS)[number];
 
 const QUESTION_BY_KIND: ReadonlyMap<string, Question> = new Map([
+  ["deadlock", "deadlock"],
+  ["data-race", "data-race"],
+  ["blocked-handler", "blocked-handler"],
   ["exited", "crash"],
   ["maelstrom-crashed", "crash"],
   ["not-json", "bad-output"],

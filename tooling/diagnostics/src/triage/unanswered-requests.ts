@@ -16,6 +16,7 @@ import {
 import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../answers/failed-operation.ts";
 import { unheardAnswers } from "../answers/unheard-answers.ts";
+import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { Journal, type TracePosition } from "../evidence/journal.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
@@ -61,7 +62,7 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
   );
   return run.events.findLastIndex((event) => {
     // A broken or late reply is a sign of life, and has a finding of its own.
-    if (event.kind === "fault") return event.node === node;
+    if (event.kind === "fault") return event.node === node && !CONCURRENCY_FAULTS.has(event.fault.fault);
     if (event.kind !== "send" || isClient(event.src) || !isClient(event.dest)) return false;
     // Another node may reply in its place, as a Raft leader does for its followers.
     return event.src === node || requestKeys.has(`${event.dest} ${bodyField(event, "in_reply_to")}`);

@@ -7,6 +7,7 @@
 import { ANSWER_CLAIMS } from "../answers/claims.ts";
 import { MISSING_VALUE_CLAIMS } from "../causes/claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
+import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
 import { COUNTER_CLAIMS } from "../counter/claims.ts";
 import { ECHO_CLAIMS } from "../echo/claims.ts";
 import { KAFKA_CLAIMS } from "../kafka/claims.ts";
@@ -22,6 +23,7 @@ export type ClaimWording = typeof MISSING_VALUE_CLAIMS &
   typeof SERVICE_CLAIMS &
   typeof ANSWER_CLAIMS &
   typeof FAULT_CLAIMS &
+  typeof CONCURRENCY_CLAIMS &
   typeof TRIAGE_CLAIMS &
   typeof SET_CLAIMS &
   typeof COUNTER_CLAIMS &
@@ -36,6 +38,7 @@ export const CLAIM_WORDING: ClaimWording = {
   ...SERVICE_CLAIMS,
   ...ANSWER_CLAIMS,
   ...FAULT_CLAIMS,
+  ...CONCURRENCY_CLAIMS,
   ...TRIAGE_CLAIMS,
   ...SET_CLAIMS,
   ...COUNTER_CLAIMS,

@@ -2,6 +2,7 @@
 
 import { ANSWER_WORDING } from "../answers/wording.ts";
 import { CAUSE_WORDING } from "../causes/wording.ts";
+import { CONCURRENCY_WORDING } from "../concurrency/wording.ts";
 import { COUNTER_WORDING } from "../counter/wording.ts";
 import { ECHO_WORDING } from "../echo/wording.ts";
 import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
@@ -34,6 +35,7 @@ export type Wording = ClaimWording &
   typeof REGISTER_WORDING &
   typeof MODEL_WORDING &
   typeof FAULT_WORDING &
+  typeof CONCURRENCY_WORDING &
   typeof PERFORMANCE_WORDING &
   typeof TRIAGE_WORDING &
   typeof RESULT_WORDING &
@@ -57,6 +59,7 @@ export const WORDING: Wording = {
   ...REGISTER_WORDING,
   ...MODEL_WORDING,
   ...FAULT_WORDING,
+  ...CONCURRENCY_WORDING,
   ...PERFORMANCE_WORDING,
   ...TRIAGE_WORDING,
   ...RESULT_WORDING,

@@ -7,6 +7,7 @@
 import { type Claim, type ClaimKind, type ClaimOf, claimToPhrase } from "../../src/wording/claim.ts";
 import { render } from "../../src/wording/render.ts";
 import { ANSWER_PROOFS } from "./answers.ts";
+import { CONCURRENCY_PROOFS } from "./concurrency.ts";
 import { COUNTER_PROOFS } from "./counter.ts";
 import { ECHO_PROOFS } from "./echo.ts";
 import { falsify } from "./falsify.ts";
@@ -27,6 +28,7 @@ const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...SERVICE_PROOFS,
   ...ANSWER_PROOFS,
   ...FAULT_PROOFS,
+  ...CONCURRENCY_PROOFS,
   ...TRIAGE_PROOFS,
   ...SET_PROOFS,
   ...COUNTER_PROOFS,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
-import { matchChallenges } from "./match-challenges.ts";
+import { matchChallenges, withDefaultPreemption } from "./match-challenges.ts";
 
 const OFFICIAL = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --bin node";
 
@@ -23,4 +23,28 @@ test("a run that was stored before an option existed is still an official one", 
   const header = parseHeader(OFFICIAL);
   const { reorder: _, ...options } = header.options;
   expect(matchChallenges({ ...header, options }).map(({ id }) => id)).toEqual(["3d", "3e"]);
+});
+
+const OFFICIAL_3B = "-w broadcast --node-count 5 --time-limit 20 --rate 10 --bin node";
+
+test.each([
+  [`${OFFICIAL} --preempt 0`, ["3d", "3e"]],
+  [`${OFFICIAL} --preempt 20`, []],
+  [`${OFFICIAL_3B} --preempt 20`, ["3b"]],
+])("a preempted run is never held against limits: %s matches %j", (line, ids) => {
+  expect(matchChallenges(parseHeader(line)).map(({ id }) => id)).toEqual(ids);
+});
+
+test.each([
+  [OFFICIAL, 0],
+  ["-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --bin node", 0],
+  [OFFICIAL_3B, 20],
+  [`${OFFICIAL} --loss 0.1`, 20],
+  [`${OFFICIAL} --preempt 5`, 5],
+])("a Go program is preempted by default unless limits apply: %s gets %d ms", (line, preemptMs) => {
+  expect(withDefaultPreemption(parseTestArguments(line.split(" "))).preemptMs).toBe(preemptMs);
+});
+
+test("the header of a run without preemption does not mention it", () => {
+  expect(parseHeader(OFFICIAL).options).not.toHaveProperty("preempt");
 });

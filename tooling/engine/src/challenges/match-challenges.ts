@@ -1,11 +1,15 @@
 /** Recognises a run that has the options of an official challenge, so that reports can show its limits. */
 import type { TraceHeader } from "@gossip-glomers/history";
 import { parseTestArguments } from "../options/command-line.ts";
+import type { TestOptions } from "../options/read-options.ts";
+import { DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { CHALLENGES, type Challenge } from "./challenges.ts";
 
 /** These choose the kind of verdict and an edge case of seq-kv. The challenge remains the same. */
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv"];
+/** Preemption is within the rules, but it distorts the figures that a limit applies to. */
+const PREEMPT_OPTION = "preempt";
 /** Only the transactional workloads and kafka read these. */
 const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
@@ -14,13 +18,21 @@ export function matchChallenges(header: TraceHeader): readonly Challenge[] {
   // A stored run lacks the options that were added after it was made, so it ran with their defaults.
   const defaults = parseHeader("-w echo").options;
   const runKey = toComparisonKey({ ...header, options: { ...defaults, ...header.options } });
+  const isPreempted = (header.options[PREEMPT_OPTION] ?? 0) !== 0;
   return CHALLENGES.filter(({ args, limit }) => {
-    if (limit === null) return false;
+    if (limit === null || (isPreempted && limit.length > 0)) return false;
     // Parsing is slow, so first rule out the obvious mismatches.
     if (!args.includes(`-w ${header.workload} `)) return false;
     if (!args.includes(`--node-count ${header.nodes.length}`)) return false;
     return toComparisonKey(parseHeader(args)) === runKey;
   });
+}
+
+/** Fills in `--preempt` for a Go program: a short pause, unless the run is held against official limits. */
+export function withDefaultPreemption(options: TestOptions): TestOptions {
+  if (options.preemptMs !== null) return options;
+  const hasLimits = matchChallenges(buildTraceHeader(options, 0)).some(({ limit }) => limit?.length !== 0);
+  return { ...options, preemptMs: hasLimits ? 0 : DEFAULT_PREEMPT_MS };
 }
 
 function parseHeader(args: string): TraceHeader {
@@ -30,7 +42,9 @@ function parseHeader(args: string): TraceHeader {
 function toComparisonKey({ workload, nodes, options }: TraceHeader): string {
   const usesTransactionOptions = workload === "kafka" || workload.startsWith("txn-");
   const ignored = usesTransactionOptions ? IGNORED_OPTIONS : [...IGNORED_OPTIONS, ...TRANSACTION_OPTIONS];
-  const relevant = Object.entries(options).filter(([name]) => !ignored.includes(name));
+  const relevant = Object.entries(options).filter(
+    ([name]) => name !== PREEMPT_OPTION && !ignored.includes(name),
+  );
   relevant.sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([workload, nodes, relevant]);
 }

@@ -154,6 +154,9 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
         "strict-serializable and many more",
     );
   }
+  if (options.preemptMs !== null && options.subject.kind === "bin") {
+    notes.push("--preempt has no effect with --bin; pass the folder of the Go package to --module");
+  }
   // `--nodes 5` names one node, "5".
   const [firstNode = ""] = nodes;
   if (nodes.length === 1 && /^\d+$/.test(firstNode)) {

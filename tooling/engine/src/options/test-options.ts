@@ -65,6 +65,11 @@ const nodeName: Parse<string> = (text) => {
   return name;
 };
 
+/** Short enough not to trip a program's own timeouts, which are seldom below 100 ms. */
+export const DEFAULT_PREEMPT_MS = 20;
+/** A longer preemption could make a client time out by itself. */
+const MAX_PREEMPT_MS = 1_000;
+
 const OWN_GROUP = { group: "Our own options:" };
 const FAULTS_GROUP = { group: "Additional faults:" };
 const IGNORED = { group: "Accepted for compatibility, but ignored:", description: "no meaning here" };
@@ -200,6 +205,15 @@ export const runOptions = {
     flags: "--slow <nodes>",
     parse: (text, { nodes }: RunContext) => parseSlowNodes(text, nodes),
     description: "nodes with extra latency in milliseconds: n0=300,n2=50",
+  }),
+  preemptMs: option({
+    ...FAULTS_GROUP,
+    flags: "--preempt <ms>",
+    parse: numberThat(
+      (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
+      `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
+    ),
+    description: `preempt the goroutines of a Go --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,

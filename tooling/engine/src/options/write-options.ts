@@ -39,6 +39,8 @@ export function buildTraceHeader(options: TestOptions, seed: number): TraceHeade
   const { workload, nodes, subject, script } = options;
   const recorded = listRunOptions(options).flatMap(({ name, flags, value }) => {
     if (name === "script") return script === null ? [] : [[name, formatScript(script, nodes)]];
+    // Only Go programs are preempted. The traces of all others stay as they were before this option.
+    if (name === "preemptMs" && value === null) return [];
     const json = value instanceof Map ? Object.fromEntries(value) : value;
     return [[getLongFlag(flags).replace(/^--/, ""), json]];
   });

@@ -7,6 +7,7 @@
 import type { Json } from "@gossip-glomers/protocol";
 import type { ExactJson } from "../exact-json.ts";
 import type { Nanoseconds, Operation } from "../operation.ts";
+import type { ConcurrencyFault, Preemption } from "./concurrency.ts";
 
 /** The first line of a trace, which describes the run. */
 export interface TraceHeader {
@@ -93,6 +94,7 @@ export interface LogEvent {
  *
  * - `trailing-text`: text after a message on the same line, which Maelstrom silently drops.
  * - `flood`: more output than can be read.
+ * - `data-race`, `deadlock`, `blocked-handler`: what only a host that sees inside the program can tell.
  * - `repeated`: the number of further faults of one kind, after the first few were recorded in full.
  */
 export type NodeFault =
@@ -120,6 +122,7 @@ export type NodeFault =
       readonly line: string;
       readonly reason: string;
     }
+  | ConcurrencyFault
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
 
 export interface NodeFaultEvent {
@@ -129,7 +132,16 @@ export interface NodeFaultEvent {
   readonly fault: NodeFault;
 }
 
-export type TraceEvent = OperationEvent | SendEvent | ReceiveEvent | DropEvent | LogEvent | NodeFaultEvent;
+/** A goroutine was preempted, and has resumed since. */
+export interface PreemptionEvent {
+  readonly kind: "preempt";
+  readonly at: Nanoseconds;
+  readonly node: string;
+  readonly preemption: Preemption;
+}
+
+export type TraceEvent =
+  OperationEvent | SendEvent | ReceiveEvent | DropEvent | LogEvent | NodeFaultEvent | PreemptionEvent;
 
 /** Receives the events of a run as they happen. */
 export interface TraceSink {

@@ -12,6 +12,7 @@ import {
   readExactJson,
 } from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
+import { type ConcurrencyFault, type Preemption, WAIT_KINDS } from "./concurrency.ts";
 import { datumFromJson } from "./datum-json.ts";
 import { DROP_REASONS, type TraceEvent, type TraceHeader } from "./events.ts";
 
@@ -49,6 +50,23 @@ export function parseTrace(text: string): Trace {
   }
   if (header === null) throw new TraceFormatError(1, "there is no header");
   return { header, events };
+}
+
+/** Parses a fault as the hooks in a Go program report it. */
+export function parseConcurrencyFault(json: string): ConcurrencyFault {
+  const fault = parseJson(json, false);
+  assertSchema<ConcurrencyFault>(
+    fault,
+    findSchema(CONCURRENCY_FAULT_SCHEMAS, "fault", toFields(fault).fault),
+  );
+  return fault;
+}
+
+/** Parses a preemption as the hooks in a Go program report it. */
+export function parsePreemption(json: string): Preemption {
+  const preemption = parseJson(json, false);
+  assertSchema<Preemption>(preemption, PREEMPTION_SCHEMA);
+  return preemption;
 }
 
 function parseHeader(line: string): TraceHeader {
@@ -128,6 +146,66 @@ function optional({ description, accepts }: FieldType): FieldType {
   return { description, accepts: (value) => value === undefined || accepts(value) };
 }
 
+function objectWith(schema: Schema): FieldType {
+  return {
+    description: `an object with ${Object.keys(schema).join(", ")}`,
+    accepts: (value) =>
+      isExactRecord(value) && Object.entries(schema).every(([name, type]) => type.accepts(value[name])),
+  };
+}
+
+function listOf({ description, accepts }: FieldType, minLength: 0 | 1): FieldType {
+  return {
+    description: `a ${minLength === 0 ? "" : "non-empty "}list, each item ${description}`,
+    accepts: (value) => isExactList(value) && value.length >= minLength && value.every(accepts),
+  };
+}
+
+const BOOLEAN = oneOf(true, false);
+const SOURCE_LINE = objectWith({ file: STRING, line: NUMBER, text: STRING });
+const MEMORY_ACCESS = objectWith({
+  kind: oneOf("read", "write"),
+  expression: STRING,
+  source: SOURCE_LINE,
+  message: nullable(NUMBER),
+});
+const LOCK_CALL = objectWith({
+  goroutine: NUMBER,
+  message: nullable(NUMBER),
+  mutex: STRING,
+  isRead: BOOLEAN,
+  age: NUMBER,
+  source: SOURCE_LINE,
+});
+const GOROUTINE_WAIT = objectWith({
+  on: oneOf(...WAIT_KINDS),
+  callee: STRING,
+  age: NUMBER,
+  source: SOURCE_LINE,
+});
+
+const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
+  "data-race": { isMap: BOOLEAN, first: MEMORY_ACCESS, second: MEMORY_ACCESS },
+  deadlock: {
+    cause: oneOf("cycle", "leak"),
+    waits: listOf(objectWith({ waiter: LOCK_CALL, blocker: LOCK_CALL, isQueued: BOOLEAN }), 1),
+  },
+  "blocked-handler": {
+    messages: listOf(NUMBER, 1),
+    wait: GOROUTINE_WAIT,
+    holder: nullable(objectWith({ lock: LOCK_CALL, hasEnded: BOOLEAN, wait: nullable(GOROUTINE_WAIT) })),
+  },
+};
+
+const PREEMPTION_SCHEMA: Schema = {
+  age: NUMBER,
+  duration: NUMBER,
+  source: SOURCE_LINE,
+  message: nullable(NUMBER),
+  overtakenBy: listOf(NUMBER, 0),
+  gap: nullable(objectWith({ mutex: STRING, unlock: SOURCE_LINE, lock: SOURCE_LINE })),
+};
+
 const HEADER_SCHEMA: Schema = {
   version: oneOf(1),
   workload: STRING,
@@ -161,6 +239,7 @@ const EVENT_SCHEMAS: SchemasByKind = {
   drop: { at: NUMBER, id: NUMBER, reason: oneOf(...DROP_REASONS) },
   log: { at: NUMBER, node: STRING, line: STRING },
   fault: { at: NUMBER, node: STRING, fault: OBJECT },
+  preempt: { at: NUMBER, node: STRING, preemption: objectWith(PREEMPTION_SCHEMA) },
 };
 
 const OPERATION_SCHEMA: Schema = {
@@ -187,6 +266,7 @@ const FAULT_SCHEMAS: SchemasByKind = {
   exited: { code: nullable(NUMBER), signal: nullable(STRING), stdout: STRINGS, stderr: STRINGS },
   "trailing-text": { line: STRING, text: STRING },
   flood: { stream: oneOf("stdout", "stderr"), line: STRING, reason: STRING },
+  ...CONCURRENCY_FAULT_SCHEMAS,
   repeated: { of: STRING, count: NUMBER },
 };
 

@@ -39,6 +39,8 @@ export function traceLine(event: TraceEvent): string {
       return JSON.stringify({ kind, at, node: event.node, line: event.line });
     case "fault":
       return printExactJson({ kind, at, node: event.node, fault: sortKeys({ ...event.fault }) });
+    case "preempt":
+      return printExactJson({ kind, at, node: event.node, preemption: sortKeys(event.preemption) });
   }
 }
 

@@ -1,5 +1,5 @@
 /** A host runs the nodes of a test, as child processes, as modules in this process, or as guests. */
-import type { NodeFault } from "@gossip-glomers/history";
+import type { NodeFault, Preemption } from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 
@@ -9,6 +9,8 @@ export interface HostEvents {
   log(node: string, line: string): void;
   /** The node violated Maelstrom's protocol, or exited. */
   fault(node: string, fault: NodeFault): void;
+  /** One of the node's goroutines was preempted. */
+  preemption?(node: string, preemption: Preemption): void;
 }
 
 /** A running node. It stays attached to the network under its name until it is killed. */

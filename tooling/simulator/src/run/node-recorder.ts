@@ -1,5 +1,5 @@
 /** Records the logs and faults that a host reports. Judging them is left to the checkers. */
-import type { NodeFault, NodeFaultEvent, TraceSink } from "@gossip-glomers/history";
+import type { NodeFault, NodeFaultEvent, Preemption, TraceSink } from "@gossip-glomers/history";
 import type { Clock } from "../clock/clock.ts";
 import type { HostEvents } from "../host/host.ts";
 
@@ -36,6 +36,11 @@ export class NodeRecorder implements HostEvents {
     if (fault.fault !== "exited") return;
     this.#exits.set(node, fault);
     this.#exitWatchers.get(node)?.(fault);
+  }
+
+  preemption(node: string, preemption: Preemption): void {
+    if (this.#isClosed) return;
+    this.#trace.write({ kind: "preempt", at: this.#clock.now(), node, preemption });
   }
 
   hasExited(node: string): boolean {

@@ -14,7 +14,7 @@ import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts
 import { exploreGuests } from "../guest/run-guests.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { runCase, type TestCase } from "../run/run-case.ts";
+import { isPreemptible, runCase, type TestCase } from "../run/run-case.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
@@ -45,10 +45,10 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
     signal: interruption.signal,
   };
   const storage = { root: resolve(directory, options.store), version };
-  const scenario = {
-    options: parseTestArguments(options.testArguments, options.subject.args, undefined, workload),
-    seed,
-  };
+  const parsed = parseTestArguments(options.testArguments, options.subject.args, undefined, workload);
+  // A preemption depends on the time, so it would make states differ that the search takes for equal.
+  const preemptMs = parsed.preemptMs ?? (isPreemptible(setup.subject) ? 0 : null);
+  const scenario = { options: { ...parsed, preemptMs }, seed };
   assertNoMessageFaults(scenario.options);
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;

@@ -49,6 +49,8 @@ export interface Instrumenter {
    * @throws {GoCommandError} if the source has errors. The compiler's own message is then shown.
    */
   createOverlay(project: GoProject, packages: readonly GoPackage[], base: Overlay): Promise<Overlay>;
+  /** Called if the program compiles only as the author wrote it. It then runs like that. */
+  reportFailure(reason: string): void;
 }
 
 /** Everything that determines a binary. */
@@ -112,10 +114,12 @@ async function loadOrCompile(build: Build): Promise<WasmModule> {
   } catch {
     // The entry is damaged, and is replaced below.
   }
-  const binary = optimizeGoBinary(await compile(build));
+  const { binary: compiled, isFallback } = await compile(build);
+  const binary = optimizeGoBinary(compiled);
   // If a file was saved meanwhile, nobody knows which version of it the compiler read.
   const packages = await listPackages(build.project);
-  if (hashInputs({ ...build, packages }) === key) cache.write(key, binary);
+  // A fallback is not cached, so that every command gives the notice.
+  if (!isFallback && hashInputs({ ...build, packages }) === key) cache.write(key, binary);
   return compileWasm(binary);
 }
 
@@ -161,21 +165,26 @@ function listCompilerFlags({ toolchain }: GoProject, packages: readonly GoPackag
   return ["-buildmode=exe", ...noProfile, ...noInlining];
 }
 
+interface Compilation {
+  readonly binary: Uint8Array;
+  /** Whether the program had to be built without its instrumentation. */
+  readonly isFallback: boolean;
+}
+
 /** Errors are reported for the source as the author wrote it, not as it was instrumented. */
-async function compile(build: Build): Promise<Uint8Array> {
+async function compile(build: Build): Promise<Compilation> {
   const { project, packages, patches, instrumenter } = build;
   try {
     const instrumented = (await instrumenter?.createOverlay(project, packages, patches)) ?? [];
-    return await runCompiler(build, new Map([...patches, ...instrumented]));
+    return { binary: await runCompiler(build, new Map([...patches, ...instrumented])), isFallback: false };
   } catch (error) {
     if (!(error instanceof GoCommandError)) throw error;
     if (instrumenter === undefined) {
       throw new InvalidValue(await explainBuildFailure(project, packages, error.message));
     }
-    await compile({ ...build, instrumenter: undefined });
-    throw new InvalidValue(
-      `It compiles, but not once glomers has instrumented it. That is our bug.\n${error.message}`,
-    );
+    const { binary } = await compile({ ...build, instrumenter: undefined });
+    instrumenter.reportFailure(error.message);
+    return { binary, isFallback: true };
   }
 }
 

@@ -5,6 +5,7 @@
  * 2. `load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
  */
 import { InvalidValue } from "@gossip-glomers/engine";
+import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { GoProgram } from "@gossip-glomers/simulator";
 import type { JavaScriptProgram } from "@gossip-glomers/simulator/javascript";
 import { readHead } from "../files.ts";
@@ -29,11 +30,16 @@ const HEAD_BYTES = 200;
 export async function buildGuestProgram(path: string, args: readonly string[]): Promise<GuestProgram | null> {
   if (isGoProgram(path)) {
     const { buildGoProgram } = await import("../go/build.ts");
-    return { language: "go", ...(await buildGoProgram(path, args)) };
+    const { createInstrumenter } = await import("../go/instrumenter.ts");
+    return { language: "go", ...(await buildGoProgram(path, args, createInstrumenter(printNotice))) };
   }
   if (!(await isJavaScriptProgram(path))) return null;
   const { buildJavaScriptProgram } = await import("../javascript/build.ts");
   return buildJavaScriptProgram(path, args);
+}
+
+function printNotice(text: string): void {
+  process.stderr.write(`note: ${escapeControls(text)}\n`);
 }
 
 /**

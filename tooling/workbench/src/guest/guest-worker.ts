@@ -179,6 +179,10 @@ export class GuestPool {
     this.#options = options;
   }
 
+  get language(): GuestProgram["language"] {
+    return this.#options.program.language;
+  }
+
   async perform(job: Job, listener: ReportListener, signal?: AbortSignal): Promise<JobResult> {
     const worker = this.#takeIdleWorker() ?? new GuestWorker(this.#options);
     const result = await worker.perform(job, listener, signal);

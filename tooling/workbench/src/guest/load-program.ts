@@ -1,6 +1,6 @@
 /** Loads a built program into a worker thread. */
 import type { TestOptions } from "@gossip-glomers/engine";
-import { type CreateGuest, loadGoProgram } from "@gossip-glomers/simulator";
+import { type CreateGuest, checkRacesAndLocks, loadGoProgram } from "@gossip-glomers/simulator";
 import { loadJavaScript } from "@gossip-glomers/simulator/javascript";
 import type { GuestProgram } from "./guest-program.ts";
 
@@ -15,7 +15,10 @@ export interface LoadedProgram {
 export function loadProgram(program: GuestProgram): LoadedProgram {
   switch (program.language) {
     case "go":
-      return { prepareRun: () => loadGoProgram(program), describeStack: describeWebAssemblyStack };
+      return {
+        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        describeStack: describeWebAssemblyStack,
+      };
     case "javascript": {
       const { createGuest, describeStack } = loadJavaScript(program);
       return { prepareRun: () => createGuest, describeStack };

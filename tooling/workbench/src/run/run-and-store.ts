@@ -3,7 +3,13 @@ import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-g
 import { toFindingsFile } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
-import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "./run-case.ts";
+import {
+  type CompletedRun,
+  runCase,
+  type SharedRunConfig,
+  type TestCase,
+  withSubjectDefaults,
+} from "./run-case.ts";
 
 export interface StoreConfig {
   /** The folder that contains all runs. */
@@ -21,7 +27,7 @@ export async function runAndStore(
   config: SharedRunConfig & { readonly again: string },
   storeConfig: StoreConfig,
 ): Promise<CompletedRun & { readonly folder: string }> {
-  const store = openStore(testCase, config.again, storeConfig);
+  const store = openStore(withSubjectDefaults(testCase, config.subject), config.again, storeConfig);
   const write = (event: TraceEvent): void => {
     store.write(event);
     config.trace?.write(event);

@@ -12,6 +12,7 @@ import {
   type RunOutcome,
   runAndJudge,
   type Server,
+  withDefaultPreemption,
 } from "@gossip-glomers/engine";
 import type { SavedFile } from "@gossip-glomers/history";
 import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
@@ -52,11 +53,24 @@ export interface CompletedRun extends TestCase {
 
 type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
+/** Whether the subject has goroutines, to which `--preempt` applies. */
+export function isPreemptible(subject: ResolvedSubject): boolean {
+  return subject.kind === "guest" && subject.pool.language === "go";
+}
+
+/** Fills in the options whose defaults depend on the subject, so that the trace's header records them. */
+export function withSubjectDefaults(testCase: TestCase, subject: ResolvedSubject): TestCase {
+  return isPreemptible(subject)
+    ? { ...testCase, options: withDefaultPreemption(testCase.options) }
+    : testCase;
+}
+
 /** Runs and judges a test case. Stores nothing. */
 export async function runCase(
-  { options, seed }: TestCase,
+  testCase: TestCase,
   { subject, ...shared }: SharedRunConfig,
 ): Promise<CompletedRun> {
+  const { options, seed } = withSubjectDefaults(testCase, subject);
   const again = shared.again ?? buildTestCommand(options, seed, getCliName());
   const config = { ...shared, options, seed, again };
   return { options, seed, again, ...(await execute(subject, config)) };

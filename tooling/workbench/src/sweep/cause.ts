@@ -11,6 +11,7 @@ const NO_SUCCESS_KINDS: ReadonlySet<string> = new Set(["never-ok", "unexpected-e
 
 /** Findings that follow when few operations succeed. When many do, these are failures in their own right. */
 const NO_EVIDENCE_KINDS: ReadonlySet<string> = new Set([
+  "blocked-handler",
   "empty-transaction-graph",
   "nothing-polled",
   "unresponsive",

@@ -25,6 +25,7 @@ const FORWARDED_FLAGS: readonly string[] = [
   "--max-txn-length",
   "--max-writes-per-key",
   "--seq-kv",
+  "--preempt",
 ];
 
 /** Declared without defaults, so that only the options that the user gave are forwarded. */

@@ -94,3 +94,10 @@ test("excluding one fault does not change which others a seed draws", () => {
     expect(drawnFaults(seed, { faults: without })).toEqual(all);
   }
 });
+
+test("a Go program is preempted, and otherwise gets the same run as a module", () => {
+  const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
+  const runs = seeds.map((seed) => draw(seed, { isPreemptible: true }));
+  expect(new Set(runs.map(({ preemptMs }) => preemptMs))).toEqual(new Set([20, 100, 300]));
+  expect(runs.map((run) => ({ ...run, preemptMs: null }))).toEqual(seeds.map((seed) => draw(seed)));
+});

@@ -48,6 +48,8 @@ const PARTITION_SECONDS = [3, 5];
 const REORDER_MS = [5, 50, 500];
 const SLOW_MS = [50, 200, 500];
 const MAX_DUPLICATE = 0.2;
+/** Short pauses are many, which suits a busy node. On a quiet one, only a long pause meets another request. */
+const PREEMPT_MS = [20, 100, 300];
 
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
 /** Few keys cause more contention; many keys test that nodes keep them apart. */
@@ -58,6 +60,8 @@ export interface SweepRange {
   /** The value of `-w`: a name, or the path of a file. */
   readonly workload: string;
   readonly subject: Pick<Subject, "kind" | "file">;
+  /** Whether the subject is a Go program in virtual time. */
+  readonly isPreemptible?: boolean;
   readonly nodeCounts: readonly number[];
   readonly faults: readonly SweepFault[];
   readonly maxLoss: number;
@@ -101,6 +105,8 @@ export function drawRun(range: SweepRange, seed: number): readonly string[] {
   if (faults.has("reorder")) args.push("--reorder", String(drawStrength(swarm.split("reorder"), REORDER_MS)));
   // Slowness affects links between nodes, so it needs at least two.
   if (faults.has("slow") && nodeCount > 1) args.push("--slow", drawSlowNodes(nodeCount, swarm.split("slow")));
+  if (range.isPreemptible === true && !testArguments.includes("--preempt"))
+    args.push("--preempt", String(swarm.split("preempt").choice(PREEMPT_MS)));
   return [...args, ...testArguments];
 }
 

@@ -6,7 +6,7 @@ import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import type { CompletedRun, TestCase } from "../run/run-case.ts";
+import { type CompletedRun, isPreemptible, type TestCase } from "../run/run-case.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
@@ -71,8 +71,9 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
       writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed });
     if (disposition === "print") print(run, folder);
   };
+  const range = { ...options, isPreemptible: isPreemptible(setup.subject) };
   const drawCase = (seed: number): TestCase => ({
-    options: parseTestArguments(drawRun(options, seed), options.subject.args, undefined, workload),
+    options: parseTestArguments(drawRun(range, seed), options.subject.args, undefined, workload),
     seed,
   });
 

@@ -3,6 +3,7 @@ import {
   type Nanoseconds,
   type NodeFault,
   nodeFolderName,
+  type Preemption,
   printExactJson,
   type SavedFile,
   type SourceLocation,
@@ -81,6 +82,7 @@ export class GuestHost implements Host {
       events,
       // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
       random: random.split(name).split(`start ${startCount}`),
+      sharedRandom: random.split("shared by all nodes"),
       files: new ProcessFiles(this.#getDisk(name)),
       faults: new FaultReporter(name, events, muteOnFault),
     };
@@ -110,6 +112,7 @@ interface NodeContext {
   readonly network: SimulatedNetwork;
   readonly events: HostEvents;
   readonly random: Random;
+  readonly sharedRandom: Random;
   readonly files: ProcessFiles;
   readonly faults: FaultReporter;
 }
@@ -119,6 +122,7 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly name: string;
   readonly node: string;
   readonly random: Random;
+  readonly sharedRandom: Random;
   readonly startWallTimeMs: number;
   readonly files: ProcessFiles;
   readonly #context: NodeContext;
@@ -139,6 +143,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.name = name;
     this.node = name;
     this.random = context.random;
+    this.sharedRandom = context.sharedRandom;
     this.startWallTimeMs = machine.startWallTimeMs;
     this.files = context.files;
     this.#context = context;
@@ -162,7 +167,7 @@ class GuestNode implements HostedNode, GuestSystem {
 
   deliver({ id, src, dest, body }: Envelope): void {
     // The keys are in Maelstrom's order.
-    this.#dispatch(() => this.#guest?.input(`${printExactJson({ id, src, dest, body })}\n`));
+    this.#dispatch(() => this.#guest?.input(`${printExactJson({ id, src, dest, body })}\n`, id));
   }
 
   pause(): void {
@@ -245,6 +250,10 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportFault(fault: NodeFault): void {
     if (this.#state !== "ended") this.#context.faults.report(fault);
+  }
+
+  reportPreemption(preemption: Preemption): void {
+    if (this.#state === "running") this.#context.events.preemption?.(this.name, preemption);
   }
 
   abortRun(problem: string): never {

@@ -4,7 +4,7 @@
  * A guest runs only while the host calls it, through `Guest` or a timer's callback, and returns once it has to
  * wait. It gets time, randomness and I/O from its `GuestSystem` alone, so a run is a function of the seed.
  */
-import type { Nanoseconds, NodeFault, SourceLocation } from "@gossip-glomers/history";
+import type { Nanoseconds, NodeFault, Preemption, SourceLocation } from "@gossip-glomers/history";
 import type { Scheduled } from "../../clock/clock.ts";
 import type { Random } from "../../random/random.ts";
 import type { ProcessFiles } from "./process-files.ts";
@@ -15,6 +15,8 @@ export interface GuestSystem {
   readonly node: string;
   /** This process's random stream. Split it by purpose, so that one use does not shift another's draws. */
   readonly random: Random;
+  /** The same stream for all nodes of the run. Only split it: a draw would couple the nodes. */
+  readonly sharedRandom: Random;
   /** The Unix time at which the run began, in whole milliseconds. All nodes share it. */
   readonly startWallTimeMs: number;
   /** The node's disk, which is empty at the start of a run and survives a restart. */
@@ -43,6 +45,7 @@ export interface GuestSystem {
   /** Ends the process, which is a node fault. This returns, but the host ignores the guest from then on. */
   exit(code: number): void;
   reportFault(fault: NodeFault): void;
+  reportPreemption(preemption: Preemption): void;
   /**
    * Ends the whole run without a verdict, for example because the node has exceeded a limit.
    * @param problem - continues a sentence that begins with the node's name; further lines may give advice
@@ -55,8 +58,11 @@ export interface GuestSystem {
 export interface Guest {
   /** Runs the program until it first waits. Called once, in a clock event of its own, before any input. */
   start(): void;
-  /** Appends a line, including its newline, to stdin, and runs the program until it waits again. */
-  input(line: string): void;
+  /**
+   * Appends a line, including its newline, to stdin, and runs the program until it waits again.
+   * @param message - the id of the message on that line
+   */
+  input(line: string, message: number): void;
   /**
    * Called once at the end of the run, if the process is still alive, even if it is paused. The guest may still
    * report faults and write to stderr. Its stdout is ignored, and no timer fires any more.

@@ -45,6 +45,8 @@ export interface GoProgram {
 
 /** The host's half of the code that an instrumenter has inserted into the program. */
 export interface Instrumentation {
+  /** Called before the program is resumed, with the id of the message that it is resumed for, if any. */
+  beforeEntry(message: number | null): void;
   /**
    * Answers `js.CallHost(call, buffer)`, from `FIRST_INSTRUMENTATION_CALL` on.
    * @param buffer - a view of Go's memory, valid during this call
@@ -57,8 +59,9 @@ export interface Instrumentation {
 /** What an `Instrumentation` may use of its process. */
 export interface GoProcess {
   readonly system: GuestSystem;
-  /** Returns the author's innermost line in the goroutine that is calling the host. */
-  findAuthorLine(): SourceLocation | undefined;
+  readonly memory: GoMemory;
+  /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
+  invokeCallback(id: number): void;
 }
 
 export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
@@ -127,11 +130,11 @@ class GoGuest implements Guest, GoProcess {
     this.#runUntilIdle(() => this.#exports.run(args.length, argv));
   }
 
-  input(line: string): void {
+  input(line: string, message: number): void {
     this.#stdin.push(line);
     if (!this.#isWaitingForInput) return;
     this.#isWaitingForInput = false;
-    this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input));
+    this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input), message);
   }
 
   inspect(): void {
@@ -143,6 +146,15 @@ class GoGuest implements Guest, GoProcess {
     for (const timer of this.#timers.values()) timer.cancel();
   }
 
+  get memory(): GoMemory {
+    return this.#memory;
+  }
+
+  invokeCallback(id: number): void {
+    this.#runUntilIdle(() => this.#deliverCallback({ id, args: [] }));
+  }
+
+  /** Returns the author's innermost line in the goroutine that is calling the host. */
   findAuthorLine(): SourceLocation | undefined {
     return this.#shared.sourceLines.findAuthorLine(this.#walkStack());
   }
@@ -153,7 +165,8 @@ class GoGuest implements Guest, GoProcess {
   }
 
   /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
-  #runUntilIdle(enter: () => void): void {
+  #runUntilIdle(enter: () => void, message: number | null = null): void {
+    this.#instrumentation?.beforeEntry(message);
     try {
       enter();
       while (!this.#hasExited) {

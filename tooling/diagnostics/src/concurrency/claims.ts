@@ -1,0 +1,87 @@
+/** Statements about goroutines. Each has a proof in test/proofs/concurrency.ts. A line reads `main.go:41`. */
+
+import type { GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import { formatRoughDuration } from "../wording/time.ts";
+
+export interface WaitParams extends Pick<GoroutineWait, "on" | "callee"> {
+  readonly line: string;
+}
+
+interface RaceParams {
+  readonly expression: string;
+  readonly writeLine: string;
+  readonly otherLine: string;
+  readonly otherKind: MemoryAccess["kind"];
+}
+
+interface HoldParams {
+  readonly mutex: string;
+  readonly lockLine: string;
+}
+
+interface LockWaitParams extends HoldParams {
+  readonly waitLine: string;
+}
+
+const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: string } = {
+  mutex: "for a mutex",
+  send: "to send on a channel",
+  receive: "to receive from a channel",
+  select: "in a select",
+  "wait-group": "for a WaitGroup",
+  cond: "for a Cond",
+  sleep: "in Sleep",
+  loop: "in a loop",
+};
+
+/** `waits for a mutex at main.go:41`. */
+export function formatWait({ on, callee, line }: WaitParams): string {
+  return `waits ${on === "call" ? `in ${callee}` : WAIT_OBJECTS[on]} at ${line}`;
+}
+
+function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams): string {
+  if (otherKind === "read")
+    return `Data race on ${expression}: ${writeLine} writes it while ${otherLine} reads it.`;
+  if (writeLine === otherLine) return `Data race on ${expression}: two goroutines write it at ${writeLine}.`;
+  return `Data race on ${expression}: ${writeLine} and ${otherLine} write it concurrently.`;
+}
+
+function formatCycle({ node, waitLines }: { node: string; waitLines: readonly string[] }): string {
+  const lines = waitLines.length === 2 ? `, at ${[...new Set(waitLines)].join(" and ")}` : "";
+  return `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other${lines}.`;
+}
+
+export const CONCURRENCY_CLAIMS = {
+  "data-race": (p: RaceParams): string => formatRace(p),
+  "raced-during-preemption": (p: { node: string; preemptedLine: string }): string =>
+    `In ${p.node}, one goroutine was preempted at ${p.preemptedLine}, and no lock kept the other out.`,
+
+  "mutex-leaked": (p: HoldParams & { node: string }): string =>
+    `Deadlock in ${p.node}: ${p.lockLine} locked ${p.mutex}, and its goroutine ended without unlocking.`,
+  "waits-forever": (p: { waitLine: string }): string =>
+    `Another goroutine waits for it forever at ${p.waitLine}.`,
+  "locked-twice": (p: LockWaitParams & { node: string }): string =>
+    `Deadlock in ${p.node}: ${p.waitLine} waits for ${p.mutex}, which its goroutine locked at ${p.lockLine}.`,
+  "lock-cycle": (p: { node: string; waitLines: readonly string[] }): string => formatCycle(p),
+  "waits-for-mutex": (p: LockWaitParams): string =>
+    `${p.waitLine} waits for ${p.mutex}, locked at ${p.lockLine}.`,
+  "waits-behind-writer": (p: LockWaitParams): string =>
+    `${p.waitLine} waits for ${p.mutex} behind the writer at ${p.lockLine}.`,
+
+  "handler-blocked": (p: WaitParams & { node: string; type: string }): string =>
+    `${p.node} did not answer "${p.type}": its handler ${formatWait(p)}.`,
+  "waited-until-end": (p: { node: string; time: Nanoseconds }): string =>
+    `It had waited ${formatRoughDuration(p.time)} when the run ended.`,
+  "mutex-still-held": (p: HoldParams & { node: string; hasEnded: boolean }): string =>
+    `${p.lockLine} locked ${p.mutex}${p.hasEnded ? ", and that goroutine has ended" : ""}.`,
+  "holder-waits": (p: HoldParams & WaitParams & { node: string }): string =>
+    `The goroutine that locked ${p.mutex} at ${p.lockLine} ${formatWait(p)}.`,
+  "rpc-not-answered": (p: { type: string; to: string }): string => `${p.to} never answered its "${p.type}".`,
+  "rpc-lost": (p: { type: string; to: string; isReplyLost: boolean }): string =>
+    p.isReplyLost ? `${p.to}'s answer to its "${p.type}" was lost.` : `Its "${p.type}" to ${p.to} was lost.`,
+
+  "handler-overtaken": (p: { node: string; line: string; time: Nanoseconds }): string =>
+    `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
+  "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
+    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
+} as const;

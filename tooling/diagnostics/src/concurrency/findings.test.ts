@@ -1,0 +1,258 @@
+import { checkUniqueIds } from "@gossip-glomers/checkers";
+import type { DataRace, GoroutineWait, LockCall, Preemption, SourceLine } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
+
+const NS_PER_MS = 1e6;
+
+const line = (number: number): SourceLine => ({ file: "main.go", line: number, text: `code of ${number}` });
+
+const lock = (goroutine: number, mutex: string, number: number, more: Partial<LockCall> = {}): LockCall => ({
+  goroutine,
+  mutex,
+  source: line(number),
+  message: null,
+  isRead: false,
+  age: 0,
+  ...more,
+});
+
+const generate = (run: RunBuilder, node = "n0"): Call => run.call(node, { type: "generate" });
+
+function answer(run: RunBuilder, call: Call, id: number): void {
+  run.reply(call, { type: "generate_ok", id }, { type: "ok", value: id });
+}
+
+/** A run that is valid so far. */
+function startRun(): RunBuilder {
+  const run = new RunBuilder();
+  answer(run, generate(run), 0);
+  return run;
+}
+
+const explain = (run: RunBuilder) => summarize(run.diagnose(checkUniqueIds));
+
+function race(readLine: number, expression = "s.next"): DataRace {
+  return {
+    fault: "data-race",
+    isMap: false,
+    first: { kind: "read", expression, source: line(readLine), message: null },
+    second: { kind: "write", expression, source: line(10), message: null },
+  };
+}
+
+describe("a data race", () => {
+  test("is an error that names and quotes both lines", () => {
+    const run = startRun();
+    run.fault("n0", race(20));
+    const [finding] = run.diagnose(checkUniqueIds);
+    expect(finding).toMatchObject({ kind: "data-race", severity: "error" });
+    expect(finding?.story.headline).toBe(
+      "Data race on s.next: main.go:10 writes it while main.go:20 reads it.",
+    );
+    expect(finding?.story.quotes).toEqual(["main.go:10: code of 10", "main.go:20: code of 20"]);
+  });
+
+  test("is only a warning in Maelstrom's verdict", () => {
+    const run = startRun();
+    run.fault("n0", race(20));
+    expect(run.diagnose(checkUniqueIds, 0, true)).toMatchObject([{ kind: "data-race", severity: "warning" }]);
+  });
+
+  test("is one finding per variable, with each pair of lines once", () => {
+    const run = startRun();
+    run.fault("n0", race(20));
+    run.fault("n1", race(20));
+    run.fault("n1", race(30));
+    run.fault("n1", race(40, "s.peers"));
+    expect(run.diagnose(checkUniqueIds).map(({ story }) => story.count)).toEqual([2, 1]);
+  });
+});
+
+describe("a deadlock", () => {
+  test("leads the report, and the timeouts that follow are not listed", () => {
+    const run = startRun();
+    const call = generate(run);
+    const waiter = lock(2, "s.mu", 20, { message: call.request });
+    const blocker = lock(1, "s.mu", 10);
+    run.fault("n0", { fault: "deadlock", cause: "leak", waits: [{ waiter, blocker, isQueued: false }] });
+    run.timeOut(call, generate(run));
+    const wait: GoroutineWait = { on: "mutex", callee: "", age: 5_001 * NS_PER_MS, source: line(20) };
+    const holder = { lock: blocker, hasEnded: true, wait: null };
+    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait, holder });
+    expect(explain(run)).toEqual([
+      "error deadlock: Deadlock in n0: main.go:10 locked s.mu, and its goroutine ended without unlocking. " +
+        "Another goroutine waits for it forever at main.go:20. Unlock before every return, or use defer s.mu.Unlock().",
+    ]);
+  });
+
+  test.each([
+    {
+      name: "two mutexes",
+      waits: [
+        { waiter: lock(1, "b", 11), blocker: lock(2, "b", 20), isQueued: false },
+        { waiter: lock(2, "a", 21), blocker: lock(1, "a", 10), isQueued: false },
+      ],
+      expected:
+        "main.go:11 waits for b, locked at main.go:20. main.go:21 waits for a, locked at main.go:10. Take",
+    },
+    {
+      name: "one goroutine",
+      waits: [{ waiter: lock(1, "a", 11), blocker: lock(1, "a", 10), isQueued: false }],
+      expected: "main.go:11 waits for a, which its goroutine locked at main.go:10.",
+    },
+    {
+      name: "a recursive read lock",
+      waits: [
+        { waiter: lock(1, "a", 11, { isRead: true }), blocker: lock(2, "a", 20), isQueued: true },
+        { waiter: lock(2, "a", 20), blocker: lock(1, "a", 10, { isRead: true }), isQueued: false },
+      ],
+      expected:
+        "main.go:11 waits for a behind the writer at main.go:20. main.go:20 waits for a, locked at main.go:10.",
+    },
+  ])("shows every edge of a cycle of $name", ({ waits, expected }) => {
+    const run = startRun();
+    run.fault("n0", { fault: "deadlock", cause: "cycle", waits });
+    expect(explain(run)).toEqual([expect.stringContaining(expected)]);
+  });
+});
+
+describe("a blocked handler", () => {
+  const waitFor = (on: GoroutineWait["on"], callee = ""): GoroutineWait => ({
+    on,
+    callee,
+    age: 5_000 * NS_PER_MS,
+    source: line(30),
+  });
+
+  /** Sends a request from the line at which the handler will wait. */
+  function sendRpc(run: RunBuilder, isLost: boolean): void {
+    const id = run.send("n0", "n1", { type: "sync", msg_id: 7 });
+    const [send, receive] = run.events.splice(-2);
+    if (send?.kind !== "send" || receive === undefined) throw new Error("the message is not in the trace");
+    run.events.push(
+      { ...send, source: line(30) },
+      isLost ? { kind: "drop", at: send.at, id, reason: "loss" } : receive,
+    );
+  }
+
+  test("is a warning that replaces the timeout", () => {
+    const run = startRun();
+    const call = generate(run);
+    run.timeOut(call);
+    run.fault("n0", {
+      fault: "blocked-handler",
+      messages: [call.request],
+      wait: waitFor("send"),
+      holder: null,
+    });
+    expect(explain(run)).toEqual([
+      'warning blocked-handler: n0 did not answer "generate": its handler waits to send on a channel at main.go:30. ' +
+        "It had waited 5.0 s when the run ended. Does a goroutine still receive from it?",
+    ]);
+  });
+
+  test("is not mentioned if it has replied", () => {
+    const run = startRun();
+    const call = generate(run);
+    answer(run, call, 1);
+    run.wait(5_000);
+    run.fault("n0", {
+      fault: "blocked-handler",
+      messages: [call.request],
+      wait: waitFor("select"),
+      holder: null,
+    });
+    expect(explain(run)).toEqual([]);
+  });
+
+  test("is not mentioned while its node is still losing messages", () => {
+    const run = startRun();
+    const call = generate(run);
+    run.timeOut(call);
+    sendRpc(run, true);
+    run.fault("n0", {
+      fault: "blocked-handler",
+      messages: [call.request],
+      wait: waitFor("wait-group"),
+      holder: null,
+    });
+    expect(run.diagnose(checkUniqueIds).map(({ kind }) => kind)).not.toContain("blocked-handler");
+  });
+
+  test.each([
+    [true, 'Its "sync" to n1 was lost.'],
+    [false, 'n1 never answered its "sync".'],
+  ])("names the RPC that it waits for (lost: %s)", (isLost, expected) => {
+    const run = startRun();
+    const call = generate(run);
+    sendRpc(run, isLost);
+    run.timeOut(call);
+    const wait = waitFor("call", "SyncRPC");
+    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait, holder: null });
+    expect(explain(run)).toEqual([expect.stringContaining(expected)]);
+  });
+
+  test.each([
+    [
+      waitFor("receive"),
+      "The goroutine that locked s.mu at main.go:10 waits to receive from a channel at main.go:30.",
+    ],
+    [null, "main.go:10 locked s.mu, and that goroutine has ended."],
+  ])("names the holder of the mutex that it waits for", (holderWait, expected) => {
+    const run = startRun();
+    const call = generate(run);
+    run.timeOut(call);
+    const holder = { lock: lock(1, "s.mu", 10), hasEnded: holderWait === null, wait: holderWait };
+    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait: waitFor("mutex"), holder });
+    expect(explain(run)).toEqual([expect.stringContaining(expected)]);
+  });
+});
+
+describe("a preemption", () => {
+  /** The second request overtakes the first, and gets the id 1. */
+  function interleave(gap: Preemption["gap"], firstId: number): RunBuilder {
+    const run = startRun();
+    const first = generate(run);
+    const second = generate(run);
+    answer(run, second, 1);
+    run.wait(2);
+    const duration = 3 * NS_PER_MS;
+    const preemption = {
+      age: duration,
+      duration,
+      source: line(12),
+      message: first.request,
+      overtakenBy: [second.request],
+      gap,
+    };
+    run.events.push({ kind: "preempt", at: first.invocation.time + duration, node: "n0", preemption });
+    answer(run, first, firstId);
+    return run;
+  }
+
+  test("is shown with an anomaly between the two handlers", () => {
+    const [finding] = interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 1).diagnose(
+      checkUniqueIds,
+    );
+    expect(finding?.story.quotes).toEqual([
+      "A handler in n0 was preempted at main.go:12 for 3 ms, and another ran meanwhile.",
+      "It released s.mu at main.go:11 and retook it at main.go:12. Another goroutine held it in between.",
+      "main.go:11: code of 11",
+      "main.go:12: code of 12",
+    ]);
+    expect(finding?.story.steps.map(({ sentence }) => sentence)).toContain(
+      "a handler is preempted at main.go:12 for 3 ms",
+    );
+  });
+
+  test("is not shown with an anomaly that involves only one of them", () => {
+    const [finding] = interleave(null, 0).diagnose(checkUniqueIds);
+    expect(finding?.kind).toBe("duplicate-id");
+    expect(finding?.details.join()).not.toContain("preempted");
+  });
+
+  test("is no finding by itself", () => {
+    expect(explain(interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 2))).toEqual([]);
+  });
+});

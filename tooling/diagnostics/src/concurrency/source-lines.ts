@@ -1,0 +1,21 @@
+import type { SourceLine, SourceLocation } from "@gossip-glomers/history";
+import { firstWords } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+const MAX_EXPRESSION_WORDS = 3;
+
+/** `main.go:41`. */
+export function formatLine({ file, line }: SourceLocation): string {
+  return `${file}:${line}`;
+}
+
+/** Shortens an expression such as `s.logs[prefix + key + suffix]` for a sentence. The quoted line has it all. */
+export function formatExpression(expression: string): string {
+  return firstWords(expression, MAX_EXPRESSION_WORDS);
+}
+
+/** Quotes each distinct line once. */
+export function quoteLines(lines: readonly SourceLine[]): readonly Phrase[] {
+  const distinct = new Map(lines.map((line) => [formatLine(line), line.text]));
+  return [...distinct].map(([line, text]) => phrase("detail-source-line", { line, text }));
+}

@@ -1,0 +1,107 @@
+/**
+ * What the hooks in a Go program observe about its goroutines: data races, deadlocks and long waits.
+ *
+ * A `message` is the id of the message for which a goroutine was started, or null for any other goroutine. An
+ * `age` is the time from the start of a wait, a hold or a preemption to the event that reports it.
+ *
+ * These are declared with `type`, because they are printed as JSON, and TypeScript rejects an `interface` there.
+ */
+import type { Nanoseconds } from "../operation.ts";
+
+/** A `SourceLocation` with the text of the line, so that a stored run can be explained without the program. */
+export type SourceLine = { readonly file: string; readonly line: number; readonly text: string };
+
+export type MemoryAccess = {
+  readonly kind: "read" | "write";
+  /** The variable, field, element or map, as the source names it. */
+  readonly expression: string;
+  readonly source: SourceLine;
+  readonly message: number | null;
+};
+
+/** One goroutine was preempted at the `first` access, and another one made the `second` meanwhile. */
+export type DataRace = {
+  readonly fault: "data-race";
+  /** Whether they accessed the contents of a map, possibly with different keys. */
+  readonly isMap: boolean;
+  readonly first: MemoryAccess;
+  readonly second: MemoryAccess;
+};
+
+/** A call of `Lock` or `RLock`, which waits or has succeeded. */
+export type LockCall = {
+  readonly goroutine: number;
+  readonly message: number | null;
+  /** The mutex, as the source names it. */
+  readonly mutex: string;
+  readonly isRead: boolean;
+  readonly age: Nanoseconds;
+  readonly source: SourceLine;
+};
+
+/** An edge of the wait-for graph. Both calls concern the same mutex. */
+export type LockWait = {
+  readonly waiter: LockCall;
+  readonly blocker: LockCall;
+  /** Whether the blocker does not hold the mutex, but is a writer that waits ahead of a reader. */
+  readonly isQueued: boolean;
+};
+
+/**
+ * Waits for mutexes that can never end. In a `cycle`, each blocker is the next waiter, and the last is the
+ * first. A `leak` has one wait, whose blocker has ended without unlocking.
+ */
+export type Deadlock = {
+  readonly fault: "deadlock";
+  readonly cause: "cycle" | "leak";
+  readonly waits: readonly LockWait[];
+};
+
+/** A `loop` polls without blocking. A `call` blocks inside a dependency, as an RPC does. */
+export const WAIT_KINDS = [
+  "mutex",
+  "send",
+  "receive",
+  "select",
+  "wait-group",
+  "cond",
+  "sleep",
+  "loop",
+  "call",
+] as const;
+
+export type GoroutineWait = {
+  readonly on: (typeof WAIT_KINDS)[number];
+  /** The name of the function for a `call`, and otherwise empty. */
+  readonly callee: string;
+  readonly age: Nanoseconds;
+  readonly source: SourceLine;
+};
+
+/** At the end of the run, handlers had been waiting at one line for at least 5 s. They may have replied. */
+export type BlockedHandler = {
+  readonly fault: "blocked-handler";
+  /** The messages that they handle, oldest first. `wait` and `holder` describe the first. */
+  readonly messages: readonly number[];
+  readonly wait: GoroutineWait;
+  /** The goroutine that holds the mutex, if they wait for one. */
+  readonly holder: {
+    readonly lock: LockCall;
+    readonly hasEnded: boolean;
+    readonly wait: GoroutineWait | null;
+  } | null;
+};
+
+export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;
+
+/** A goroutine was put to sleep before a statement (`--preempt`). */
+export type Preemption = {
+  readonly age: Nanoseconds;
+  readonly duration: Nanoseconds;
+  readonly source: SourceLine;
+  readonly message: number | null;
+  /** The first few messages whose handlers ran meanwhile. */
+  readonly overtakenBy: readonly number[];
+  /** Set if this was between two critical sections, and another goroutine locked the mutex for writing. */
+  readonly gap: { readonly mutex: string; readonly unlock: SourceLine; readonly lock: SourceLine } | null;
+};

@@ -1,0 +1,141 @@
+// At the end of a run, lists the handlers that have been waiting for a long time. This proves no deadlock: it
+// only says where they wait. The diagnostics ignore those that have replied.
+
+package race
+
+import (
+	"runtime"
+	"strings"
+	"time"
+)
+
+// A client gives up after this long. A handler that has run since is still in progress.
+const minWait = int64(5 * time.Second)
+
+const maxStackDepth = 64
+
+type waitJSON struct {
+	// One of the kinds of GoroutineWait in the history package.
+	On string `json:"on"`
+	// The function of a dependency in which the goroutine waits, if On is "call".
+	Callee string     `json:"callee"`
+	Age    int64      `json:"age"`
+	Source sourceLine `json:"source"`
+}
+
+type holderJSON struct {
+	Lock     lockCallJSON `json:"lock"`
+	HasEnded bool         `json:"hasEnded"`
+	Wait     *waitJSON    `json:"wait"`
+}
+
+type blockedHandlerJSON struct {
+	Fault    string      `json:"fault"`
+	Messages []int64     `json:"messages"`
+	Wait     waitJSON    `json:"wait"`
+	Holder   *holderJSON `json:"holder"`
+}
+
+func inspect() {
+	guard.Lock()
+	defer guard.Unlock()
+	reportPreemption(nil)
+	var faults []*blockedHandlerJSON
+	faultAt := map[sourceLine]*blockedHandlerJSON{}
+	for _, g := range listGoroutines() {
+		// The holder of a mutex may have ended after the last goroutine began to wait for it.
+		if g.isBlockedOnMutex() {
+			checkForDeadlock(g.awaited)
+		}
+		fault := describeBlockedHandler(g)
+		if fault == nil {
+			continue
+		}
+		if earlier := faultAt[fault.Wait.Source]; earlier != nil {
+			earlier.Messages = append(earlier.Messages, g.message)
+			continue
+		}
+		faultAt[fault.Wait.Source] = fault
+		faults = append(faults, fault)
+	}
+	for _, fault := range faults {
+		report(callReportFault, fault)
+	}
+}
+
+func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
+	if g.message == noMessage {
+		return nil
+	}
+	wait := describeWait(g)
+	if wait == nil || wait.Age < minWait {
+		return nil
+	}
+	fault := &blockedHandlerJSON{Fault: "blocked-handler", Messages: []int64{g.message}, Wait: *wait}
+	if !g.isBlockedOnMutex() {
+		return fault
+	}
+	hold := findOldestHold(g.awaited)
+	// If the mutex changes hands, the queue for it is long, but it moves.
+	if hold == nil || Host.now-hold.since < minWait {
+		return nil
+	}
+	fault.Holder = &holderJSON{hold.toJSON(), hold.goroutine.HasEnded(), describeWait(hold.goroutine)}
+	return fault
+}
+
+func findOldestHold(request *lockRequest) *lockRequest {
+	for i := range holds {
+		if holds[i].mutex == request.mutex {
+			return &holds[i]
+		}
+	}
+	return nil
+}
+
+// describeWait returns nil unless the goroutine waits in the author's code, or in a call from there.
+func describeWait(g *goroutine) *waitJSON {
+	if g.polling.isAsleep {
+		return &waitJSON{On: "loop", Age: Host.now - g.polling.since, Source: g.polling.site.source()}
+	}
+	if g.isBlockedOnMutex() {
+		return &waitJSON{On: "mutex", Age: Host.now - g.awaited.since, Source: g.awaited.site.source()}
+	}
+	pcs := make([]uintptr, maxStackDepth)
+	frames := runtime.CallersFrames(pcs[:g.Callers(pcs)])
+	callee := ""
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		for index, file := range files {
+			if file.compiledPath == frame.File {
+				on, name := classifyWait(callee)
+				return &waitJSON{on, name, Host.now - g.lastActiveAt, quoteLine(index, frame.Line)}
+			}
+		}
+		if !strings.HasPrefix(frame.Function, "runtime/race.") {
+			callee = frame.Function
+		}
+	}
+	return nil
+}
+
+// classifyWait names a wait by the function that the author's code has called.
+func classifyWait(callee string) (on, name string) {
+	switch {
+	case strings.HasPrefix(callee, "runtime.chansend"):
+		return "send", ""
+	case strings.HasPrefix(callee, "runtime.chanrecv"):
+		return "receive", ""
+	case callee == "runtime.selectgo" || callee == "runtime.block":
+		return "select", ""
+	case callee == "sync.(*WaitGroup).Wait":
+		return "wait-group", ""
+	case callee == "sync.(*Cond).Wait":
+		return "cond", ""
+	case callee == "time.Sleep":
+		return "sleep", ""
+	}
+	// Shortens "example.com/library.(*Node).SyncRPC" to "SyncRPC".
+	return "call", callee[strings.LastIndex(callee, ".")+1:]
+}

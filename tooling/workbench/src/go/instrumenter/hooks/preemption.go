@@ -1,0 +1,162 @@
+// Preempts a goroutine where the host says, by putting it to sleep, and records what happens meanwhile.
+
+package race
+
+import (
+	"syscall/js"
+	"time"
+)
+
+type preemption struct {
+	goroutine  *goroutine
+	site       *Site
+	start, end int64
+	// True while the goroutine lists its own accesses, before it sleeps.
+	isListing bool
+	accesses  []access
+	// The messages whose handlers have run meanwhile.
+	overtakenBy []int64
+	// The goroutine's latest Unlock, if another goroutine has locked that mutex for writing meanwhile.
+	contestedUnlock *unlockCall
+}
+
+const maxOvertakingMessages = 16
+
+var (
+	// At most one goroutine is preempted at a time.
+	preempted *preemption
+	// A preemption that has ended, and may yet turn out to lie between two critical sections.
+	unreported *preemption
+)
+
+// At is a point at which a goroutine can be preempted. listAccesses names the memory that the adjacent
+// statement accesses. At returns false, so that it can also precede a condition.
+func At(index int, listAccesses func(*Site)) bool {
+	site := &sites[index]
+	if preempted != nil {
+		overtake(site, listAccesses)
+	} else if site.countVisit() {
+		Host.siteCountdown--
+		if Host.siteCountdown == -1 {
+			preempt(site, listAccesses)
+		}
+	}
+	return false
+}
+
+// countVisit reports whether this visit counts. Only the first two in a round do, or a long loop would get all
+// preemptions. The second is where a loop can race with a goroutine that its first iteration has started.
+func (s *Site) countVisit() bool {
+	if s.round != Host.round {
+		s.round = Host.round
+		s.visits = 0
+	}
+	s.visits++
+	return s.visits <= 2
+}
+
+// beforeLock is a second, likelier kind of point. A goroutine that has locked before either holds a mutex, as in
+// a lock-order deadlock, or is between two critical sections, as in a check-then-act.
+func beforeLock(site *Site) {
+	if !Host.IsWatching || preempted != nil || !current().hasLocked || !site.countVisit() {
+		return
+	}
+	Host.lockCountdown--
+	if Host.lockCountdown == -1 {
+		preempt(site, NoAccesses)
+	}
+}
+
+func preempt(site *Site, listAccesses func(*Site)) {
+	p := &preemption{goroutine: current(), site: site, start: Host.now, isListing: true, overtakenBy: []int64{}}
+	guard.Lock()
+	reportPreemption(nil)
+	preempted = p
+	site.visit(listAccesses, p.goroutine)
+	p.isListing = false
+	guard.Unlock()
+
+	time.Sleep(time.Duration(js.CallHost(callBeginPause, nil)) * time.Millisecond)
+
+	guard.Lock()
+	defer guard.Unlock()
+	preempted = nil
+	Host.IsWatching = false
+	js.CallHost(callEndPause, nil)
+	p.end = Host.now
+	unreported = p
+	if p.contestedUnlock == nil {
+		reportPreemption(nil)
+	}
+}
+
+// overtake compares the caller's accesses with those of the preempted goroutine.
+func overtake(site *Site, listAccesses func(*Site)) {
+	g := current()
+	guard.Lock()
+	defer guard.Unlock()
+	if preempted == nil {
+		return
+	}
+	preempted.noteHandler(g.message)
+	if len(preempted.accesses) > 0 {
+		site.visit(listAccesses, g)
+	}
+}
+
+func (p *preemption) noteHandler(message int64) {
+	if message == noMessage || len(p.overtakenBy) == maxOvertakingMessages {
+		return
+	}
+	for _, known := range p.overtakenBy {
+		if known == message {
+			return
+		}
+	}
+	p.overtakenBy = append(p.overtakenBy, message)
+}
+
+// noteLock looks for the pattern of a check-then-act: a goroutine unlocks a mutex and is preempted, another one
+// locks it for writing, and the first locks it again. That is no bug in itself, but it may explain an anomaly.
+// The caller holds the guard.
+func noteLock(lock *lockRequest) {
+	if p := preempted; p != nil && !lock.isRead && p.goroutine.lastUnlock.mutex == lock.mutex {
+		unlock := p.goroutine.lastUnlock
+		p.contestedUnlock = &unlock
+	}
+	if p := unreported; p != nil && p.goroutine == lock.goroutine && p.contestedUnlock.mutex == lock.mutex {
+		reportPreemption(&gapJSON{lock.site.mutex, p.contestedUnlock.site.source(), lock.site.source()})
+	}
+}
+
+type gapJSON struct {
+	Mutex  string     `json:"mutex"`
+	Unlock sourceLine `json:"unlock"`
+	Lock   sourceLine `json:"lock"`
+}
+
+type preemptionJSON struct {
+	Age         int64      `json:"age"`
+	Duration    int64      `json:"duration"`
+	Source      sourceLine `json:"source"`
+	Message     *int64     `json:"message"`
+	OvertakenBy []int64    `json:"overtakenBy"`
+	Gap         *gapJSON   `json:"gap"`
+}
+
+// reportPreemption reports the unreported preemption, if there is one.
+func reportPreemption(gap *gapJSON) {
+	p := unreported
+	if p == nil {
+		return
+	}
+	unreported = nil
+	report(callReportPreemption, preemptionJSON{
+		Age:         Host.now - p.start,
+		Duration:    p.end - p.start,
+		Source:      p.site.source(),
+		Message:     p.goroutine.handledMessage(),
+		OvertakenBy: p.overtakenBy,
+		Gap:         gap,
+	})
+}

@@ -1,0 +1,293 @@
+// Lists the shared memory that a statement is certain to access, with no synchronization before the access.
+//
+// An access that is left out can only hide a race. But one that is listed although a call precedes it would
+// invent a race, because the call may take a lock. Go orders the calls of a statement from left to right, and
+// leaves open when variables are read. So in a statement with calls, only the first call's operands count.
+
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"strings"
+)
+
+// accessList builds the body of the function that names a statement's accesses to the hooks.
+type accessList struct {
+	file  *sourceFile
+	calls []string
+}
+
+// isEvent reports whether evaluating the node itself may synchronize: it is a call or a receive.
+func (f *sourceFile) isEvent(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.UnaryExpr:
+		return node.Op == token.ARROW
+	case *ast.CallExpr:
+		if f.info.Types[node.Fun].IsType() {
+			return false
+		}
+		switch f.builtinName(node) {
+		case "", "close", "panic", "recover":
+			return true
+		}
+	}
+	return false
+}
+
+func (f *sourceFile) builtinName(call *ast.CallExpr) string {
+	if name, ok := unparen(call.Fun).(*ast.Ident); ok {
+		if builtin, ok := f.info.Uses[name].(*types.Builtin); ok {
+			return builtin.Name()
+		}
+	}
+	return ""
+}
+
+// findEvents returns the calls and receives in the expressions, each before those among its operands.
+func (f *sourceFile) findEvents(exprs ...ast.Expr) []ast.Expr {
+	var events []ast.Expr
+	for _, expr := range exprs {
+		ast.Inspect(expr, func(node ast.Node) bool {
+			if f.isEvent(node) {
+				events = append(events, node.(ast.Expr))
+			}
+			_, isLiteral := node.(*ast.FuncLit)
+			return !isLiteral
+		})
+	}
+	return events
+}
+
+// evaluate lists the reads of the expressions, up to their first event.
+func (l *accessList) evaluate(exprs ...ast.Expr) {
+	for _, expr := range exprs {
+		if len(l.file.findEvents(expr)) > 0 {
+			l.evaluateToFirstEvent(expr)
+			return
+		}
+	}
+	for _, expr := range exprs {
+		l.read(expr)
+	}
+}
+
+func (l *accessList) evaluateToFirstEvent(expr ast.Expr) {
+	if call, ok := expr.(*ast.CallExpr); ok && l.file.isEvent(call) {
+		l.evaluateOperands(call)
+		return
+	}
+	// The right operand of && and || may not be evaluated at all.
+	if binary, ok := expr.(*ast.BinaryExpr); ok && isShortCircuit(binary) {
+		l.evaluate(binary.X)
+		return
+	}
+	if l.file.info.Types[expr].Value == nil {
+		l.evaluate(listOperands(expr)...)
+	}
+}
+
+// evaluateOperands lists the reads that precede a call.
+func (l *accessList) evaluateOperands(call *ast.CallExpr) {
+	l.evaluate(listOperands(call)...)
+}
+
+// listOperands returns the expressions directly within an expression, from left to right.
+func listOperands(expr ast.Expr) []ast.Expr {
+	var operands []ast.Expr
+	ast.Inspect(expr, func(node ast.Node) bool {
+		if node == expr {
+			return true
+		}
+		if operand, ok := node.(ast.Expr); ok {
+			operands = append(operands, operand)
+		}
+		return false
+	})
+	return operands
+}
+
+func isShortCircuit(binary *ast.BinaryExpr) bool {
+	return binary.Op == token.LAND || binary.Op == token.LOR
+}
+
+// read lists the accesses of an expression without events whose value is used.
+func (l *accessList) read(expr ast.Expr) {
+	f := l.file
+	if typed := f.info.Types[expr]; typed.Value != nil || typed.IsType() {
+		return
+	}
+	switch expr := expr.(type) {
+	case *ast.FuncLit:
+	case *ast.Ident, *ast.StarExpr, *ast.IndexExpr:
+		l.access("Read", expr)
+	case *ast.SelectorExpr:
+		if selection := f.info.Selections[expr]; selection != nil && selection.Kind() == types.MethodVal {
+			l.readReceiver(expr.X)
+		} else {
+			l.access("Read", expr)
+		}
+	case *ast.UnaryExpr:
+		if expr.Op == token.AND {
+			l.locate(expr.X)
+		} else {
+			l.read(expr.X)
+		}
+	case *ast.BinaryExpr:
+		l.read(expr.X)
+		if !isShortCircuit(expr) {
+			l.read(expr.Y)
+		}
+	case *ast.SliceExpr:
+		l.readContainer(expr.X)
+		l.readAll(listOperands(expr)[1:])
+	case *ast.CallExpr:
+		l.readBuiltin(expr)
+	default:
+		l.readAll(listOperands(expr))
+	}
+}
+
+func (l *accessList) readAll(exprs []ast.Expr) {
+	for _, expr := range exprs {
+		l.read(expr)
+	}
+}
+
+// readReceiver lists a pointer or an interface. Any other receiver may only have its address taken.
+func (l *accessList) readReceiver(receiver ast.Expr) {
+	switch l.file.underlyingType(receiver).(type) {
+	case *types.Pointer, *types.Interface:
+		l.read(receiver)
+	default:
+		l.locate(receiver)
+	}
+}
+
+// readContainer lists the operand of an index, a slice or a selector. An array or a struct is not read whole.
+func (l *accessList) readContainer(container ast.Expr) {
+	switch l.file.underlyingType(container).(type) {
+	case *types.Pointer, *types.Slice, *types.Map, *types.Basic:
+		l.read(container)
+	default:
+		l.locate(container)
+	}
+}
+
+// readBuiltin lists the accesses of a conversion, or of a built-in function.
+func (l *accessList) readBuiltin(call *ast.CallExpr) {
+	switch l.file.builtinName(call) {
+	case "len", "cap":
+		l.readContainer(call.Args[0])
+		l.accessMap("ReadMap", call.Args[0])
+	case "delete", "clear":
+		l.readAll(call.Args)
+		l.accessMap("WriteMap", call.Args[0])
+	default:
+		l.readAll(call.Args)
+	}
+}
+
+// locate lists the reads that finding the address of an expression takes.
+func (l *accessList) locate(expr ast.Expr) {
+	switch expr := unparen(expr).(type) {
+	case *ast.Ident:
+	case *ast.StarExpr:
+		l.read(expr.X)
+	case *ast.SelectorExpr:
+		if l.file.info.Selections[expr] != nil {
+			l.readContainer(expr.X)
+		}
+	case *ast.IndexExpr:
+		l.readContainer(expr.X)
+		l.read(expr.Index)
+		l.accessMap("ReadMap", expr.X)
+	default:
+		l.read(expr)
+	}
+}
+
+// access lists a "Read" or a "Write" of a variable, a field or an element, after the reads that locate it.
+func (l *accessList) access(kind string, expr ast.Expr) {
+	// Of two conflicts between the same lines, the hooks report the first, so the write goes before the reads.
+	l.accessDirectly(kind, expr)
+	l.locate(expr)
+}
+
+func (l *accessList) accessDirectly(kind string, expr ast.Expr) {
+	expr = unparen(expr)
+	if index, ok := expr.(*ast.IndexExpr); ok && isMap(l.file.underlyingType(index.X)) {
+		l.accessMap(kind+"Map", index.X)
+	} else if l.file.isShared(expr) {
+		l.add(kind, "&", expr)
+	}
+}
+
+func (l *accessList) accessMap(method string, expr ast.Expr) {
+	if isMap(l.file.underlyingType(expr)) {
+		l.add(method, "", expr)
+	}
+}
+
+func (l *accessList) add(method, operator string, expr ast.Expr) {
+	f := l.file
+	text := f.quote(expr)
+	if strings.Contains(text, "\n") || !f.isRepeatable(expr) {
+		return
+	}
+	call := fmt.Sprintf("%s.%s(%d, %q, %s%s)", siteName, method, f.line(expr.Pos()), text, operator, text)
+	for _, listed := range l.calls {
+		if listed == call {
+			return
+		}
+	}
+	l.calls = append(l.calls, call)
+}
+
+// isRepeatable reports whether evaluating the expression once more has no effect, and gives the same value.
+func (f *sourceFile) isRepeatable(expr ast.Expr) bool {
+	isRepeatable := true
+	ast.Inspect(expr, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncLit, *ast.CompositeLit:
+			isRepeatable = false
+		case *ast.CallExpr:
+			isRepeatable = isRepeatable && (f.info.Types[node.Fun].IsType() || f.builtinName(node) == "len")
+		default:
+			isRepeatable = isRepeatable && !f.isEvent(node)
+		}
+		return isRepeatable
+	})
+	return isRepeatable
+}
+
+// isShared reports whether an expression has an address that another goroutine may know: it is a global or a
+// captured variable, or lies behind a pointer or a slice.
+func (f *sourceFile) isShared(expr ast.Expr) bool {
+	switch expr := unparen(expr).(type) {
+	case *ast.Ident:
+		variable, ok := f.info.ObjectOf(expr).(*types.Var)
+		if !ok || variable.IsField() || expr.Name == "_" {
+			return false
+		}
+		return f.captured[variable] || variable.Parent() == variable.Pkg().Scope()
+	case *ast.StarExpr:
+		return true
+	case *ast.SelectorExpr:
+		selection := f.info.Selections[expr]
+		if selection == nil {
+			return f.isShared(expr.Sel)
+		}
+		return selection.Kind() == types.FieldVal && (selection.Indirect() || f.isShared(expr.X))
+	case *ast.IndexExpr:
+		switch f.underlyingType(expr.X).(type) {
+		case *types.Slice, *types.Pointer:
+			return true
+		case *types.Array:
+			return f.isShared(expr.X)
+		}
+	}
+	return false
+}

@@ -1,0 +1,40 @@
+// The build adds this file to package runtime, which has no public way to identify or inspect a goroutine.
+
+package runtime
+
+import "unsafe"
+
+// GlomersGoroutine identifies a goroutine. The runtime reuses a descriptor, but never an id.
+type GlomersGoroutine struct {
+	Descriptor unsafe.Pointer
+	ID         uint64
+}
+
+// GlomersCurrentGoroutine returns the calling goroutine.
+func GlomersCurrentGoroutine() GlomersGoroutine {
+	gp := getg()
+	return GlomersGoroutine{unsafe.Pointer(gp), uint64(gp.goid)}
+}
+
+// HasEnded reports whether the goroutine has returned from its outermost function.
+func (r GlomersGoroutine) HasEnded() bool {
+	gp := (*g)(r.Descriptor)
+	return uint64(gp.goid) != r.ID || readgstatus(gp)&^_Gscan == _Gdead
+}
+
+// WaitReason returns the state that a stack trace shows, such as "select", or "" unless the goroutine waits.
+func (r GlomersGoroutine) WaitReason() string {
+	gp := (*g)(r.Descriptor)
+	if r.HasEnded() || readgstatus(gp)&^_Gscan != _Gwaiting {
+		return ""
+	}
+	return gp.waitreason.String()
+}
+
+// Callers is like the function Callers, for a goroutine that waits.
+func (r GlomersGoroutine) Callers(pcs []uintptr) int {
+	if r.WaitReason() == "" {
+		return 0
+	}
+	return gcallers((*g)(r.Descriptor), 0, pcs)
+}

@@ -1,0 +1,160 @@
+/** The checks for races and locks, on one Go program whose argument selects a bug or a correct variant. */
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { asGuests, parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
+import { parseTrace, traceLine } from "@gossip-glomers/history";
+import { beforeAll, describe, expect, test } from "vitest";
+import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
+import { buildGuestProgram, type GuestProgram } from "../src/guest/guest-program.ts";
+import { loadProgram } from "../src/guest/load-program.ts";
+import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+
+const PROGRAM = fixture("go-races");
+
+/** The first build for a version of Go compiles its standard library. */
+const BUILD_TIMEOUT_MS = 600_000;
+
+/** A few hundred overlapping requests, so that one seed is enough. */
+const BUSY = "--node-count 1 --concurrency 4 --rate 100 --time-limit 4 --preempt 10";
+/** Long enough for a client to give up. */
+const QUIET = "--node-count 1 --rate 1 --time-limit 7";
+
+const hasGo = spawnSync("go", ["version"]).status === 0;
+if (!hasGo) process.stderr.write("The tests of races and locks are skipped: Go is not installed.\n");
+
+/** Finds the line that is marked `// at: name`. */
+function locate(name: string): string {
+  for (const file of ["faulty.go", "store/table.go"]) {
+    const lines = readFileSync(join(PROGRAM, file), "utf8").split("\n");
+    const index = lines.findIndex((line) => line.endsWith(`// at: ${name}`));
+    if (index >= 0) return `${file}:${index + 1}`;
+  }
+  throw new Error(`no line is marked ${name}`);
+}
+
+describe.skipIf(!hasGo)("a Go program in virtual time", () => {
+  const createDirectory = useTempDirectories();
+  let program: GuestProgram | null;
+
+  beforeAll(async () => {
+    program = await buildGuestProgram(PROGRAM, []);
+  }, BUILD_TIMEOUT_MS);
+
+  async function run(variant: string, flags: string) {
+    if (program === null) throw new Error("the program was not built as a guest");
+    const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
+    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options));
+    const outcome = await runAndJudge({ options, seed: 1, environment });
+    if (outcome.kind === "crashed") throw new Error(outcome.reason);
+    expect(verifyFindings(outcome.judged.findings, outcome.events, () => []).problems).toEqual([]);
+    return { ...outcome.judged, events: outcome.events };
+  }
+
+  test.each([
+    ["missing-lock", "data-race", ["unlocked-increment"]],
+    ["map-under-read-lock", "data-race", ["map-write"]],
+    ["unlocked-read", "data-race", ["locked-append", "unlocked-len"]],
+    ["write-after-call", "data-race", ["write-after-call"]],
+    ["shared-loop-variable", "data-race", ["loop-head", "loop-capture"]],
+    ["check-then-act", "duplicate-id", ["gap-unlock", "gap-lock"]],
+    ["leaked-mutex", "deadlock", ["leaked-lock"]],
+    ["lock-order", "deadlock", ["first-of-even", "second-of-even", "first-of-odd", "second-of-odd"]],
+    ["locked-twice", "deadlock", ["outer-lock", "table-read-lock"]],
+    ["recursive-read-lock", "deadlock", ["outer-read-lock", "table-lock", "table-read-lock"]],
+  ])(
+    "with the bug %s is invalid, and its only finding is a %s with the lines",
+    async (variant, kind, marks) => {
+      const { valid, findings } = await run(variant, BUSY);
+      expect(valid).toBe(false);
+      expect(findings.map((finding) => finding.kind)).toEqual([kind]);
+      for (const mark of marks) expect(findings[0]?.story.quotes?.join("\n")).toContain(`${locate(mark)}: `);
+    },
+  );
+
+  test.each([
+    ["no-receiver", "to send on a channel", "send"],
+    ["missing-done", "for a WaitGroup", "wait-group"],
+    ["no-signal", "for a Cond", "cond"],
+    ["unanswered-rpc", "in Call", "rpc"],
+    ["endless-polling", "in a loop", "polling"],
+  ])("with the bug %s has a handler that waits %s", async (variant, wait, mark) => {
+    const { findings } = await run(variant, QUIET);
+    expect(findings.map(({ story }) => story.headline)).toEqual([
+      `n0 did not answer "generate": its handler waits ${wait} at ${locate(mark)}.`,
+    ]);
+  });
+
+  test.each([
+    "mutex",
+    "one-critical-section",
+    "one-lock-order",
+    "readers-and-writers",
+    "lock-in-dependency",
+    "channel-as-lock",
+    "lock-within-statement",
+    "short-circuit",
+    "neighbouring-fields",
+    "handed-over-mutex",
+    "idle-worker",
+    "cond",
+    "spin-lock",
+    "language",
+  ])("that is correct (%s) has no finding, although its handlers overtake each other", async (variant) => {
+    const { valid, findings, events } = await run(variant, BUSY);
+    expect(findings).toEqual([]);
+    expect(valid).toBe(true);
+    expect(events.some((event) => event.kind === "preempt" && event.preemption.overtakenBy.length > 0)).toBe(
+      true,
+    );
+  });
+
+  test.each(["waits-after-reply", "idle-worker"])("may wait forever by design (%s)", async (variant) => {
+    expect((await run(variant, QUIET)).findings).toEqual([]);
+  });
+
+  test("is preempted at the same lines for the same seed", async () => {
+    const print = async () => (await run("check-then-act", BUSY)).events.map(traceLine);
+    expect(await print()).toEqual(await print());
+  });
+
+  test("is preempted by default, and the stored trace says so", async () => {
+    const directory = createDirectory();
+    const args = ["-w", "unique-ids", "--module", PROGRAM, ...QUIET.split(" "), "--seed", "1", "--", "mutex"];
+    expect((await glomers(directory.path, "test", ...args)).code).toBe(0);
+    const { header, events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
+    expect(header.options.preempt).toBe(20);
+    expect(events.some(({ kind }) => kind === "preempt")).toBe(true);
+  });
+
+  test("shows its race in a sweep without any option for it", async () => {
+    const args = [
+      "-w",
+      "unique-ids",
+      "--module",
+      PROGRAM,
+      "--seeds",
+      "3",
+      "--time-limit",
+      "3",
+      "--budget",
+      "0",
+    ];
+    const { code, out } = await glomers(createDirectory().path, "sweep", ...args, "--", "missing-lock");
+    expect(code).toBe(1);
+    expect(out).toContain(`Data race on s.next: two goroutines write it at ${locate("unlocked-increment")}.`);
+    expect(out).toMatch(/--preempt \d+/);
+  });
+
+  test("takes no time with --preempt 0, and its deadlocks are still found", async () => {
+    const { findings, run: trace } = await run("leaked-mutex", `${BUSY} --preempt 0`);
+    expect(findings.map(({ kind }) => kind)).toEqual(["deadlock"]);
+    expect(trace.events.filter(({ kind }) => kind === "preempt")).toEqual([]);
+  });
+
+  test("keeps Maelstrom's verdict with --maelstrom-compat", async () => {
+    const { valid, findings } = await run("missing-lock", `${BUSY} --maelstrom-compat`);
+    expect(valid).toBe(true);
+    expect(findings).toMatchObject([{ kind: "data-race", severity: "warning" }]);
+  });
+});
