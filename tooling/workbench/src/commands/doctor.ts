@@ -7,7 +7,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { examineWorkbench } from "../doctor/requirements.ts";
+import { examineGo, examineWorkbench } from "../doctor/requirements.ts";
 import { getHostEnvironment } from "../maelstrom/requirements.ts";
 
 const doctorOptions = {
@@ -33,7 +33,11 @@ Exit codes:
   read: ({ values }) => values,
   async run(options, context) {
     const machine = realMachine(getHostEnvironment(context));
-    const ownFindings = [...(await examineWorkbench(machine)), ...(await examineRuns(machine, options.bin))];
+    const ownFindings = [
+      ...(await examineWorkbench(machine)),
+      await examineGo(machine),
+      ...(await examineRuns(machine, options.bin)),
+    ];
     // Only `glomers maelstrom` needs Maelstrom, so its absence is a warning here.
     const maelstromFindings = (await examineMaelstrom(machine)).map(downgradeToWarning);
     const sections = [

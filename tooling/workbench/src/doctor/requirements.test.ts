@@ -1,6 +1,6 @@
 import { realMachine } from "@gossip-glomers/maelstrom";
 import { describe, expect, it } from "vitest";
-import { examineWorkbench } from "./requirements.ts";
+import { examineGo, examineWorkbench } from "./requirements.ts";
 
 const here = realMachine({ env: {}, platform: process.platform, home: "/", directory: process.cwd() });
 
@@ -26,5 +26,16 @@ describe("examineWorkbench", () => {
     expect(locked.map(({ state }) => state)).toEqual(["ok", "ok", "failed"]);
     const gone = await examineWorkbench({ ...here, fileKind: async () => "missing" });
     expect(gone[1]?.what).toBe(`${process.cwd()} is not a folder`);
+  });
+});
+
+describe("examineGo", () => {
+  it.each([
+    ["go version go1.22.3 linux/amd64", "ok", "go1.22.3, for --module with a Go program"],
+    ["go version go1.18.1 linux/amd64", "warning", "this is go1.18.1"],
+    [null, "warning", "there is no working go command on the PATH"],
+  ])("judges %s as %s", async (text, state, what) => {
+    const run = async () => (text === null ? null : { code: 0, text });
+    expect(await examineGo({ ...here, which: async () => "/bin/go", run })).toMatchObject({ state, what });
   });
 });

@@ -1,5 +1,6 @@
-/** Checks the requirements of `glomers` itself: a recent version of Node, and two writable folders. */
-import { type Finding, failed, type Machine, ok } from "@gossip-glomers/maelstrom";
+/** Checks the requirements of `glomers` itself: a recent version of Node, two writable folders, and perhaps Go. */
+import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
+import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "../go/toolchain.ts";
 
 /** Must match `engines` in package.json. */
 const MIN_NODE_MAJOR = 20;
@@ -20,6 +21,19 @@ export async function examineWorkbench(machine: Machine): Promise<readonly Findi
       "nodes run there; set TMPDIR to a writable folder",
     ),
   ];
+}
+
+/** Only nodes in Go need it, so its absence is a warning. */
+export async function examineGo(machine: Machine): Promise<Finding> {
+  const path = await machine.which("go");
+  const result = path === null ? null : await machine.run(path, ["version"]);
+  const [version, minorVersion] = /go1\.(\d+)\S*/.exec(result?.text ?? "") ?? [];
+  if (Number(minorVersion) >= MIN_GO_MINOR_VERSION)
+    return ok("Go", `${version}, for --module with a Go program`);
+  return warning("Go", {
+    what: version === undefined ? "there is no working go command on the PATH" : `this is ${version}`,
+    consequence: `only --module with a Go program needs Go, 1.${MIN_GO_MINOR_VERSION} or newer: ${GO_DOWNLOAD_URL}`,
+  });
 }
 
 function checkNodeVersion({ nodeVersion }: Machine): Finding {
