@@ -87,9 +87,11 @@ function usesCgo({ Dir = "", IgnoredGoFiles = [] }: GoPackage): boolean {
 }
 
 async function buildsNatively({ invocation, flags, patterns }: GoProject): Promise<boolean> {
-  const env = { ...invocation.env, GOOS: "", GOARCH: "" };
+  // As close to the user's own `go build` as possible, for which Go has cached the standard library.
+  const env = { ...invocation.env, GOOS: "", GOARCH: "", CGO_ENABLED: process.env.CGO_ENABLED };
+  const nativeFlags = flags.filter((flag) => flag !== "-trimpath");
   try {
-    await runGo(["build", "-o", devNull, ...flags, ...patterns], { ...invocation, env });
+    await runGo(["build", "-o", devNull, ...nativeFlags, ...patterns], { ...invocation, env });
     return true;
   } catch (error) {
     if (error instanceof GoCommandError) return false;

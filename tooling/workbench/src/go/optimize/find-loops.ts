@@ -6,9 +6,13 @@
 /** A basic block, or a loop. A loop's first element is its head, and is a basic block. */
 export type Element = number | readonly Element[];
 
-/** @param successors - of each basic block. Block 0 comes first, and unreachable blocks are included. */
+/** @param successors - of each basic block. Blocks that are unreachable from block 0 are arranged, too. */
 export function findLoops(successors: readonly (readonly number[])[]): Element[] {
   return arrange([...successors.keys()], successors);
+}
+
+export function listBlocks(element: Element): number[] {
+  return typeof element === "number" ? [element] : element.flatMap(listBlocks);
 }
 
 function arrange(blocks: readonly number[], successors: readonly (readonly number[])[]): Element[] {

@@ -7,7 +7,7 @@
  * goroutine within a function. The program executes the same instructions otherwise, and keeps its addresses.
  */
 import { ByteReader, ByteWriter, EMPTY_BLOCK_TYPE, OP, UnexpectedCode } from "./binary.ts";
-import { type Element, findLoops } from "./find-loops.ts";
+import { type Element, findLoops, listBlocks } from "./find-loops.ts";
 import { type GoFunction, PC_LOCAL, parseFunction } from "./parse-function.ts";
 
 const HEADER_BYTES = 8;
@@ -147,8 +147,4 @@ class FunctionWriter {
     this.#writer.writeByte(OP.end);
     this.#labels.pop();
   }
-}
-
-function listBlocks(element: Element): number[] {
-  return typeof element === "number" ? [element] : element.flatMap(listBlocks);
 }
