@@ -39,6 +39,8 @@ jobs:
         run: npx -y pnpm@12.0.0 install --frozen-lockfile
       - name: From a clone to the table of challenges
         run: npx -y pnpm@12 start
+      - name: Go, which only the Ubuntu runner has on its PATH
+        run: command -v go || brew install go
       - run: npx -y pnpm@12 exec turbo run build lint typecheck test
       - name: Runs in virtual time, on the toolchain's Node and on this machine's
         run: bash .ci/repeats

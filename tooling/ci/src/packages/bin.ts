@@ -9,6 +9,7 @@ import { execFile } from "node:child_process";
 import {
   chmodSync,
   copyFileSync,
+  cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -22,6 +23,7 @@ import { availableParallelism, tmpdir } from "node:os";
 import { dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { hasGo } from "@gossip-glomers/config/go";
 import { extractExamples, extractPrograms } from "../examples.ts";
 import {
   consumerEnv,
@@ -160,7 +162,7 @@ async function checkNode(bin: string, project: string): Promise<void> {
     throw new Error(`${bin} did not answer init, but said: ${output}`);
 }
 
-/** Runs `glomers` on a Python node and on the bundled solutions, and follows docs/typescript.md. */
+/** Runs `glomers` on a Python node, a Go node and on the bundled solutions, and follows docs/typescript.md. */
 async function checkGlomers(project: string): Promise<void> {
   const expectOutput = async (line: string, expected: string): Promise<void> => {
     const output = await run(binPath(project, "glomers"), line.split(" "), project);
@@ -171,6 +173,12 @@ async function checkGlomers(project: string): Promise<void> {
   await expectOutput("test -w echo --bin echo.py --node-count 1 --time-limit 1", "Everything looks good!");
   await expectOutput("challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
   await expectOutput("demo", "file://");
+  if (hasGo) {
+    cpSync(join(root, "tooling/workbench/test/fixtures/go-node"), join(project, "go-node"), {
+      recursive: true,
+    });
+    await expectOutput("test -w unique-ids --module go-node --seed 1 -- plain", "Everything looks good!");
+  }
 
   const examples = extractExamples(readFileSync(join(root, "docs/typescript.md"), "utf8"));
   writeFiles(project, examples);
