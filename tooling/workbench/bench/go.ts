@@ -1,0 +1,77 @@
+/**
+ * Measures official challenges on Go programs, in virtual time and with `--bin`:
+ *
+ *     node bench/go.ts 3c=path/to/broadcast 4=path/to/counter
+ *
+ * Each time is that of a whole `glomers test`, from its start to its stored report, with the build cached.
+ * Virtual time gets the fastest of three runs. A run in real time lasts as long as its challenge says.
+ */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { CHALLENGES } from "@gossip-glomers/engine/data";
+
+const VIRTUAL_RUNS = 3;
+const VERDICTS: Readonly<Record<number, string>> = { 0: "valid", 1: "invalid", 2: "unknown" };
+
+const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), "glomers-bench-go-"));
+process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+
+interface Measurement {
+  readonly seconds: number;
+  readonly verdict: string;
+}
+
+function measure(args: readonly string[]): Measurement {
+  const start = performance.now();
+  const { status } = spawnSync(
+    process.execPath,
+    [glomers, "test", ...args, "--seed", "1", "--store", folder],
+    {
+      stdio: ["ignore", "ignore", "inherit"],
+    },
+  );
+  return { seconds: (performance.now() - start) / 1_000, verdict: VERDICTS[status ?? -1] ?? "no verdict" };
+}
+
+function measureVirtualTime(args: readonly string[], program: string): Measurement {
+  // A short run fills the build cache.
+  measure([...args, "--module", program, "--time-limit", "0.1"]);
+  const runs = Array.from({ length: VIRTUAL_RUNS }, () => measure([...args, "--module", program]));
+  return runs.reduce((fastest, run) => (run.seconds < fastest.seconds ? run : fastest));
+}
+
+function measureRealTime(args: readonly string[], program: string): Measurement {
+  const executable = join(folder, "node");
+  execFileSync("go", ["build", "-o", executable, "."], { cwd: program, stdio: "inherit" });
+  return measure([...args, "--bin", executable]);
+}
+
+function printRow(cells: readonly string[]): void {
+  process.stdout.write(
+    `${cells
+      .map((cell) => cell.padEnd(20))
+      .join("")
+      .trimEnd()}\n`,
+  );
+}
+
+function format({ seconds, verdict }: Measurement): string {
+  return `${seconds.toFixed(1)} s, ${verdict}`;
+}
+
+printRow(["challenge", "--module", "--bin", "speed-up"]);
+for (const pair of parseArgs({ allowPositionals: true }).positionals) {
+  const [row, path] = pair.split("=");
+  const challenge = CHALLENGES.find(({ id }) => id === row);
+  if (challenge === undefined || path === undefined)
+    throw new Error(`${pair} is not like 3c=path/to/program`);
+  const args = challenge.args.split(" ");
+  const virtual = measureVirtualTime(args, resolve(path));
+  const real = measureRealTime(args, resolve(path));
+  printRow([challenge.id, format(virtual), format(real), (real.seconds / virtual.seconds).toFixed(1)]);
+}
