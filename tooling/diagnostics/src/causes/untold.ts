@@ -10,8 +10,8 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type Box, type BoxEvent, type ToldBox, toldBox } from "./box.ts";
 import { whyDropped } from "./dropped.ts";
 import { alwaysEmpty } from "./empty.ts";
+import { explainIsolatedNodes } from "./isolated-nodes.ts";
 import { type Explanation, holdersOf, type Missing, namesOf } from "./missing.ts";
-import { neverTalk } from "./never-talk.ts";
 import { whyNotInAnswer } from "./questions.ts";
 import { RULES } from "./rules.ts";
 
@@ -25,7 +25,7 @@ export function whyUntold(missing: Missing): Explanation | undefined {
   if (all.some(isBetweenNodes)) return notPassedOn(missing) ?? withError(missing, silent(missing));
   const advice = [phrase("advice-tell-others")];
   if (!all.some((message) => typeOf(message) === "topology")) advice.push(phrase("advice-init-names-nodes"));
-  const why = neverTalk(knowledge.run, origin, advice);
+  const why = explainIsolatedNodes(knowledge.run, origin, advice);
   return why && withError(missing, { link: { kind: "untold", from: origin, to: lacking[0] ?? "" }, ...why });
 }
 

@@ -1,6 +1,6 @@
 /** Why a counter that nodes keep among themselves, without a service, is wrong at one of them. */
 import { type ExactJson, type Operation, printExactJson } from "@gossip-glomers/history";
-import { neverTalk } from "../causes/never-talk.ts";
+import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { type Cause, cause } from "../finding/cause.ts";
@@ -30,7 +30,7 @@ export function whyAmongNodes(sums: Sums): (read: Operation, node: string, answe
     const guess = new Set(finals.values()).size === 1 && isTooHigh ? MAXIMUM : undefined;
     return (
       (nodes.length > 1
-        ? neverTalk(sums.run, node, phrase("advice-every-node-hears-every-add"))
+        ? explainIsolatedNodes(sums.run, node, phrase("advice-every-node-hears-every-add"))
         : undefined) ??
       whyKilled(sums, alike) ??
       sameRows(sums) ??

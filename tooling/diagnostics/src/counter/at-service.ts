@@ -8,13 +8,15 @@
 import { exchangeOf, isSameDatum } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import {
-  afterRestart,
-  didNotAsk,
   explainNoOpCas,
-  neverRetried,
-  oldAnswer,
-  writtenOver,
-} from "../causes/service.ts";
+  explainReadWithoutServiceCall,
+  explainStaleServiceRead,
+} from "../causes/service-reads.ts";
+import {
+  explainOverwrite,
+  explainOverwriteAfterRestart,
+  explainUnretriedCas,
+} from "../causes/service-updates.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
@@ -40,7 +42,9 @@ export function whyAtService(
   // A cas that changes nothing may have run against an old state, so it says nothing about the newest value.
   const updates = changes.filter(({ type, from, value }) => type !== "cas" || !isSameDatum(from, value));
   const newest = [...new Map(updates.map((call) => [keyOf(call), call])).values()];
-  const restart = listServiceCalls(sums.run).flatMap((call) => afterRestart(sums.run, call) ?? [])[0];
+  const restart = listServiceCalls(sums.run).flatMap(
+    (call) => explainOverwriteAfterRestart(sums.run, call) ?? [],
+  )[0];
   if (changes.length === 0 && all.every(({ type }) => type !== "cas")) {
     // Sums that are stored in objects or lists cannot be added up, but how they were read and written still shows.
     if (listServiceCalls(sums.run).length === 0 || [...sums.run.messages.values()].some(isBetweenNodes))
@@ -51,8 +55,8 @@ export function whyAtService(
     );
     return (read, node, answer) =>
       restart ??
-      (blind && writtenOver(blind)) ??
-      neverRetried(sums.run, sums.adds.filter(({ done }) => Number.isFinite(done)).length) ??
+      (blind && explainOverwrite(blind)) ??
+      explainUnretriedCas(sums.run, sums.adds.filter(({ done }) => Number.isFinite(done)).length) ??
       whyMisread(sums, read, node) ??
       sumOfSome(sums, node, answer) ?? { claims: [] };
   }
@@ -72,6 +76,7 @@ function whyMisread(sums: Sums, read: Operation, node: string): Cause | undefine
     (call) => call.node === node && call.receivedAt <= read.time && call.request.at >= from,
   );
   return (
-    asked.flatMap((call) => explainNoOpCas(call, asked) ?? oldAnswer(call) ?? [])[0] ?? didNotAsk(run, read)
+    asked.flatMap((call) => explainNoOpCas(call, asked) ?? explainStaleServiceRead(call) ?? [])[0] ??
+    explainReadWithoutServiceCall(run, read)
   );
 }

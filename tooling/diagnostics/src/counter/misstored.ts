@@ -1,6 +1,10 @@
 /** Why a service holds a wrong sum: a change was written over, refused and given up, never asked for, or done twice. */
 
-import { afterRestart, ignoredRefusal, writtenOver } from "../causes/service.ts";
+import {
+  explainIgnoredFailure,
+  explainOverwrite,
+  explainOverwriteAfterRestart,
+} from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -15,7 +19,7 @@ type Update = ServiceCall & { readonly amount: number };
 export function whyMisstored(sums: Sums, all: readonly ServiceCall[]): Cause | undefined {
   const lossy = all.filter((call) => call.type === "write" && call.isOk && isLossy(sums, call));
   const overOthers = lossy.find(({ node, previousUpdate: previous }) => previous?.node !== node);
-  if (overOthers !== undefined) return writtenOver(overOthers);
+  if (overOthers !== undefined) return explainOverwrite(overOthers);
   // A node that remembers its sum stores it again, so what stayed in the end matters most.
   const changes = all.filter(({ type, isOk: isDone }) => type !== "read" && isDone);
   const newest = new Map(changes.map((call) => [keyOf(call), call]));
@@ -24,10 +28,11 @@ export function whyMisstored(sums: Sums, all: readonly ServiceCall[]): Cause | u
     const isLater = ({ node, value, request }: ServiceCall) =>
       node === call.node && value !== call.value && request.id > call.request.id;
     const later = changes.findLast((one) => keyOf(one) === keyOf(call) && isLater(one));
-    if (call.type === "write" && later !== undefined) return writtenOver({ ...call, previousUpdate: later });
+    if (call.type === "write" && later !== undefined)
+      return explainOverwrite({ ...call, previousUpdate: later });
   }
   const last = lossy.find((call) => newest.get(keyOf(call)) === call) ?? lossy.at(-1);
-  if (last !== undefined) return afterRestart(sums.run, last) ?? writtenOver(last);
+  if (last !== undefined) return explainOverwriteAfterRestart(sums.run, last) ?? explainOverwrite(last);
   const causes = [...sums.items.keys()].flatMap((node) => ofNode(sums, all, node) ?? []);
   const firstOf = ({ claims }: Cause): number => claims[0]?.messages?.[0] ?? 0;
   return causes.toSorted((one, other) => firstOf(one) - firstOf(other))[0] ?? lastStored(sums, changes);
@@ -115,7 +120,7 @@ function storedWrongly(
     const isAlone = given.every((one) => one === add || one.done < at || one.at > done);
     if (last === undefined || !Number.isFinite(done)) continue;
     if (tries.every(({ isOk: isDone }) => !isDone) && last.amount === delta)
-      return ignoredRefusal(last, delta, true);
+      return explainIgnoredFailure(last, delta, true);
     const { node, service, type, from, amount, request, isOk: isDone } = last;
     if (!isAlone || !isDone || type !== "cas" || amount === delta || tries.length < 2) continue;
     const messages = [add.request.id, request.id];

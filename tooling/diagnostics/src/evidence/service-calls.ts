@@ -14,6 +14,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import { isService, Journal } from "./journal.ts";
+import { mentions } from "./message-body.ts";
 
 export interface ServiceCall {
   readonly node: string;
@@ -84,6 +85,11 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
   }
   return calls;
 });
+
+/** Whether the value that a call read, or was to store, contains a number. */
+export function callContains(call: ServiceCall | undefined, number: number): boolean {
+  return call?.value !== undefined && mentions({ body: call.value }, number);
+}
 
 /** Parses a string that holds a JSON list or object. Many nodes store their whole database that way. */
 export function parseEmbeddedJson(value: ExactJson | undefined): ExactJson | undefined {

@@ -4,9 +4,9 @@
 
 import { perRun } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { has, oldAnswer } from "../causes/service.ts";
+import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listHandlerReads } from "../evidence/handler-activity.ts";
-import { listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { callContains, listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -35,7 +35,8 @@ export function whyAbsent(logs: Logs, entry: Entry, poll: Operation, than: numbe
   if (put !== undefined)
     return journal.arrivalPosition(put.request) > began
       ? early(put.service, "received", put.request.id, put.reply.id)
-      : ((read && !has(read, fact) ? oldAnswer(read) : undefined) ?? whyLeftOut(logs, entry, poll));
+      : ((read && !callContains(read, fact.value) ? explainStaleServiceRead(read) : undefined) ??
+          whyLeftOut(logs, entry, poll));
   if (given.node === node && given.handlerReplyPosition > asked.handlerReplyPosition)
     return early(node, "acknowledged", given.request.id);
   const hearing = knowledge.firstReceiptsAt(node).get(fact);
@@ -98,8 +99,8 @@ function putBy({ run }: Logs, { key, value, send }: Entry): ServiceCall | undefi
       call.isOk &&
       call.type !== "read" &&
       namesKey(`${key}`, call.key) &&
-      has(call, { value }) &&
-      !has(call.previousUpdate, { value }) &&
+      callContains(call, value) &&
+      !callContains(call.previousUpdate, value) &&
       (typeof call.value === "object" || !(call.previousUpdate || changedLater(run).has(call))),
   );
 }

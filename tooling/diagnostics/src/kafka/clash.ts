@@ -2,7 +2,7 @@
 
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
-import { overwriting } from "../causes/service.ts";
+import { describeOverwrite } from "../causes/service-updates.ts";
 import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
@@ -76,7 +76,7 @@ export function whyAtService({ key, offset, value: own }: Entry, calls: readonly
       previous.reply.id > seen.reply.id &&
       !isSameDatum(previous.value, seen.value),
   );
-  const claim = over && overwriting(over);
+  const claim = over && describeOverwrite(over);
   if (claim !== undefined) return cause(claim, phrase("advice-cas-would-notice"));
   // The service holds the next offset, or the whole log.
   const isFor = ({ from, value }: ServiceCall) =>

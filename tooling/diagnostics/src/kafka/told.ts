@@ -1,7 +1,7 @@
 /** What nodes told each other of a value in a key, be that a message in a log: too often, in vain, or never. */
 
 import type { Run } from "@gossip-glomers/checkers";
-import { neverTalk } from "../causes/never-talk.ts";
+import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
@@ -13,7 +13,7 @@ export const TELL_ALL: Phrase = phrase("advice-tell-all-or-ask");
 /** Why a node never heard of a value that another one had; undefined if it may have. */
 export function whyUntold(run: Run, fact: WrittenValue, from: string, to: string): Cause | undefined {
   const knowledge = ValueFlow.of(run);
-  if (![...run.messages.values()].some(isBetweenNodes)) return neverTalk(run, from, TELL_ALL);
+  if (![...run.messages.values()].some(isBetweenNodes)) return explainIsolatedNodes(run, from, TELL_ALL);
   const told = knowledge
     .transmissionsFrom(from)
     .flatMap(({ message, values: facts }) => (facts.includes(fact) ? message : []));

@@ -5,7 +5,8 @@
 
 import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { type Datum, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { didNotAsk, ignoredRefusal, oldAnswer, overwriting, REUSED } from "../causes/service.ts";
+import { explainReadWithoutServiceCall, explainStaleServiceRead } from "../causes/service-reads.ts";
+import { describeOverwrite, explainIgnoredFailure } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
 import { listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
@@ -44,7 +45,7 @@ export function whyAtService(run: Run, deed: Deed): Cause | null {
       previous !== undefined &&
       (seen === undefined || (previous.reply.id > seen.reply.id && !isSameDatum(previous.value, seen.value)));
     const isOver = type === "write" && isNews && !isSameDatum(held(previous.value, key), expected);
-    const claim = last && isOver ? overwriting(last) : undefined;
+    const claim = last && isOver ? describeOverwrite(last) : undefined;
     return claim
       ? cause(claim, phrase("advice-ask-service-for-cas", { service: String(last?.service) }))
       : null;
@@ -53,7 +54,7 @@ export function whyAtService(run: Run, deed: Deed): Cause | null {
   const isOld =
     isSameDatum(held(read?.value, key), expected) &&
     !isSameDatum(held(read?.previousUpdate?.value, key), expected);
-  if (read !== undefined) return (isOld ? oldAnswer(read, String(key)) : null) ?? null;
+  if (read !== undefined) return (isOld ? explainStaleServiceRead(read, String(key)) : null) ?? null;
   return f === "read" ? whyRemembered(run, deed, deed.handling.request) : null;
 }
 
@@ -71,11 +72,11 @@ function whyRemembered(run: Run, deed: Deed, request: SendEvent): Cause | null {
   const read = callsFor(run, { ...deed, asked: 0 }).findLast(
     (one) => one.type === "read" && has(one, expected),
   );
-  const unasked = didNotAsk(run, deed.end, put.request, request);
+  const unasked = explainReadWithoutServiceCall(run, deed.end, put.request, request);
   if (unasked !== undefined || read === undefined || read.reply.id > put.reply.id) return unasked ?? null;
   const messages = [...idsOf(deed).messages, read.request.id, put.reply.id, read.reply.id];
   const named = { node, service: read.service, content: formatValue(expected), messages };
-  return cause({ kind: "asked-before", ...named }, REUSED);
+  return cause({ kind: "asked-before", ...named }, phrase("advice-cached-reply"));
 }
 
 /** A node that reads a key back after it has changed it may find a later change, and answer for that one. */
@@ -100,7 +101,7 @@ export function whyRefusalIgnored(run: Run, deed: Deed): Cause | null {
   if (last === undefined || tries.some(({ isOk: isDone }) => isDone)) return null;
   const advice =
     f === "cas" ? phrase("advice-answer-with-error-22") : phrase("advice-retry-before-confirming");
-  return { ...ignoredRefusal(last, wish, false), advice };
+  return { ...explainIgnoredFailure(last, wish, false), advice };
 }
 
 /** Whether a call was to store what an operation puts there. */

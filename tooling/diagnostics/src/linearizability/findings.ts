@@ -11,7 +11,7 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { type Datum, isVector, type SendEvent } from "@gossip-glomers/history";
-import { didNotAsk } from "../causes/service.ts";
+import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { isService } from "../evidence/journal.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -134,7 +134,7 @@ function missingKeys(run: Run): readonly Finding[] {
     )
       return [];
     return () => {
-      const advice = write.wish === 0 ? ZERO_IS_FALSE : didNotAsk(run, end)?.advice;
+      const advice = write.wish === 0 ? ZERO_IS_FALSE : explainReadWithoutServiceCall(run, end)?.advice;
       // These are the clients' times. A node behind a forwarder answered the one earlier, and got the other later.
       const fact = phrase("change-confirmed-before-read", {
         time: invocation.time - write.end.time,

@@ -11,7 +11,7 @@ import {
   searchLinearization,
 } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
-import { didNotAsk } from "../causes/service.ts";
+import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { describeReply, describeRequest } from "../steps/describe-operation.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
@@ -63,7 +63,7 @@ function explainMissingKey(
     ({ role }) => role === "killed" || role === "restarted",
   );
   const wasKilled = crashes.some((step) => step.role === "killed" && step.node === node);
-  let advice = listPhrases(didNotAsk(run, wrong)?.advice);
+  let advice = listPhrases(explainReadWithoutServiceCall(run, wrong)?.advice);
   // The last change may instead have been a concurrent one to 0, which a node may take for a missing value.
   const zero = ops.findLast(
     ({ written, invokedAt, completedAt }) =>

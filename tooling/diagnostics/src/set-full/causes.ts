@@ -1,13 +1,14 @@
 /** Why nodes lack a value of a set: what only sets have comes before what may go wrong with any fact (../causes/why-missing.ts). */
 
 import type { Explanation, Missing } from "../causes/missing.ts";
-import { didNotAsk, has, whyLostAtService } from "../causes/service.ts";
+import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { whyMissing } from "../causes/why-missing.ts";
-import { listServiceCalls } from "../evidence/service-calls.ts";
+import { callContains, listServiceCalls } from "../evidence/service-calls.ts";
 import { replyStep } from "../steps/steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
 import { whyAskedForTooLittle } from "./asked.ts";
+import { whyLostAtService } from "./at-service.ts";
 import { type NodeReads, numbersIn } from "./node-reads.ts";
 
 interface SetExplanation extends Explanation {
@@ -32,7 +33,10 @@ function whyCached({ flow: { run }, fact, lacking: [node = ""] }: Missing, reads
     ({ key, type, isOk: isDone }) => key === last?.key && type !== "read" && isDone,
   );
   const read = reads.of(node).at(-1)?.completion;
-  const why = read && has(stored, fact) && !has(last, fact) ? didNotAsk(run, read) : undefined;
+  const why =
+    read && callContains(stored, fact.value) && !callContains(last, fact.value)
+      ? explainReadWithoutServiceCall(run, read)
+      : undefined;
   return why && { link: { kind: "inside", node } as const, ...why };
 }
 

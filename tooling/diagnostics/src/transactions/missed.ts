@@ -15,8 +15,9 @@ import {
   type Transaction,
 } from "@gossip-glomers/checkers";
 import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { neverTalk } from "../causes/never-talk.ts";
-import { didNotAsk, neverRetried, oldAnswer } from "../causes/service.ts";
+import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
+import { explainReadWithoutServiceCall, explainStaleServiceRead } from "../causes/service-reads.ts";
+import { explainUnretriedCas } from "../causes/service-updates.ts";
 import { findHandling, type Handling, wereHandledConcurrently } from "../evidence/handling.ts";
 import { listServiceCalls, mayStoreKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
@@ -91,7 +92,8 @@ export function whyMissed(scene: Scene, missed: MissedWrite, there?: MicroOperat
     const claim = { kind: "not-stored", node: write.node, service: node, client: both.other } as const;
     return cause(claim, to.steps.slice(-1).some(isWrite) ? STORED : READ_ONLY);
   }
-  if (first === undefined) return didNotAsk(run, from.completion) ?? neverTalk(run, node, TELL_ALL);
+  if (first === undefined)
+    return explainReadWithoutServiceCall(run, from.completion) ?? explainIsolatedNodes(run, node, TELL_ALL);
   if (first.at <= asked) return whyNotKept(scene, missed, holder, first);
   if (half !== undefined) return half;
   const late = {
@@ -152,7 +154,7 @@ function whyHalf(
 function whyRefused({ run, transactions }: Scene, tries: readonly ServiceCall[]): Cause | undefined {
   const confirmed = transactions.filter(({ status }) => status === "ok");
   const updates = confirmed.filter(({ steps }) => steps.some(isWrite));
-  const { claims: [claim] = [], advice } = neverRetried(run, updates.length, confirmed.length) ?? {};
+  const { claims: [claim] = [], advice } = explainUnretriedCas(run, updates.length, confirmed.length) ?? {};
   const refused = tries.find(({ isOk: isDone }) => !isDone);
   return claim && cause(refused ? { ...claim, messages: [refused.reply.id] } : claim, advice);
 }
@@ -208,7 +210,7 @@ export function whyStale(
     const [found, newer] = [call, call.previousUpdate].map((one) => `${elementsFor(one, key)}`);
     return call.value === undefined ? isEmpty : found === `${elementsOf(got)}` && found !== newer;
   });
-  return old && oldAnswer(old, String(key));
+  return old && explainStaleServiceRead(old, String(key));
 }
 
 /** A service gave a node another value than it answered with, so nothing that came between is to blame. */

@@ -11,7 +11,7 @@ import {
   type Transaction,
   type Validity,
 } from "@gossip-glomers/checkers";
-import { neverTalk } from "../causes/never-talk.ts";
+import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase as tellClaims } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -53,7 +53,7 @@ export function silentFindings(
       changed,
       phrase("advice-maelstrom-does-not-notice"),
     );
-  if (ValueFlow.of(run).nodes.length > 1 && neverTalk(run, "") !== undefined)
+  if (ValueFlow.of(run).nodes.length > 1 && explainIsolatedNodes(run, "") !== undefined)
     return buildFindings(run, "not-replicated", "warning", [
       {
         headline: phrase("not-replicated"),

@@ -1,7 +1,7 @@
 /** Why an id was given twice: what all ids are made of, how the nodes came by them, or else what they gave out besides. */
 
 import { groupBy, type Run } from "@gossip-glomers/checkers";
-import { overwriting } from "../causes/service.ts";
+import { describeOverwrite } from "../causes/service-updates.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
@@ -59,7 +59,7 @@ function takenTwice({ run, first, second }: Duplicate): Cause | undefined {
     if (type === "cas" && !isDone && isWanted)
       return cause({ kind: "refused-and-used", service, node, ...ids }, phrase("advice-read-and-try-again"));
     const isOver = type === "write" && previous?.node !== node && previous?.value !== seen?.value;
-    const claim = isOver ? overwriting(taken) : undefined;
+    const claim = isOver ? describeOverwrite(taken) : undefined;
     if (claim !== undefined)
       return cause(claim, [phrase("advice-same-ids-reserved"), phrase("advice-cas-would-notice")]);
   }

@@ -1,0 +1,94 @@
+/** Recognises why a node that keeps its state in a key-value service answered a read with old data. */
+import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { isClient, type Operation, type SendEvent } from "@gossip-glomers/history";
+import { isService, Journal } from "../evidence/journal.ts";
+import type { ServiceCall } from "../evidence/service-calls.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { bodyValue, phrase } from "../wording/phrase.ts";
+
+/**
+ * Recognises a read that the service answered from an old state, as seq-kv and lww-kv may.
+ *
+ * @param key the clients' key that the story is about, if the service's value holds several
+ */
+export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause | undefined {
+  const { node, service, previousUpdate: missed, reply } = read;
+  if (read.type !== "read" || missed === undefined) return undefined;
+  if (isSameDatum(read.value ?? null, missed.value)) return undefined;
+
+  const claim: Claim = {
+    kind: "stale-service-read",
+    node,
+    service,
+    ...(key === undefined ? {} : { key }),
+    value: bodyValue(read.value),
+    by: missed.node,
+    lost: bodyValue(missed.value),
+    time: reply.at - missed.reply.at,
+    messages: [missed.request.id, reply.id],
+  };
+  const remedy = service === "seq-kv" ? phrase("advice-refresh-seq-kv") : phrase("advice-ask-service-again");
+  return cause(claim, [phrase("advice-service-may-be-stale", { service }), remedy]);
+}
+
+/**
+ * Recognises a stale read that the node tried to validate with a cas from that value to the same value. seq-kv
+ * may apply such a cas to an old state too, so its success proves nothing.
+ *
+ * @param calls the calls among which to look for the cas
+ */
+export function explainNoOpCas(read: ServiceCall, calls: readonly ServiceCall[]): Cause | undefined {
+  const staleRead = explainStaleServiceRead(read);
+  const cas = calls.find((call) => call.lastRead === read && isSuccessfulNoOpCas(call, read));
+  if (staleRead === undefined || cas === undefined) return undefined;
+
+  const succeeded: Claim = {
+    kind: "no-op-cas-succeeded",
+    node: cas.node,
+    service: cas.service,
+    value: bodyValue(cas.value),
+    messages: [cas.request.id, cas.reply.id],
+  };
+  return { claims: [...staleRead.claims, succeeded], advice: phrase("advice-no-op-cas-proves-nothing") };
+}
+
+function isSuccessfulNoOpCas(call: ServiceCall, read: ServiceCall): boolean {
+  if (call.type !== "cas" || !call.isOk) return false;
+  return isSameDatum(call.from, read.value) && isSameDatum(call.value, call.from);
+}
+
+/**
+ * Recognises a node that uses a service, but answered a client's read without asking it.
+ *
+ * @param missed further messages to show, such as the update that the node missed
+ */
+export function explainReadWithoutServiceCall(
+  run: Run,
+  read: Operation,
+  ...missed: SendEvent[]
+): Cause | undefined {
+  const { request, reply } = exchangeOf(run, read.index);
+  if (request === undefined || reply === undefined) return undefined;
+  const journal = Journal.of(run);
+  const node = request.dest;
+  const repliedAt = journal.sendPosition(reply);
+
+  // A node that sent anything may have forwarded the read, or asked the service and got no reply in time.
+  const sentMeanwhile = journal.sentBetween(node, journal.arrivalPosition(request), repliedAt);
+  if (sentMeanwhile.some(({ dest }) => !isClient(dest))) return undefined;
+
+  const lastContact = journal
+    .deliveriesTo(node)
+    .findLast(({ message, position }) => position < repliedAt && isService(message.src));
+  if (lastContact === undefined) return undefined;
+
+  const claim: Claim = {
+    kind: "read-without-service-call",
+    node,
+    service: lastContact.message.src,
+    at: journal.timeAt(lastContact.position),
+    messages: [lastContact.message, ...missed].map(({ id }) => id),
+  };
+  return cause(claim, phrase("advice-cached-reply"));
+}
