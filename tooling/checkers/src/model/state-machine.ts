@@ -6,7 +6,14 @@ import type { Operation } from "@gossip-glomers/history";
 import type { Transition } from "./model.ts";
 import { guard, ModelError, thrownBy } from "./model-error.ts";
 import type { AnyModel, ModelEntry } from "./partitions.ts";
-import { freezeDeeply, isPlainObject, OpaqueValueError, printCanonically, printValue } from "./values.ts";
+import {
+  freezeDeeply,
+  isPlainObject,
+  isSameJson,
+  OpaqueValueError,
+  printCanonically,
+  printValue,
+} from "./values.ts";
 
 export interface InternedState {
   readonly id: number;
@@ -165,9 +172,8 @@ function isTransition(value: unknown): value is AnyTransition {
 
 /** An undefined result, such as the head of an empty list, counts as null. It must not allow every output. */
 function isSameOutput(allowed: unknown, { op, call }: ModelEntry): boolean {
-  if (typeof allowed !== "object" || allowed === null) return (allowed ?? null) === op.output;
   try {
-    return printCanonically(allowed) === printCanonically(op.output);
+    return isSameJson(allowed, op.output);
   } catch {
     throw new ModelError("step", "returned an output that is not JSON", call.invocation);
   }

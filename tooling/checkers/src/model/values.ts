@@ -73,6 +73,29 @@ function print(value: unknown, isSorted: boolean): string {
   return `${prefix}{${members.join(", ")}}`;
 }
 
+/**
+ * Compares a model's value with recorded JSON, much faster than by printing both. An undefined value counts as
+ * null, and an undefined field as absent.
+ *
+ * @throws {OpaqueValueError} if the model's value is not JSON
+ */
+export function isSameJson(value: unknown, json: unknown): boolean {
+  if (typeof value !== "object" || value === null) return (value ?? null) === json;
+  if (Array.isArray(value)) {
+    if (!Array.isArray(json) || json.length !== value.length) return false;
+    return value.every((item, position) => isSameJson(item, json[position]));
+  }
+  if (!isPlainObject(value)) throw new OpaqueValueError(`an instance of ${value.constructor?.name}`);
+  if (!isPlainObject(json)) return false;
+  let fieldCount = 0;
+  for (const name in value) {
+    if (value[name] === undefined) continue;
+    if (!Object.hasOwn(json, name) || !isSameJson(value[name], json[name])) return false;
+    fieldCount++;
+  }
+  return fieldCount === Object.values(json).filter((field) => field !== undefined).length;
+}
+
 const COLLECTION_MUTATORS = ["set", "add", "delete", "clear"];
 
 /** Freezes a value and all that it contains, so that a mutation throws at the line that attempts it. */

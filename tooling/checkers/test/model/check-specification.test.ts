@@ -64,6 +64,8 @@ describe("a model", () => {
         model: register,
       }).valid;
     expect(check({ a: 1, b: [2] }, { b: [2], a: 1 })).toBe(true);
+    expect(check({ a: 1 }, { a: 1, b: 2 })).toBe(false);
+    expect(check([1], [1, 2])).toBe(false);
     expect(check([1], "[1]")).toBe(false);
     expect(check(2n ** 60n, 2n ** 60n + 1n)).toBe(false);
   });
@@ -201,6 +203,7 @@ describe("a mistake of the specification makes the verdict unknown, and is not a
     ["a bare state", () => ({ owner: 1 }), "returned {owner: 1} instead of"],
     ["a promise", async () => ({}), "returned an instance of Promise"],
     ["an unlisted error", () => ({ error: "held" }), 'the error "held", which `errors` does not list'],
+    ["an output that is not JSON", () => ({ output: new Set() }), "an output that is not JSON"],
     ["a state without visible content", () => ({ state: new Date(0) }), "an instance of Date"],
   ])("a step that returns %s is named", (_, step, message) => {
     expect(errorOf(untyped(0, step)).message).toContain(message);
