@@ -23,7 +23,9 @@ export interface InternedState {
 type AnyTransition = Transition<unknown, unknown>;
 
 /** A state costs one step for this many characters of its fingerprint, so that steps bound time and memory. */
-const CHARS_PER_STEP = 128;
+const CHARS_PER_STEP = 32;
+/** A string is much smaller than objects that print to the same length. */
+const STRING_CHARS_PER_STEP = 128;
 
 const NO_STATES: readonly InternedState[] = [];
 
@@ -132,7 +134,10 @@ export class StateMachine {
     const isPrimitive = typeof value !== "object" && typeof value !== "function" && !this.#model.fingerprint;
     const states = isPrimitive ? this.#primitiveStates : this.#fingerprintedStates;
     const fingerprint = isPrimitive ? value : this.#fingerprint(value, invocation);
-    if (typeof fingerprint === "string") this.steps += Math.floor(fingerprint.length / CHARS_PER_STEP);
+    const length = typeof fingerprint === "string" ? fingerprint.length : 0;
+    this.steps += isPrimitive
+      ? Math.floor(length / STRING_CHARS_PER_STEP)
+      : Math.ceil(length / CHARS_PER_STEP);
     let state = states.get(fingerprint);
     if (state === undefined) {
       state = { id: this.#stateCount++, value: freezeDeeply(value) };
