@@ -1,23 +1,31 @@
-/** What is claimed of echoes, and the words for it. See ../causes/claims.ts. */
-
+/** Claims about echoes. Their proofs are in test/proofs/echo.ts. */
 import { firstWords } from "../wording/excerpts.ts";
-import type { Operand, Renderer } from "../wording/phrase.ts";
+import type { HistoryValue, Operand, Renderer } from "../wording/phrase.ts";
+
+interface EchoRequestParams {
+  /** Null if the run has no trace. */
+  readonly node: string | null;
+  /** The text that the client sent. */
+  readonly text: HistoryValue;
+}
 
 export const ECHO_CLAIMS = {
-  "echoed-wrongly": (c: { node: string; text: string; echo: Operand }, renderer: Renderer): string =>
-    `${c.node} echoed ${c.text} as ${printEcho(c.echo, renderer)}.`,
-  "refused-to-echo": (p: { node: string; text: string }): string => `${p.node} refused to echo ${p.text}.`,
-  "has-the-same-number": (p: { client: string; node: string; number: number }): string =>
-    `That is the answer to ${p.client}, whose request to ${p.node} also had msg_id ${p.number}.`,
-  "was-there-at-once": (p: { client: string; node: string }): string =>
-    `That is what ${p.client} had sent. ${p.node} was handling both requests at once.`,
-  "ends-like-the-last": (p: { text: string; node: string }): string =>
-    `The rest is the end of ${p.text}, which ${p.node} had been sent before.`,
-  "was-sent-before": (p: { client: string; other: string }): string =>
-    `That is what ${p.client} had sent to ${p.other}.`,
+  "echo-mismatch": (p: EchoRequestParams & { readonly echo: Operand }, renderer: Renderer): string =>
+    `${p.node ?? "A node"} echoed ${formatEcho(p.text, renderer)} as ${formatEcho(p.echo, renderer)}.`,
+  "echo-refused": (p: EchoRequestParams, renderer: Renderer): string =>
+    `${p.node ?? "A node"} refused to echo ${formatEcho(p.text, renderer)}.`,
+
+  // These two cite the request whose text the node echoed instead.
+  "echo-of-concurrent-request": (p: { client: string; node: string }): string =>
+    `That is what ${p.client} had sent. ${p.node} was handling both requests concurrently.`,
+  "echo-of-earlier-request": (p: { client: string; node: string }): string =>
+    `That is what ${p.client} had sent to ${p.node}.`,
 } as const;
 
-/** A string is the beginning of the JSON that the node wrote. Without a trace, there is only the history's value. */
-export function printEcho(echo: Operand, renderer: Renderer): string {
-  return typeof echo === "string" ? echo : firstWords(renderer.value(echo), 4);
+/** Clients send three words, so one more shows a difference at the end. */
+const MAX_ECHO_WORDS = 4;
+
+/** @param echo a string is JSON that the node wrote */
+export function formatEcho(echo: Operand, renderer: Renderer): string {
+  return firstWords(typeof echo === "string" ? echo : renderer.value(echo), MAX_ECHO_WORDS);
 }

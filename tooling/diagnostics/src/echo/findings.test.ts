@@ -5,13 +5,13 @@ import { describe, expect, test } from "vitest";
 import { checkEcho } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
 
-const good = (text: string) => ({ type: "echo_ok", echo: text, in_reply_to: 1 });
+const echoOk = (text: string) => ({ type: "echo_ok", echo: text, in_reply_to: 1 });
 
 describe("checkEcho", () => {
-  test("accepts echoes, and asks nothing of operations that nobody knows the end of", () => {
+  test("accepts correct echoes and operations of unknown outcome", () => {
     const run = runOfHistory(
       sequentialHistory([
-        ["echo", "a", "ok", good("a")],
+        ["echo", "a", "ok", echoOk("a")],
         ["echo", "b", "info", "b"],
       ]),
     );
@@ -23,14 +23,14 @@ describe("checkEcho", () => {
     script.operation(100, 4, "n0", "echo", "Please echo 1", {
       at: 105,
       type: "ok",
-      value: good("Please echo 1"),
-      reply: good("Please echo 1"),
+      value: echoOk("Please echo 1"),
+      reply: echoOk("Please echo 1"),
     });
     script.operation(200, 4, "n0", "echo", "Please echo 2", {
       at: 207,
       type: "ok",
-      value: good("Please echo 2!"),
-      reply: good("Please echo 2!"),
+      value: echoOk("Please echo 2!"),
+      reply: echoOk("Please echo 2!"),
     });
     const verdict = checkEcho(runOfEvents(script.events));
     expect(verdict).toMatchObject({
@@ -49,41 +49,53 @@ describe("checkEcho", () => {
     });
     expect(verdict.findings.map(formatStory)).toEqual([
       `n0 echoed "Please echo 2" as "Please echo 2!".
-0.100 request: c4 asks n0 to echo "Please echo 1"
 0.200 request: c4 asks n0 to echo "Please echo 2"
 0.206 answer: n0 echoes "Please echo 2!" ✗ ←`,
     ]);
   });
 
-  test("says whose echo it was", () => {
+  test("names the earlier request whose text was echoed", () => {
     const script = new Script();
-    const said = (text: string) => ({ type: "ok", value: good(text), reply: good(text) }) as const;
-    script.operation(0, 0, "n0", "echo", "a", { at: 2, ...said("a") });
-    script.operation(10, 1, "n0", "echo", "b", { at: 12, ...said("a") });
+    const succeedWith = (text: string) => ({ type: "ok", value: echoOk(text), reply: echoOk(text) }) as const;
+    script.operation(0, 0, "n0", "echo", "a", { at: 2, ...succeedWith("a") });
+    script.operation(10, 1, "n0", "echo", "b", { at: 12, ...succeedWith("a") });
     const [finding] = checkEcho(runOfEvents(script.events)).findings;
     expect(finding?.story.because).toBe(
       "That is what c0 had sent to n0. What does a node keep from one request to the next?",
     );
   });
 
-  test("says whose request was still open when this one took its place", () => {
+  test("names a concurrent request whose text was echoed", () => {
     const script = new Script();
     script.operation(10, 0, "n0", "echo", "b", { at: 30, type: "info" });
-    script.operation(20, 1, "n0", "echo", "a", { at: 22, type: "ok", value: good("b"), reply: good("b") });
+    script.operation(20, 1, "n0", "echo", "a", {
+      at: 22,
+      type: "ok",
+      value: echoOk("b"),
+      reply: echoOk("b"),
+    });
     const [finding] = checkEcho(runOfEvents(script.events)).findings;
     expect(finding?.story.because).toBe(
-      "That is what c0 had sent. n0 was handling both requests at once. Do both share one variable?",
+      "That is what c0 had sent. n0 was handling both requests concurrently. Do both share one variable?",
     );
   });
 
-  test("does not say that a node which answers in turn was at work on two requests at once", () => {
+  test("does not claim concurrency of a node that replies in order", () => {
     const script = new Script();
-    // Both are there at 12 ms, and the second answer has the first text.
-    script.operation(10, 0, "n0", "echo", "a", { at: 20, type: "ok", value: good("a"), reply: good("a") });
-    script.operation(12, 1, "n0", "echo", "b", { at: 22, type: "ok", value: good("a"), reply: good("a") });
-    const [finding] = checkEcho(
-      runOfEvents(script.events.toSorted((one, other) => one.at - other.at)),
-    ).findings;
+    // Both requests have arrived at 12 ms, and the second reply has the first text.
+    script.operation(10, 0, "n0", "echo", "a", {
+      at: 20,
+      type: "ok",
+      value: echoOk("a"),
+      reply: echoOk("a"),
+    });
+    script.operation(12, 1, "n0", "echo", "b", {
+      at: 22,
+      type: "ok",
+      value: echoOk("a"),
+      reply: echoOk("a"),
+    });
+    const [finding] = checkEcho(runOfEvents(script.events.toSorted((a, b) => a.at - b.at))).findings;
     expect(finding?.story.because).toBe(
       "That is what c0 had sent to n0. What does a node keep from one request to the next?",
     );
@@ -96,14 +108,14 @@ describe("checkEcho", () => {
     const { valid, findings } = checkEcho(runOfEvents(script.events));
     expect(valid).toBe(false);
     expect(findings.map(({ story }) => [story.headline, story.because])).toEqual([
-      ['n1 refused to echo "a".', 'It answered "try later". An error is no echo.'],
+      ['n1 refused to echo "a".', 'It answered "try later". An error does not count as an echo.'],
     ]);
   });
 
-  test("tells ten thousand wrong echoes in one finding", () => {
+  test("groups ten thousand wrong echoes into one finding", () => {
     const script = new Script();
     for (let number = 0; number < 10_000; number++) {
-      const wrong = good("x");
+      const wrong = echoOk("x");
       script.operation(number * 10, number % 2, `n${number % 2}`, "echo", `${number}`, {
         at: number * 10 + 5,
         type: "ok",

@@ -7,31 +7,31 @@ import { formatStory } from "../../test/format-story.ts";
 
 const STRICT = { maelstromCompat: false };
 
-/** A run in which these ids were given, one after another. */
-function given(ids: readonly Datum[]) {
+/** A history, without a trace, of operations that returned these ids. */
+function runWithIds(ids: readonly Datum[]) {
   return runOfHistory(sequentialHistory(ids.map((id) => ["generate", null, "ok", id])));
 }
 
 describe("checkUniqueIds", () => {
   test("accepts ids that differ", () => {
-    expect(checkUniqueIds(given(["n0-2", "n0-10", "n1-1"]), STRICT)).toMatchObject({
+    expect(checkUniqueIds(runWithIds(["n0-2", "n0-10", "n1-1"]), STRICT)).toMatchObject({
       findings: [],
     });
   });
 
-  test("tells who was given the same id, by which nodes and in which messages", () => {
+  test("names the nodes, clients and messages of a duplicate", () => {
     const script = new Script();
-    const give = (at: number, process: number, node: string, id: string) =>
+    const issue = (at: number, process: number, node: string, id: string) =>
       script.operation(at, process, node, "generate", null, {
         at: at + 4,
         type: "ok",
         value: id,
         reply: { type: "generate_ok", id, in_reply_to: 1 },
       });
-    give(10, 0, "n0", "a");
-    give(20, 1, "n1", "b");
-    give(30, 1, "n1", "a");
-    give(40, 2, "n2", "c");
+    issue(10, 0, "n0", "a");
+    issue(20, 1, "n1", "b");
+    issue(30, 1, "n1", "a");
+    issue(40, 2, "n2", "c");
     const { valid, findings } = checkUniqueIds(runOfEvents(script.events), STRICT);
     expect(valid).toBe(false);
     expect(findings).toMatchObject([
@@ -46,7 +46,7 @@ describe("checkUniqueIds", () => {
     ]);
     expect(findings.map(formatStory)).toEqual([
       `n0 and n1 both gave out the id "a".
-Around that id, n0 gave out a, and n1 gave out b, a. 1 id came from both n0 and n1, and none twice from one node. What keeps two nodes from making the same id?
+Around that id, n0 gave out a, and n1 gave out b, a. No node repeated an id of its own. What keeps two nodes from making the same id?
 0.010 request: c0 asks n0 to generate an id
 0.013 answer: n0 answers "a"
 0.030 request: c1 asks n1 to generate an id
@@ -64,10 +64,10 @@ Around that id, n0 gave out a, and n1 gave out b, a. 1 id came from both n0 and 
     expect(finding?.story.headline).toBe("n0 gave out the id 7 5 times.");
   });
 
-  describe("of ids without an order", () => {
-    const mixed = given([1, "a", 2]);
+  describe("of ids that Maelstrom cannot compare", () => {
+    const mixed = runWithIds([1, "a", 2]);
 
-    test("is content with a warning", () => {
+    test("gives only a warning", () => {
       const { findings } = checkUniqueIds(mixed, STRICT);
       expect(findings).toMatchObject([{ kind: "incomparable-ids", severity: "warning", operations: [1, 3] }]);
       expect(findings[0]?.story.headline).toBe('The ids are of different types: 1 and "a".');

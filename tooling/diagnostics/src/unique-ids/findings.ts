@@ -3,74 +3,74 @@ import { lazily, type Run, type UniqueIdsAnalysis, type Validity } from "@gossip
 import type { Operation } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
-import { givenBy } from "./given.ts";
-import { whyDuplicates } from "./why-duplicate.ts";
+import { explainDuplicate } from "./duplicate-cause.ts";
+import { explainIdScheme } from "./id-scheme.ts";
+import { indexIssuedIds } from "./issued-ids.ts";
 
-/** So many of the operations that were given one id are told. */
-const MOST_TOLD = 3;
+/** A story shows this many of the operations that returned the same id. */
+const MAX_SHOWN_OPERATIONS = 3;
 
-/** Where the verdict is unknown, only the reason for that is reported. */
-export function explainUniqueIds(
-  run: Run,
-  { duplicates, acknowledged, incomparable }: UniqueIdsAnalysis,
-  valid: Validity,
-): readonly Finding[] {
-  return [
-    ...(valid === "unknown" ? [] : duplicated(run, duplicates, acknowledged)),
-    ...(incomparable === null ? [] : explainIncomparable(run, incomparable)),
-  ];
+/** If the verdict is unknown, only the reason for that is reported. */
+export function explainUniqueIds(run: Run, analysis: UniqueIdsAnalysis, valid: Validity): readonly Finding[] {
+  const duplicates = valid === "unknown" ? [] : explainDuplicates(run, analysis);
+  const { incomparable } = analysis;
+  return incomparable === null ? duplicates : [...duplicates, ...explainIncomparable(run, incomparable)];
 }
 
-function duplicated(
+function explainDuplicates(run: Run, { duplicates, acknowledged }: UniqueIdsAnalysis): readonly Finding[] {
+  const getIds = lazily(() => indexIssuedIds(run, acknowledged));
+  const getScheme = lazily(() => ({ cause: explainIdScheme(getIds()) }));
+  const findCause = (operations: readonly Operation[]): Cause => {
+    const [first, second] = operations.map((operation) => getIds().byOperation.get(operation));
+    if (first === undefined || second === undefined) return { claims: [] };
+    return explainDuplicate(run, getIds(), { first, second }, getScheme().cause);
+  };
+  // An id becomes a duplicate when it is returned for the second time.
+  const sorted = duplicates.toSorted((a, b) => (a[1]?.index ?? 0) - (b[1]?.index ?? 0));
+  const cases = sorted.map((operations) => () => buildDuplicateCase(run, operations, findCause(operations)));
+  return buildFindings(run, "duplicate-id", "error", cases);
+}
+
+/** @param operations all that returned the id */
+function buildDuplicateCase(
   run: Run,
-  duplicates: readonly (readonly Operation[])[],
-  acknowledged: readonly Operation[],
-): readonly Finding[] {
-  // The promise is broken when an id is given for the second time.
-  const inOrder = duplicates.toSorted(([, one], [, other]) => (one?.index ?? 0) - (other?.index ?? 0));
-  const ids = lazily(() => new Map(acknowledged.map((operation) => [operation, givenBy(run, operation)])));
-  const why = lazily(() => whyDuplicates(run, [...ids().values()]));
-  const anomalies = inOrder.map((operations) => () => {
-    const told = operations.slice(0, MOST_TOLD);
-    const nodes = [
-      ...new Set(operations.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? [])),
-    ].sort();
-    const value = historyValue(operations[0]?.value ?? null);
-    const [first, second] = told.flatMap((operation) => ids().get(operation) ?? []);
-    const { claims, advice } = why()(first, second);
-    const shown = claimSteps(run, claims);
-    const answers = told.flatMap((operation, turn) => [
+  operations: readonly Operation[],
+  { claims, advice }: Cause,
+): FindingCase {
+  const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
+  const issuers = operations.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
+  const nodes = [...new Set(issuers)].sort();
+  const value = historyValue(operations[0]?.value ?? null);
+  return buildCase({
+    headline: { kind: "duplicate-id", nodes, value, count: operations.length },
+    claims,
+    advice,
+    steps: shown.flatMap((operation, index) => [
       requestStep(run, operation),
-      replyStep(run, operation, { isWrong: turn > 0, isGuilty: turn === 1 && shown.length === 0 }),
-    ]);
-    return {
-      ...buildCase({
-        headline: { kind: "given-out-again", nodes, value, count: operations.length },
-        ...{ claims, advice, steps: [...shown, ...answers], at: operations[1]?.time ?? 0 },
-      }),
-      // One node that repeats itself need not know of the others.
-      node: nodes.length === 1 ? (nodes[0] ?? null) : null,
-      operations: told.map(({ index }) => index),
-      messages: told.flatMap(({ index }) => operationMessageIds(run, index)),
-    };
+      replyStep(run, operation, { isWrong: index > 0, isGuilty: index === 1 }),
+    ]),
+    at: operations[1]?.time ?? 0,
+    // Of several nodes, none is to blame more than the others.
+    node: nodes.length === 1 ? (nodes[0] ?? null) : null,
+    operations: shown.map(({ index }) => index),
+    messages: shown.flatMap(({ index }) => operationMessageIds(run, index)),
   });
-  return buildFindings(run, "duplicate-id", "error", anomalies);
 }
 
-function explainIncomparable(run: Run, between: readonly [Operation, Operation]): readonly Finding[] {
-  const values = between.map(({ value }) => historyValue(value));
+function explainIncomparable(run: Run, operations: readonly [Operation, Operation]): readonly Finding[] {
+  const values = operations.map(({ value }) => historyValue(value));
   return buildFindings(run, "incomparable-ids", "warning", [
     {
       headline: phrase("ids-of-different-types", { values }),
       because: [phrase("advice-ids-of-one-type")],
-      steps: between.flatMap((operation) => [requestStep(run, operation), replyStep(run, operation)]),
-      at: between[1].time,
-      operations: between.map(({ index }) => index),
+      steps: operations.flatMap((operation) => [requestStep(run, operation), replyStep(run, operation)]),
+      at: operations[1].time,
+      operations: operations.map(({ index }) => index),
     },
   ]);
 }

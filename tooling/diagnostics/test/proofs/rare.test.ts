@@ -39,7 +39,7 @@ test("proves claims about unusable replies", () => {
     },
     { kind: "met-an-error", ...echo },
     { kind: "error-without-a-code", node, messages: [5] },
-    { kind: "refused-to-echo", node, text: '"c"' },
+    { kind: "echo-refused", node, text: { edn: '"c"' } },
   );
 });
 
@@ -59,13 +59,6 @@ test("proves claims about a lost add", () => {
     { kind: "read-too-late", value: "3", given: 0, until: 9e6 },
     { kind: "killed-with-adds", node, at: 9e6, sum: 3 },
   );
-});
-
-test("proves a claim about identical ids", () => {
-  const script = new Script();
-  for (const at of [0, 10, 20])
-    script.operation(at, 0, node, "generate", null, { at: at + 5, type: "ok", value: 7 });
-  expectProven(script, { kind: "all-are-one", count: 3 });
 });
 
 test("proves a claim about a read that cannot be linearized", () => {

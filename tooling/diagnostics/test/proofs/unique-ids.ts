@@ -1,107 +1,114 @@
-/** Checks of what is claimed of ids. */
-import { printEdn } from "@gossip-glomers/history";
+/** Proofs of the claims about ids. */
+import { type Datum, type Nanoseconds, printEdn } from "@gossip-glomers/history";
 import type { ID_CLAIMS } from "../../src/unique-ids/claims.ts";
 import type { Operand } from "../../src/wording/phrase.ts";
 import type { ProofsOf } from "./proof.ts";
-import { cachePerTrace, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import { cachePerTrace, listCompletions, type RawTrace } from "./raw-trace.ts";
 
-/** The ids that clients were given, in order. */
-const idsIn = (raw: RawTrace, node?: string) => allIds(raw).filter((id) => id.node === (node ?? id.node));
-
-const allIds = cachePerTrace((raw) => {
-  const byId = new Map(raw.messages.map((message) => [message.id, message]));
-  return raw.events.flatMap((event) => {
-    if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "generate") return [];
-    const text = typeof event.op.value === "string" ? event.op.value : printEdn(event.op.value);
-    const [request, reply] = [event.request, event.reply].map((id) => byId.get(id ?? -1));
-    const at = reply === undefined ? event.op.time : raw.timeAt(reply.sent);
-    return [{ node: event.node, value: event.op.value, text, at, request, reply }];
-  });
-});
-
-const numbersIn = (raw: RawTrace, node?: string): readonly number[] =>
-  idsIn(raw, node).map(({ node: giver = "", value, text }) =>
-    typeof value === "number" ? value : Number(/\d+(?=\D*$)/.exec(text.replace(giver, ""))?.[0]),
-  );
-const isFrom = ({ src, dest }: RawMessage, from: string, to: string): boolean => src === from && dest === to;
-/** Ids that a node gave out again. */
-const twice = (raw: RawTrace, node: string) => {
-  const all = idsIn(raw, node);
-  return all.flatMap((first, place) => {
-    const second = all.slice(place + 1).find(({ text }) => text === first.text);
-    return second === undefined ? [] : [{ first, second }];
-  });
-};
-
-/** Whether ids were given one after the other. */
-function isInRow(
-  ids: readonly { readonly text: string; readonly at: number }[],
-  row: readonly Operand[],
-): boolean {
-  const all = ids.toSorted((one, other) => one.at - other.at);
-  return all.some((_, start) =>
-    row.every((id, place) => all[start + place]?.text === (typeof id === "string" ? id : id.edn)),
-  );
+interface RawId {
+  readonly node: string;
+  readonly value: Datum;
+  readonly text: string;
+  /** When the node sent its reply. */
+  readonly at: Nanoseconds;
 }
 
-export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
-  "given-out-again": ({ nodes, value: id, count }, raw) => {
-    const all = idsIn(raw).filter(({ value }) => printEdn(value) === id.edn);
-    return all.length >= count && count > 1 && nodes.every((node) => all.some((one) => one.node === node));
-  },
-  "all-are-one": ({ count }, raw) => {
-    const ids = idsIn(raw).map(({ text }) => text);
-    return ids.length === count && new Set(ids).size === 1;
-  },
-  "are-floats": ({ number }, raw) =>
-    idsIn(raw).some(({ value }) => 2 ** (Math.floor(Math.log2(Number(value))) - 52) === number),
-  "hold-the-time": ({ count, text, unit: perSecond, time }, raw) => {
-    const plain = { seconds: 1, milliseconds: 1e3, microseconds: 1e6, nanoseconds: 1e9 }[text] ?? Number.NaN;
-    if (!Number.isInteger(Math.log2(perSecond / plain))) return false;
-    const all = idsIn(raw);
-    const isTime = (place: number, base: number) => {
-      const begins = all.map(({ text, at }) => {
-        const part = text.split(/\W|_/)[place]?.replace(base === 10 ? /^\D+/ : "", "") ?? "";
-        return Number.parseInt(part, base) / perSecond - at / 1e9;
-      });
-      return Math.abs(1e9 * (Math.max(...begins) - Math.min(...begins)) - time) < 1e6;
-    };
-    return all.length === count && [0, 1, 2, 3].some((place) => isTime(place, 10) || isTime(place, 36));
-  },
-  "are-drawn": ({ count, earlier, number }, raw) =>
-    idsIn(raw).length === count &&
-    Math.min(...numbersIn(raw)) === earlier &&
-    Math.max(...numbersIn(raw)) === number,
+/** The ids that clients got, in the order of the replies. */
+const listIds = cachePerTrace((raw): readonly RawId[] => {
+  const sendPositions = new Map(raw.messages.map(({ id, sent }) => [id, sent]));
+  const ids: RawId[] = [];
+  for (const { op, node = "", reply = -1 } of listCompletions(raw)) {
+    if (op.type !== "ok") continue;
+    const position = sendPositions.get(reply);
+    const at = position === undefined ? op.time : raw.timeAt(position);
+    ids.push({
+      node,
+      value: op.value,
+      text: typeof op.value === "string" ? op.value : printEdn(op.value),
+      at,
+    });
+  }
+  return ids.sort((a, b) => a.at - b.at);
+});
 
-  "killed-between": ({ node, at }, raw) =>
-    twice(raw, node).some(({ first, second }) => first.at < at && second.at > at) &&
-    raw.events.some((event) => event.at === at),
-  "refused-and-used": (claim, raw) => {
-    const [request, answer] = [raw.message(claim, 0), raw.message(claim, 1)];
-    return (
-      isFrom(request, claim.node, claim.service) &&
-      String(request.body.from) === claim.before &&
-      String(request.body.to) === claim.text &&
-      answer.body.type === "error" &&
-      raw.replyTo(request) === answer &&
-      // One that it gave out after that, and that was given out twice.
-      idsIn(raw, claim.node).some(
-        ({ at, text }) =>
-          at >= raw.timeAt(answer.arrived) && idsIn(raw).filter((one) => one.text === text).length > 1,
-      )
-    );
+function listIdsOf(raw: RawTrace, node: string): readonly RawId[] {
+  return listIds(raw).filter((id) => id.node === node);
+}
+
+function issuedConsecutively(raw: RawTrace, node: string, claimed: readonly Operand[]): boolean {
+  const texts = listIdsOf(raw, node).map(({ text }) => text);
+  const claimedTexts = claimed.map((id) => (typeof id === "string" ? id : id.edn));
+  return texts.some((_, start) => claimedTexts.every((text, offset) => texts[start + offset] === text));
+}
+
+const TICKS_PER_SECOND = new Map([
+  ["seconds", 1],
+  ["milliseconds", 1e3],
+  ["microseconds", 1e6],
+  ["nanoseconds", 1e9],
+]);
+
+export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
+  "duplicate-id": ({ nodes, value, count }, raw) => {
+    const copies = listIds(raw).filter((id) => printEdn(id.value) === value.edn);
+    const issuers = [...new Set(copies.map(({ node }) => node))].sort();
+    return count > 1 && copies.length === count && issuers.join() === nodes.join();
   },
-  "gave-around": ({ from, fromIds, to, toIds }, raw) =>
-    from !== to && isInRow(idsIn(raw, from), fromIds) && isInRow(idsIn(raw, to), toIds),
-  "share-ids": ({ nodes, count }, raw) => {
-    const givers = new Map<string, string[]>();
-    for (const { text, node = "" } of idsIn(raw)) givers.set(text, [...(givers.get(text) ?? []), node]);
-    const shared = [...givers.values()].filter(({ length }) => length > 1);
-    return (
-      shared.length === count &&
-      shared.every((names) => new Set(names).size === names.length) &&
-      [...new Set(shared.flat())].sort().join() === nodes.toSorted().join()
-    );
+
+  "ids-all-equal": ({ count }, raw) => {
+    const texts = listIds(raw).map(({ text }) => text);
+    return texts.length === count && new Set(texts).size === 1;
   },
-  "gave-before": ({ node, ids }, raw) => isInRow(idsIn(raw, node), ids),
+
+  "ids-fit-floats": ({ spacing }, raw) => {
+    const ids = listIds(raw);
+    const survivesFloat = ({ value, text }: RawId): boolean =>
+      typeof value === "number" || `${Number(text)}` === text || `${BigInt(Number(text))}` === text;
+    const largest = Math.max(...ids.map(({ text }) => Math.abs(Number(text))));
+    // A float has 53 significant bits.
+    return ids.every(survivesFloat) && largest >= spacing * 2 ** 52 && largest < spacing * 2 ** 53;
+  },
+
+  "ids-contain-time": ({ count, unit }, raw) => {
+    const ids = listIds(raw);
+    const ticksPerSecond = TICKS_PER_SECOND.get(unit) ?? Number.NaN;
+    const impliedRunStarts = ({ text, at }: RawId): number[] =>
+      (text.match(/\d+/g) ?? []).map((digits) => Number(digits) / ticksPerSecond - at / 1e9);
+    const agreeOn = (start: number): boolean =>
+      ids.every((id) => impliedRunStarts(id).some((other) => Math.abs(other - start) <= 2));
+    const candidates = ids.slice(0, 1).flatMap(impliedRunStarts);
+    return ids.length === count && candidates.some((start) => start > 1e9 && agreeOn(start));
+  },
+
+  "ids-in-small-range": ({ count, min, max }, raw) => {
+    const numbers = listIds(raw).map(({ node, value, text }) =>
+      typeof value === "number" ? value : Number(text.replace(node, "").replaceAll(/\D/g, "")),
+    );
+    return numbers.length === count && Math.min(...numbers) === min && Math.max(...numbers) === max;
+  },
+
+  "ids-repeat-only-across-nodes": (_, raw) => {
+    const pairs = listIds(raw).map(({ node, value }) => `${node} ${printEdn(value)}`);
+    return new Set(pairs).size === pairs.length;
+  },
+
+  "killed-between-ids": ({ node, at }, raw) => {
+    const wasKilled = raw.events.some(
+      (event) =>
+        event.kind === "op" &&
+        event.op.f === "kill" &&
+        event.at === at &&
+        printEdn(event.op.value).includes(`"${node}"`),
+    );
+    const ids = listIdsOf(raw, node);
+    const before = new Set(ids.filter((id) => id.at < at).map(({ text }) => text));
+    return wasKilled && ids.some((id) => id.at > at && before.has(id.text));
+  },
+
+  "ids-of-one-node": ({ node, ids }, raw) => issuedConsecutively(raw, node, ids),
+
+  "ids-of-two-nodes": ({ node, ids, otherNode, otherIds }, raw) =>
+    node !== otherNode &&
+    issuedConsecutively(raw, node, ids) &&
+    issuedConsecutively(raw, otherNode, otherIds),
 };

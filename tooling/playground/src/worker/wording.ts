@@ -6,7 +6,6 @@ import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glom
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
 import { CODE_PATTERNS } from "./code-patterns.ts";
 
-const PUT_NODE_ID = "Put node.id into the id.";
 const USE_UPDATE = "Use store.update: it starts over if another node has written.";
 
 const JAVASCRIPT_WORDING: Overrides = {
@@ -24,9 +23,8 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-placeholder-for-name": ({ text }) => `Is "${text}" meant to be node.id?`,
   "advice-name-is-empty": "Is node.id empty?",
   "advice-id-not-set": "NaN arrives as null, too.",
-  "advice-counter-stands-still": "Is the count part of the id?",
-  "advice-id-ranges-overlap": PUT_NODE_ID,
-  "advice-ids-differ-between-nodes": PUT_NODE_ID,
+  "advice-id-never-changes": "Is the count part of the id?",
+  "advice-ids-differ-between-nodes": "Put node.id into the id.",
 
   // Broadcast
   "value-missing": (params) => {

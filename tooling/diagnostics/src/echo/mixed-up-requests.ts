@@ -1,0 +1,52 @@
+/** Recognises an echo that has the text of another request. */
+import {
+  echoOf,
+  exchangeOf,
+  getOrAdd,
+  type Identity,
+  identityOf,
+  perRun,
+  type Run,
+} from "@gossip-glomers/checkers";
+import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
+
+const indexRequestsByText = perRun((run) => {
+  const requestsByText = new Map<Identity, SendEvent[]>();
+  for (const operation of run.history) {
+    if (operation.type !== "invoke") continue;
+    const { request } = exchangeOf(run, operation.index);
+    if (request === undefined) continue;
+    getOrAdd(requestsByText, identityOf(operation.value), (): SendEvent[] => []).push(request);
+  }
+  return requestsByText;
+});
+
+export function explainMixedUpRequests(run: Run, completion: Operation): Cause | undefined {
+  const { request, reply } = exchangeOf(run, completion.index);
+  if (request === undefined || reply === undefined) return undefined;
+  const journal = Journal.of(run);
+  const node = request.dest;
+  const replyPosition = journal.sendPosition(reply);
+
+  const withSameText = indexRequestsByText(run).get(identityOf(echoOf(completion.value))) ?? [];
+  const sources = withSameText.filter(
+    (other) => other.dest === node && journal.arrivalPosition(other) < replyPosition,
+  );
+  // A node that handles one request at a time has answered the earlier ones, and not yet read the later ones.
+  const provesConcurrency = (other: SendEvent): boolean => {
+    const otherReply = journal.replyTo(other);
+    const isUnanswered = otherReply === undefined || journal.sendPosition(otherReply) > replyPosition;
+    return isUnanswered || journal.arrivalPosition(other) > journal.arrivalPosition(request);
+  };
+
+  const concurrent = sources.findLast(provesConcurrency);
+  const source = concurrent ?? sources.at(-1);
+  if (source === undefined) return undefined;
+  const params = { client: source.src, node, messages: [source.id] };
+  return concurrent === undefined
+    ? cause({ kind: "echo-of-earlier-request", ...params }, phrase("advice-state-between-requests"))
+    : cause({ kind: "echo-of-concurrent-request", ...params }, phrase("advice-shared-variable"));
+}

@@ -1,0 +1,135 @@
+import { runOfEvents } from "@gossip-glomers/checkers";
+import { randomFrom, Script } from "@gossip-glomers/checkers/testing";
+import { type Datum, keyword } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
+import { verifyClaims } from "../../test/proofs/proofs.ts";
+import { readRawTrace } from "../../test/proofs/raw-trace.ts";
+
+type Reply = readonly [atMs: number, node: string, id: Datum];
+
+function addReplies(script: Script, replies: readonly Reply[]): Script {
+  for (const [at, node, value] of replies) {
+    script.operation(at - 1, Number(node.slice(1)), node, "generate", null, { at, type: "ok", value });
+  }
+  return script;
+}
+
+/** Returns the cause of the first duplicate, and verifies its claims. */
+function explainScript({ events }: Script): string | undefined {
+  const [finding] = checkUniqueIds(runOfEvents(events), { maelstromCompat: false }).findings;
+  const raw = readRawTrace(events, () => []);
+  expect(verifyClaims(finding?.claims?.() ?? [], raw)).toEqual([]);
+  return finding?.story.because;
+}
+
+function explain(...replies: readonly Reply[]): string | undefined {
+  return explainScript(addReplies(new Script(), replies));
+}
+
+/** n0 and n1 each issue the same ids, in the same order. */
+function issueOnBothNodes(ids: readonly Datum[]): Reply[] {
+  return ids.flatMap((id, index): Reply[] => [
+    [10 * index + 10, "n0", id],
+    [10 * index + 15, "n1", id],
+  ]);
+}
+
+describe("an id from two nodes", () => {
+  test("is shown with the ids around it", () => {
+    expect(explain(...issueOnBothNodes([1, 2]))).toBe(
+      "Around that id, n0 and n1 both gave out 1, 2. No node repeated an id of its own. What keeps two nodes from making the same id?",
+    );
+  });
+
+  test("gets no advice about nodes if a node also repeats itself", () => {
+    expect(explain([10, "n0", "y"], [20, "n1", "y"], [30, "n1", "x"], [40, "n1", "x"])).toBe(
+      "Around that id, n0 gave out y, and n1 gave out y, x.",
+    );
+  });
+
+  test("points to the seed only if the nodes' common ids do not count up", () => {
+    expect(explain(...issueOnBothNodes(["1c80", "bdd6", "3eb1", "23b8", "77aa"]))).toContain("seed");
+    expect(explain(...issueOnBothNodes([8, 9, 10, 11, 12]))).not.toContain("seed");
+  });
+
+  test.each([
+    ["None-1", 'Is "None" meant to be the node\'s name?'],
+    ["-1", "Is the node's name empty?"],
+  ])("such as %j points to a name that was read before init", (id, question) => {
+    expect(explain(...issueOnBothNodes([id]))).toBe(`${question} The name is known only after init.`);
+  });
+});
+
+describe("an id that one node repeats", () => {
+  test("is shown with the ids around it, and gets no advice without evidence", () => {
+    expect(explain([10, "n0", "a-5"], [20, "n0", "a-6"], [30, "n0", "a-6"])).toBe(
+      "Around then, n0 gave out a-5, a-6, a-6.",
+    );
+  });
+
+  test("points to a race if the two requests overlapped", () => {
+    expect(explain([5, "n0", "a"], [10, "n0", "b"], [10, "n0", "b"])).toContain("two concurrent requests");
+  });
+
+  test("points to a missing counter if the node's id never changes", () => {
+    expect(explain([10, "n0", "n0"], [20, "n1", "n1"], [30, "n0", "n0"])).toContain("Is a counter part");
+  });
+
+  test("points to a restart between the two replies", () => {
+    const script = addReplies(new Script(), [[10, "n0", "n0-1"]]);
+    const kill = { index: 90, time: 50e6, type: "info", process: "nemesis", f: "kill" } as const;
+    script.events.push({
+      kind: "op",
+      at: 50e6,
+      op: { ...kill, value: new Map([["n0", keyword("killed")]]) },
+    });
+    addReplies(script, [[100, "n0", "n0-1"]]);
+    expect(explainScript(script)).toContain("n0 was killed at 0.050 s, and lost what was in its memory.");
+  });
+});
+
+describe("the scheme of all ids", () => {
+  test("is a constant", () => {
+    expect(explain([10, "n0", 7], [20, "n1", 7], [30, "n0", 7])).toBe("All 3 ids of this run are the same.");
+  });
+
+  test.each([
+    ["n0", "Add a counter to the id."],
+    ["n1", "Add the node's name to the id."],
+  ])("is a timestamp, and the advice fits a second reply from %s", (node, advice) => {
+    expect(
+      explain([10, "n0", "a-1798033475"], [300, node, "a-1798033475"], [1300, "n0", "a-1798033476"]),
+    ).toBe(`All 3 ids contain the time in seconds. ${advice}`);
+  });
+
+  test("is not a timestamp if the time in it never changes", () => {
+    expect(explain(...issueOnBothNodes(["1798033475-1", "1798033475-2"]))).not.toContain("the time");
+  });
+
+  test("is a rounded number only if every id is a float", () => {
+    for (const id of [10n ** 17n, 7541550779060982000n]) {
+      expect(explain([10, "n0", id], [900, "n0", id], [950, "n0", 1])).toContain("Send the id as a string.");
+    }
+    const float = 10n ** 17n;
+    expect(explain([10, "n0", float], [900, "n0", float], [950, "n0", float + 1n])).not.toContain("float");
+  });
+
+  test("may lack the node's part if rounded ids repeat only across nodes", () => {
+    expect(explain(...issueOnBothNodes([2n ** 57n, 2n ** 57n + 4096n]))).toMatch(
+      /^No node repeated .*its name is known only after init/,
+    );
+  });
+
+  test.each([
+    ["bare", (draw: number): Datum => draw],
+    ["beside the node's name", (draw: number): Datum => `id-${draw}-n2`],
+  ])("is a random number from a small range, %s", (_, makeId) => {
+    const random = randomFrom(1);
+    const replies = Array.from(
+      { length: 200 },
+      (_, index): Reply => [10 * index + 10, "n2", makeId(Math.floor(random() * 2_000))],
+    );
+    expect(explain(...replies)).toMatch(/^The numbers in all 200 ids lie between \d+ and \d+, in no order\./);
+  });
+});
