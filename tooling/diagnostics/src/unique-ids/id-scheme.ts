@@ -30,6 +30,8 @@ function explainRounding({ all, repeatsWithinNode }: IssuedIds): Cause | undefin
   if (max <= 2 ** 53) return undefined;
   const spacing = 2 ** (Math.floor(Math.log2(max)) - 52);
   const rounding = { kind: "ids-fit-floats", spacing } as const;
+  if (all.some(({ value }) => typeof value === "string"))
+    return cause(rounding, phrase("advice-rounded-before-string"));
   if (repeatsWithinNode) return cause(rounding, phrase("advice-send-id-as-string"));
   // Rounding that spares every node's counter need not be the cause: the node's part may be missing anyway.
   return {

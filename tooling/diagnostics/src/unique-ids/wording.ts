@@ -11,6 +11,7 @@ export const ID_WORDING = {
   "advice-id-not-set": "Was it not set yet?",
   "advice-send-id-as-string":
     "Integers above 2^53 are rounded wherever they pass through a float64, as in many JSON libraries. Send the id as a string.",
+  "advice-rounded-before-string": "Is the number computed as a float before it becomes a string?",
   "advice-node-bits-missing-or-rounded":
     "Is the node's part missing (its name is known only after init), or rounded away (send a string)?",
   "advice-add-to-id": (p: { needsName: boolean; needsCounter: boolean }): string => {
