@@ -2,11 +2,11 @@
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { exampleNames } from "@gossip-glomers/engine";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import type { ExampleName } from "../src/simulate/api.ts";
 import { simulate } from "../src/simulate/simulate.ts";
 import { createServer } from "./fixtures/lock-server.mjs";
-import { fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import { fixture, glomers, glomersInChild, spawnGlomers, useTempDirectories } from "./glomers.ts";
 import lock from "./workloads/lock.ts";
 
 const createDirectory = useTempDirectories();
@@ -107,6 +107,20 @@ test("a whole program is swept in worker threads, which load the file themselves
   ];
   expect((await glomers(createProject(), ...sweep, "--node-counts", "1")).code).toBe(0);
   expect((await glomers(createProject(), ...sweep, "--node-counts", "2")).code).toBe(1);
+});
+
+test("--watch tests again when the workload changes, and outlives a mistake in it", async () => {
+  const path = createProject();
+  const watch = spawnGlomers(path, ["test", ...SERVER, "--time-limit", "1", "--watch"]);
+  onTestFinished(() => watch.kill("SIGKILL"));
+  await watch.waitForOutput("Waiting for a change");
+  const source = readFileSync(join(path, "lock.ts"), "utf8");
+  writeFileSync(join(path, "lock.ts"), `${source} (`);
+  await watch.waitForOutput("Before  valid at ");
+  writeFileSync(join(path, "lock.ts"), source.replace('"lock"', '"renamed"'));
+  await watch.waitForOutput("renamed on 5 nodes");
+  watch.kill("SIGINT");
+  expect((await watch.finished).err).toContain("has a syntax error");
 });
 
 test("simulate takes the workload itself", async () => {

@@ -89,10 +89,9 @@ export const STORED_RUN_WORDING = {
     "Of kinds of cycles that follow from each other, Elle names those of which it happens to meet a cycle first. Ours names the worst.",
   "excuse-kind-older-name":
     "Elle before 0.2 did not tell dependencies on items from those on predicates in the names of kinds.",
-  "stored-verdict": "The verdict and the explanation are the stored ones. The run was not checked again.",
+  "stored-verdict": "The verdict and the explanation are the stored ones.",
   "stored-verdict-without-findings":
-    "The verdict is the stored one. The stored explanation, findings.json, is missing or malformed.",
-  "advice-name-workload-file":
-    "Its workload is a file, whose code runs only if you name it. To check the run again, pass that file with -w.",
+    "The verdict is the stored one, and findings.json is missing or malformed.",
+  "advice-name-workload-file": "To check the run again, pass its workload's file with -w.",
   "no-times": "The history contains no times, so durations are missing.",
 } as const;

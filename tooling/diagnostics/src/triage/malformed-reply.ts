@@ -44,7 +44,10 @@ function explainFromTrace(
   const expected = sketchReply(`${typeOf(request)}_ok`, checked.shape);
   return buildCase({
     headline: describeViolation(request, reply, checked),
-    advice: [...adviseOnViolation(checked), UNUSABLE],
+    advice: [
+      ...adviseOnViolation(checked),
+      run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
+    ],
     steps: [messageStep(run, request), messageStep(run, reply, { isWrong: true, isGuilty: true })],
     details: [quoteReply(reply), phrase("detail-expected-reply", { text: expected })],
     at: op.time,

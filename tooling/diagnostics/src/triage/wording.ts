@@ -37,6 +37,7 @@ export const TRIAGE_WORDING = {
     "In this workload, an integer must be below 2^53. Send a larger one as a string.",
   "advice-entry-shape": (p: { text: string }): string => `Each entry must be ${p.text}.`,
   "advice-convert-set-to-array": "Convert a set or a map to a list before it becomes JSON.",
+  "advice-reply-counts-as-none": "The client treats this reply as no reply.",
   "advice-maelstrom-cannot-use-reply": "Maelstrom cannot use this reply.",
   "detail-reply": (p: { number: number; text: string }): string => `reply ${p.number}: ${p.text}`,
   "detail-expected-reply": (p: { text: string }): string => `expected: ${p.text}`,

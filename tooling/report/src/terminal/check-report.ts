@@ -87,7 +87,9 @@ export function renderStderr({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readon
 function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
   const { stored, comparison, unfinished } = checked;
   if (stored !== null && checked.config.definition === null) {
-    return [`${formatValidity(readValidity(stored), palette)}: not checked again`];
+    return [
+      `${formatValidity(readValidity(stored), palette)}: not checked again, because the workload's file was not named with -w`,
+    ];
   }
   if (stored === null || comparison === null) {
     const reason =

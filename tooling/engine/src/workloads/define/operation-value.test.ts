@@ -29,6 +29,7 @@ test.each([
 test.each([
   [message({}), "request", ":anything", {}],
   [get, "request", "[:x nil]", { key: "x" }],
+  [get, "request", ":x", { key: "x" }],
   [get, "reply", "[:x 3]", { value: 3 }],
   [cas, "request", "[7 1 2]", { key: 7, from: 1, to: 2 }],
   [cas, "request", "[7 [1 2]]", { key: 7, from: 1, to: 2 }],

@@ -9,6 +9,7 @@
  *     several   a map, or a vector in their order    transfer {:from 0, :to 1, :amount 5}       cas [1 2]
  *
  * Jepsen's independent keys wrap a value as `[key value]`, so `[key [from to]]` is read as three fields.
+ * The only field of a request may also be bare if it is a number, a string or a boolean, as in `add 2`.
  * Maps are written, because they explain themselves.
  */
 import { toJson } from "@gossip-glomers/checkers";
@@ -64,7 +65,9 @@ export function decodeValue(message: Message, side: "request" | "reply", value: 
 
 /** Like `decodeValue`, for a value that is JSON already. */
 export function decodeJson(message: Message, side: "request" | "reply", json: Json): Payload | null {
-  const names = listFieldNames(message);
+  const requestNames = Object.keys(message.request);
+  const isBareArgument = side === "request" && requestNames.length === 1 && typeof json !== "object";
+  const names = isBareArgument ? requestNames : listFieldNames(message);
   const payload: { [field: string]: Json } = {};
   for (const [name, schema] of Object.entries(message[side])) {
     const field = findField(names, name, json);
