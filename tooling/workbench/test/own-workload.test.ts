@@ -158,7 +158,7 @@ describe("a stored run", () => {
     const { path } = await createFailedRun();
     writeFileSync(join(path, "store/latest/findings.json"), '[{"kind": "x", "story": 3}]');
     const { code, out } = await glomers(path, "check", "store/latest");
-    expect(out).toContain("findings.json, is missing");
+    expect(out).toContain("findings.json is missing");
     expect(code).toBe(1);
   });
 
