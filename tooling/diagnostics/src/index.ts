@@ -23,6 +23,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./story.ts";
+export { rulesOutBusyMachine } from "./triage/busy-machine.ts";
 export { triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export {

@@ -16,21 +16,6 @@ interface FailureReply {
 }
 
 export const ANSWER_CLAIMS = {
-  // Requests without an answer
-  "left-one-out": (p: { node: string; type: string; client: string }): string =>
-    `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it answered others.`,
-  "never-answered": (p: { node: string }): string => `${p.node} never answered a client.`,
-  "answered-init-alone": ({ node, type }: { node: string; type: string }): string =>
-    `${node} answered init, but not ${type}.`,
-  "stopped-answering": ({ node, times }: { node: string; times: number }): string =>
-    `${node} stopped answering: ${pluralize(times, "request")} had no answer.`,
-  "first-without-an-answer": (p: { type: string; client: string; time: Nanoseconds }): string =>
-    `It left ${withArticle(p.type)} by ${p.client} unanswered for ${formatRoughDuration(p.time)}.`,
-  "sent-nothing-after": (p: { node: string }): string => `${p.node} sent nothing at all after that.`,
-  "still-told-others": ({ node, times }: { node: string; times: number }): string =>
-    `${node} still sent ${pluralize(times, "message")} to other nodes.`,
-  "wrote-nothing-then": (p: { node: string }): string => `${p.node} wrote nothing to stderr then.`,
-
   // Operations that failed
   "never-succeeded": ({ name, times }: { name: string; times: number }): string =>
     `No ${name} ever succeeded, of ${pluralize(times, "attempt")}.`,

@@ -160,6 +160,7 @@ function isMeantFor(
     // An answer to an earlier request is late, and not wrong; unless that has had its answer.
     return answered === undefined ? isOfType : !isEarlier || isRepeated;
   }
+  if (answered !== msgId || !isOfType) return false;
   // Several clients may wait with the same number; only an echo tells for whom of them it was.
   const [sent = null, received = null] = [request, message].map((one) => bodyField(one, "echo"));
   const hasEcho = received === null || printExactJson(received) === printExactJson(sent);
@@ -168,5 +169,5 @@ function isMeantFor(
     .sentBy(dest)
     .findLast((earlier) => earlier.id < message.id && bodyField(earlier, "msg_id") === answered);
   const hadAsked = asked !== undefined && typeOf(asked) !== typeOf(message) && !isRepeated;
-  return answered === msgId && isOfType && hasEcho && !hadAsked;
+  return hasEcho && !hadAsked;
 }

@@ -9,6 +9,7 @@ import { buildFindingsByNode, type FindingCase } from "../finding/build-findings
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
+import { findRetryLoop } from "../triage/retry-loop.ts";
 import { capitalize } from "../wording/english.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -55,7 +56,9 @@ function explainException(run: Run, op: Operation): FindingCase {
 
 function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
   const time = op.time - findInvocation(run, op).time;
-  const { claims, advice = describeConsequence(op), steps } = explainFailedOperation(run, op);
+  const { request } = findLastExchange(run, op);
+  const loop = request === undefined ? null : findRetryLoop(run, request, op.time);
+  const { claims, advice = describeConsequence(op), steps } = loop ?? explainFailedOperation(run, op);
   return {
     headline: { kind: "answered-too-late", node, type: op.f, time },
     claims: claims.filter(({ kind }) => kind !== "gave-no-answer"),

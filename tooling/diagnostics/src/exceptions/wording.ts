@@ -1,4 +1,4 @@
-/** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
+/** The advice and details for operations that ended in an exception. */
 
 export const EXCEPTION_WORDING = {
   "advice-read-cannot-be-checked": "So this read cannot be checked.",

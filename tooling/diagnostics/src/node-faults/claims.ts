@@ -1,45 +1,41 @@
-/** What is claimed of lines that nodes print, and of how they end, and the words for it. See ../causes/claims.ts. */
+/** Claims about a node's violations of the protocol. Each has a proof in test/proofs/node-faults.ts. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { withArticle } from "../wording/english.ts";
 import { formatRoughDuration } from "../wording/time.ts";
 
 export const FAULT_CLAIMS = {
-  "printed-text": (p: { node: string }): string =>
+  "stdout-has-text": (p: { node: string }): string =>
     `${p.node} printed text to stdout, which is only for messages.`,
-  "first-such-line": (p: { node: string; text: string }): string =>
-    `The first such line from ${p.node} is ${p.text}.`,
-  "printed-an-empty-line": (p: { node: string }): string => `${p.node} printed an empty line to stdout.`,
-  "printed-two-and-a-gap": (p: { node: string }): string =>
+  "first-text-line": (p: { node: string; excerpt: string }): string =>
+    `The first such line from ${p.node} is ${p.excerpt}.`,
+  "stdout-has-empty-line": (p: { node: string }): string => `${p.node} printed an empty line to stdout.`,
+  "newlines-interleaved": (p: { node: string }): string =>
     `${p.node} printed two messages on one line, and then an empty line.`,
-  "printed-two-mixed": (p: { node: string }): string => `${p.node} printed two messages mixed into one line.`,
-  "printed-no-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,
-  "printed-two": (p: { node: string }): string => `${p.node} printed more than one message on a line.`,
-  "printed-too-much": (p: { node: string; text: string; name: string }): string =>
-    `${p.node} printed ${p.text} to ${p.name}.`,
-  "has-a-wrong-envelope": (p: { node: string }): string =>
-    `${p.node} sent a message whose envelope is wrong.`,
-  "is-broken": ({ text }: { readonly node: string; readonly text: string }): string => `${text}.`,
-  "sent-to-nobody": (p: { node: string; text: string }): string =>
-    `${p.node} sent a message to ${p.text}, which does not exist.`,
-  "sent-as-nobody": (p: { node: string; text: string }): string =>
-    `${p.node} sent a message from ${p.text}, which does not exist.`,
-  "took-too-long": (p: { node: string; time: Nanoseconds; type: string }): string =>
-    `${p.node} took ${formatRoughDuration(p.time)} to answer ${withArticle(p.type)}.`,
-  "came-when-it-had-left": (p: { node: string; client: string }): string =>
+  "messages-interleaved": (p: { node: string }): string =>
+    `${p.node} printed two messages mixed into one line.`,
+  "messages-share-line": (p: { node: string }): string =>
+    `${p.node} printed more than one message on a line.`,
+  "message-not-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,
+  "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message whose envelope is wrong.`,
+  /** `reason` is the parser's error for a line of `node`. */
+  "parse-error": (p: { node: string; reason: string }): string => `${p.reason}.`,
+  /** `amount` is a phrase such as "more than 50000 lines in a second". */
+  "output-limit-exceeded": (p: { node: string; amount: string; stream: string }): string =>
+    `${p.node} printed ${p.amount} to ${p.stream}.`,
+
+  "destination-unknown": (p: { node: string; address: string }): string =>
+    `${p.node} sent a message to ${p.address}, which does not exist.`,
+  "source-unknown": (p: { node: string; address: string }): string =>
+    `${p.node} sent a message from ${p.address}, which does not exist.`,
+
+  "reply-late": (p: { node: string; type: string; latency: Nanoseconds }): string =>
+    `${p.node} took ${formatRoughDuration(p.latency)} to answer ${withArticle(p.type)}.`,
+  "client-timed-out": (p: { client: string; timeout: Nanoseconds }): string =>
+    `${p.client} had left after ${formatRoughDuration(p.timeout)}.`,
+  "reply-to-closed-client": (p: { node: string; client: string }): string =>
     `${p.node} answered ${p.client} when it had left.`,
-  "never-asked": (p: { node: string; client: string; type: string }): string =>
+  /** `type` is the type of the reply. */
+  "reply-unrequested": (p: { node: string; client: string; type: string }): string =>
     `${p.node} sent ${p.client} ${withArticle(p.type)}, but ${p.client} had never asked for that.`,
-  "left-after": (p: { client: string; time: Nanoseconds }): string =>
-    `${p.client} had left after ${formatRoughDuration(p.time)}.`,
-  "was-ended": (p: { node: string; name: string }): string => `${p.node} was ended by ${p.name}.`,
-  "ended-by-itself": (p: { node: string; number: number; text: string }): string =>
-    `${p.node} exited with status ${p.number}: ${p.text}.`,
-  "ended-without-a-word": (p: { node: string; number: number }): string =>
-    `${p.node} exited with status ${p.number}, and logged nothing.`,
-  "left-open": (p: { type: string; client: string }): string =>
-    `It had not answered ${withArticle(p.type)} by ${p.client} yet.`,
-  "got-last": (p: { type: string; other: string }): string =>
-    `Before that it had got ${withArticle(p.type)} from ${p.other}.`,
-  "got-nothing": (p: { node: string }): string => `${p.node} had not got any message yet.`,
 } as const;

@@ -1,4 +1,4 @@
-/** Explains the faults of nodes. */
+/** Turns the faults that a host recorded, such as malformed lines and exits, into findings. */
 
 import { getOrAdd, type NodeFaultsAnalysis, type Run } from "@gossip-glomers/checkers";
 import type { NodeFaultEvent } from "@gossip-glomers/history";
@@ -9,42 +9,47 @@ import { quoteLastStderrLines } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";
 import { phrase } from "../wording/phrase.ts";
-import { tellFault } from "./tell-fault.ts";
+import { explainFault } from "./explain-fault.ts";
 
-/** Tells the faults of nodes, grouped by node and kind in the order in which they began. */
+/** Returns one finding for each node and kind of fault, in the order of their first occurrence. */
 export function explainNodeFaults(
   run: Run,
   { faults, errors, excused, lateness }: NodeFaultsAnalysis,
 ): readonly Finding[] {
   const groups = new Map<string, NodeFaultEvent[]>();
-  /** Of each kind only the first few were recorded one by one. */
-  const repetitions = new Map<string, number>();
+  // A host records only the first few faults of a kind, and counts the rest.
+  const unrecordedCounts = new Map<string, number>();
   for (const event of faults) {
     const { node, fault } = event;
     if (CONCURRENCY_FAULTS.has(fault.fault)) continue;
-    if (fault.fault === "repeated") repetitions.set(`${node} ${fault.of}`, fault.count);
+    if (fault.fault === "repeated") unrecordedCounts.set(`${node} ${fault.of}`, fault.count);
     else getOrAdd(groups, `${node} ${fault.fault}`, (): NodeFaultEvent[] => []).push(event);
   }
-  return [
-    ...explainBusyMachine(run, excused, lateness),
-    ...[...groups].flatMap(([name, events]) => {
-      const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
-      const anomalies = events.map((event) => () => describe(run, event));
-      const [kind = ""] = events.map(({ fault }) => fault.fault);
-      return buildFindings(run, kind, severity, anomalies, [], repetitions.get(name) ?? 0);
-    }),
-  ];
+
+  const findings = [...explainBusyMachine(run, excused, lateness)];
+  for (const [group, events] of groups) {
+    const kind = events[0]?.fault.fault ?? "";
+    const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
+    const cases = events.map((event) => () => buildFaultCase(run, event));
+    findings.push(...buildFindings(run, kind, severity, cases, [], unrecordedCounts.get(group) ?? 0));
+  }
+  return findings;
 }
 
-function describe(run: Run, event: NodeFaultEvent): FindingCase {
+function buildFaultCase(run: Run, event: NodeFaultEvent): FindingCase {
   const { node, at, fault } = event;
-  const told = tellFault(run, event);
-  const { details = [] } = told;
+  const explanation = explainFault(run, event);
+  const { details = [] } = explanation;
+  // An exit comes with its own tail of stderr, which is long enough for a stack trace.
+  const stderrTail = fault.fault === "exited" ? [] : quoteLastStderrLines(run, node, at);
   return buildCase({
-    ...{ at, node, operations: [], messages: [], quotes: details },
+    at,
+    node,
+    operations: [],
+    messages: [],
+    quotes: details,
     label: phrase("label-fault", { at, detail: details[0] ?? null }),
-    ...told,
-    // An exit brings the last lines itself, and more of them, as a stack trace is long.
-    details: fault.fault === "exited" ? details : [...details, ...quoteLastStderrLines(run, node, at)],
+    ...explanation,
+    details: [...details, ...stderrTail],
   });
 }

@@ -1,5 +1,6 @@
-/** An answer to a client that did not wait for it: it had left, or had never asked. */
+/** Explains a reply that no client was waiting for: the client had timed out, or had never sent the request. */
 import {
+  type ClientRequest,
   clientRequests,
   findLateRequest,
   findUnrequestedReplyType,
@@ -7,66 +8,80 @@ import {
   type Run,
   typeOf,
 } from "@gossip-glomers/checkers";
-import type { NodeFaultEvent } from "@gossip-glomers/history";
+import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
 import { findCasContention, findUnansweredCall } from "../answers/failed-operation.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
+import type { Step } from "../story.ts";
+import { findRetryLoop } from "../triage/retry-loop.ts";
 import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
-/** A node that answers whoever sent `init`, or a client's name that it keeps in one variable. */
-const SWAP = phrase("advice-answer-src-of-each-request");
-const IN_TIME = phrase("advice-answer-in-time");
+type LateReply = Extract<NodeFault, { fault: "late-reply" }>;
 
-export function tellLateReply(run: Run, event: NodeFaultEvent): ClaimedCase {
-  const { node, at, fault } = event;
-  const { client, line } = fault.fault === "late-reply" ? fault : { client: "", line: "" };
-  const late = { role: "answer", at, node, isWrong: true, isGuilty: true } as const;
+const REPLY_IN_TIME = phrase("advice-answer-in-time");
+
+export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line }: LateReply): ClaimedCase {
+  const { node } = event;
   const details = [phrase("detail-output", { stream: "stdout", line })];
-  const type = findUnrequestedReplyType(run, event);
-  if (type !== null) {
-    const own = clientRequests(run).filter((one) => one.node === node && one.at < at);
-    // Every client counts its requests for itself, so that several may have the same number.
-    const meant = own
-      .filter((one) => `${typeOf(one.request)}_ok` === type && isLateReplyTo(event, one.request))
-      .at(-1);
-    const sent = own.find(({ request }) => request.src === client)?.request;
-    return {
-      headline: { kind: "never-asked", node, client, type },
-      advice: SWAP,
-      steps: [
-        ...[sent, meant?.request].flatMap((request) => (request ? messageStep(run, request) : [])),
-        { ...late, phrase: phrase("step-answers-client", { node, client }) },
-      ],
-      messages: meant === undefined ? [] : [meant.request.id],
-      details,
-    };
-  }
-  const asked = findLateRequest(run, event);
-  if (asked === undefined)
-    return {
-      headline: { kind: "came-when-it-had-left", node, client },
-      advice: IN_TIME,
-      steps: [{ ...late, phrase: phrase("step-answers-departed-client", { node, client }) }],
-      details,
-    };
-  const { request, until } = asked;
-  const time = at - request.at;
-  const errand = findUnansweredCall(run, request, at);
-  const left: Claim = { kind: "left-after", client, time: until - request.at };
+  const replyType = findUnrequestedReplyType(run, event);
+  if (replyType !== null) return { ...explainUnrequestedReply(run, event, client, replyType), details };
+  const request = findLateRequest(run, event);
+  if (request !== undefined) return { ...explainSlowReply(run, event, request), details };
   return {
-    headline: { kind: "took-too-long", node, time, type: typeOf(request), messages: [request.id] },
-    claims: [
-      ...(until < Number.POSITIVE_INFINITY ? [left] : []),
-      ...((errand ?? findCasContention(run, request, at))?.claims ?? []),
+    headline: { kind: "reply-to-closed-client", node, client },
+    advice: REPLY_IN_TIME,
+    steps: [buildReplyStep(event, phrase("step-answers-departed-client", { node, client }))],
+    details,
+  };
+}
+
+/** The usual cause is a node that keeps one client's name, such as the sender of `init`, for all replies. */
+function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string, type: string): ClaimedCase {
+  const { node, at } = event;
+  const received = clientRequests(run)
+    .filter((candidate) => candidate.node === node && candidate.at < at)
+    .map(({ request }) => request);
+  // Each client numbers its own requests, so several may have this msg_id. The latest is the likeliest.
+  const intended = received.findLast(
+    (request) => `${typeOf(request)}_ok` === type && isLateReplyTo(event, request),
+  );
+  const firstFromClient = received.find(({ src }) => src === client);
+  const requests = [firstFromClient, intended].filter((request) => request !== undefined);
+  return {
+    headline: { kind: "reply-unrequested", node, client, type },
+    advice: phrase("advice-answer-src-of-each-request"),
+    steps: [
+      ...requests.map((request) => messageStep(run, request)),
+      buildReplyStep(event, phrase("step-answers-client", { node, client })),
     ],
-    advice: IN_TIME,
+    messages: intended === undefined ? [] : [intended.id],
+  };
+}
+
+function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: ClientRequest): ClaimedCase {
+  const { node, at } = event;
+  const latency = at - request.at;
+  const delay = findUnansweredCall(run, request, at) ?? findRetryLoop(run, request, at);
+  const claims: Claim[] = [];
+  if (until < Number.POSITIVE_INFINITY) {
+    claims.push({ kind: "client-timed-out", client: request.src, timeout: until - request.at });
+  }
+  claims.push(...((delay ?? findCasContention(run, request, at))?.claims ?? []));
+  return {
+    headline: { kind: "reply-late", node, type: typeOf(request), latency, messages: [request.id] },
+    claims,
+    advice: REPLY_IN_TIME,
     steps: [
       messageStep(run, request),
-      ...(errand?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
-      { ...late, phrase: phrase("step-answers-late", { node, time }) },
+      ...(delay?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
+      buildReplyStep(event, phrase("step-answers-late", { node, latency })),
     ],
-    details,
     messages: [request.id],
   };
+}
+
+/** The reply never entered the network, so its step has no message. */
+function buildReplyStep({ node, at }: NodeFaultEvent, description: Phrase): Step {
+  return { role: "answer", phrase: description, at, node, isWrong: true, isGuilty: true };
 }

@@ -14,8 +14,8 @@ function check({ events }: Script) {
   return verdict;
 }
 
-describe("a node that", () => {
-  test("prints two messages and only then their line ends is told once, with both", () => {
+describe("the finding for", () => {
+  test("two messages followed by both newlines is a single one", () => {
     const script = new Script();
     const [text, reason] = ['{"src":"n0"}', "Unexpected end of JSON input"];
     script.fault(10, "n0", { fault: "trailing-text", line: `${text}${text}`, text });
@@ -26,7 +26,7 @@ describe("a node that", () => {
     ]);
   });
 
-  test("prints what is no message is told with the line, what it had got before, and the last lines of its stderr", () => {
+  test("text on stdout quotes the line, the last message received and the tail of stderr", () => {
     const script = new Script();
     for (let line = 1; line <= 7; line++) script.log(line, "n0", `step ${line}`);
     script.message(8, "c1", "n0", { type: "init" });
@@ -67,7 +67,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "Its strings are in single quotes. After that, the real Maelstrom ignores",
     ],
     [
-      "a line for a person that begins like a list",
+      "a log line that begins like a list",
       { fault: "not-json", line: "[n0] ready", reason: "Unexpected token 'n'" },
       "n0 printed text to stdout, which is only for messages.",
       'The first such line from n0 is "[n0] ready". After that, the real Maelstrom ignores',
@@ -79,19 +79,19 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "After that, the real Maelstrom ignores the node's output.",
     ],
     [
-      "a field too many in the envelope",
+      "an extra field in the envelope",
       { fault: "malformed-message", line: "{}", reason: "/time must not be there" },
       "n0 sent a message whose envelope is wrong.",
       "/time must not be there. A message has src, dest and body",
     ],
     [
-      "a message to nobody",
+      "a message to an unknown address",
       { fault: "unknown-address", line: '{"src":"n0","dest":"n99"}', address: "n99" },
       'n0 sent a message to "n99", which does not exist.',
       "Answer to the src of the request.",
     ],
     [
-      "a message from nobody",
+      "a message from an unknown address",
       { fault: "unknown-address", line: '{"src":"me","dest":"c1"}', address: "me" },
       'n0 sent a message from "me", which does not exist.',
       "Answer to the src of the request.",
@@ -108,7 +108,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "n0 printed more than 50000 lines in a second to stderr.",
       "Maelstrom would read it all",
     ],
-  ])("prints %s is told what is wrong with it", (_, fault, headline, because) => {
+  ])("printing %s says what is wrong with the output", (_, fault, headline, because) => {
     const script = new Script();
     script.fault(5, "n0", fault);
     const { valid, findings } = check(script);
@@ -117,7 +117,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
     expect(valid).toBe(fault.fault === "flood" || fault.fault === "trailing-text");
   });
 
-  test("answers too late is told with the request and how long it took", () => {
+  test("a late reply shows the request and the latency", () => {
     const script = new Script();
     script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });
     const line = '{"src":"n1","dest":"c4","body":{"type":"echo_ok","in_reply_to":1}}';
@@ -132,7 +132,7 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on.
     ]);
   });
 
-  test("answers the client of init in place of the one that asked is told so, however busy the machine was", () => {
+  test("a reply to the wrong client is not excused by a busy machine", () => {
     const script = new Script();
     script.message(50, "c0", "n1", { type: "init", msg_id: 1 });
     script.operation(100, 4, "n1", "echo", "a", { at: 5_101, type: "info", error: keyword("net-timeout") });
@@ -147,13 +147,13 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on.
     ]);
   });
 
-  test("answers too late and does not say whom is told as far as it is known", () => {
+  test("a late reply without in_reply_to names the client", () => {
     const script = new Script();
     script.fault(7_100, "n1", { fault: "late-reply", line: "{}", client: "c4", request: null });
     expect(check(script).findings[0]?.story.headline).toBe("n1 answered c4 when it had left.");
   });
 
-  test("does one thing again and again has one finding, which counts also what was not recorded", () => {
+  test("a repeated fault is one per node, and counts the unrecorded ones", () => {
     const script = new Script();
     for (let at = 0; at < 5; at++) {
       script.fault(at, "n0", { fault: "not-json", line: `debug ${at}`, reason: "no" });
@@ -172,7 +172,7 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on.
     ]);
   });
 
-  test("is at fault has Maelstrom's silence if Maelstrom's verdict is wanted", () => {
+  test("a fault is only a warning with --maelstrom-compat", () => {
     const script = new Script();
     script.fault(10, "n0", { fault: "not-json", line: "hello", reason: "no" });
     const verdict = checkNodeFaults(runOfEvents(script.events), { maelstromCompat: true });

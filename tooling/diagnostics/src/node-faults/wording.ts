@@ -1,4 +1,4 @@
-/** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
+/** The advice, steps and details for a node's violations of the protocol. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { truncateLine } from "../wording/excerpts.ts";
@@ -21,8 +21,8 @@ export const FAULT_WORDING = {
   "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,
   "step-answers-departed-client": (p: { node: string; client: string }): string =>
     `${p.node} answers ${p.client}, which has left`,
-  "step-answers-late": (p: { node: string; time: Nanoseconds }): string =>
-    `${p.node} answers, ${formatRoughDuration(p.time)} later`,
+  "step-answers-late": (p: { node: string; latency: Nanoseconds }): string =>
+    `${p.node} answers, ${formatRoughDuration(p.latency)} later`,
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
@@ -35,5 +35,5 @@ export const FAULT_WORDING = {
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",
   "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
-  "step-prints": (p: { node: string; text: string }): string => `${p.node} prints ${p.text}`,
+  "step-prints": (p: { node: string; excerpt: string }): string => `${p.node} prints ${p.excerpt}`,
 } as const;

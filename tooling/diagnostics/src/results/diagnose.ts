@@ -19,6 +19,7 @@ import { explainAnswers } from "../answers/answers.ts";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { explainOutage } from "../stats/outage.ts";
 import { describeUncheckable } from "../transactions/unchecked.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainStorm } from "../triage/storm.ts";
@@ -43,6 +44,7 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
       ...attempt(run, () => explainVerdict(run, verdict.nodeFaults)),
       ...attempt(run, () => explainAnswers(run, options)),
       ...attempt(run, () => explainStorm(run)),
+      ...attempt(run, () => explainOutage(run)),
       ...[...verdict.parts.values()].flatMap((part) => attempt(run, () => explainVerdict(run, part))),
       ...(verdict.disagreement === null
         ? []

@@ -9,8 +9,8 @@ export function explainDisagreement(
   { definition, maelstrom }: BothVerdicts<Validity>,
   maelstromCompat: boolean,
 ): readonly Finding[] {
-  const sentence = maelstromCompat
+  const headline = maelstromCompat
     ? phrase("verdict-by-definition-differs", { valid: definition })
     : phrase("maelstrom-verdict-differs", { valid: maelstrom });
-  return buildFindings(run, "verdicts-differ", "warning", [{ headline: sentence }]);
+  return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
 }

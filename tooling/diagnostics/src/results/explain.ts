@@ -61,9 +61,9 @@ export function explainMalformedOperation(
   run: Run,
   { operation, message }: MalformedOperationError,
 ): readonly Finding[] {
-  const told = {
+  const malformed = {
     headline: phrase("malformed-operation", { text: capitalize(message) }),
     operations: [operation.index],
   };
-  return buildFindings(run, "malformed-operation", "error", [told]);
+  return buildFindings(run, "malformed-operation", "error", [malformed]);
 }

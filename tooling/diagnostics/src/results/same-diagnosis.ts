@@ -19,7 +19,7 @@ export function hasSameDiagnosis(original: Diagnosis, candidate: Diagnosis): boo
 function identifyCause({ kind, story }: Diagnosis): string | null {
   const { headline, because } = story.phrases;
   const firstClaim = because.find(({ id }) => Object.hasOwn(CLAIM_WORDING, id));
-  if (firstClaim?.id === "raised-at") return `${firstClaim.params.name}:${firstClaim.params.number}`;
+  if (firstClaim?.id === "raised-at") return `${firstClaim.params.file}:${firstClaim.params.line}`;
   // Without a frame, the reasons for an exit are only the circumstances. The headline has the error.
   if (kind === "exited" || kind === "malformed-reply") return identifyHeadline(headline);
   return firstClaim?.id ?? null;

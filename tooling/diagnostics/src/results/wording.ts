@@ -1,4 +1,4 @@
-/** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
+/** Phrases about a verdict as a whole, and about a history that cannot be judged or explained. */
 import type { Validity } from "@gossip-glomers/checkers";
 
 function validityWord(valid: Validity): string {

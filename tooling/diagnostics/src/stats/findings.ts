@@ -1,3 +1,4 @@
+/** Explains a type of operation that never succeeded, which makes a run invalid on Maelstrom. */
 import type { Run, StatsAnalysis, Tally } from "@gossip-glomers/checkers";
 import { explainFirstFailure } from "../answers/failed-operation.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -10,13 +11,13 @@ export function explainStats(
   { neverOk }: StatsAnalysis,
   severity: Finding["severity"],
 ): readonly Finding[] {
-  return [...neverOk].flatMap(([name, tally]) => neverSucceeded(run, name, tally, severity));
+  return [...neverOk].flatMap(([name, tally]) => explainNeverOk(run, name, tally, severity));
 }
 
 /** At the usual interval, one kill of all nodes at the start may last for the whole of a short run. */
-const REVIVE = phrase("advice-shorter-nemesis-interval");
+const RESTART_SOONER = phrase("advice-shorter-nemesis-interval");
 
-function neverSucceeded(
+function explainNeverOk(
   run: Run,
   name: string,
   { fail, info, first }: Tally,
@@ -24,13 +25,13 @@ function neverSucceeded(
 ): readonly Finding[] {
   if (first === undefined) return [];
   const failure = explainFirstFailure(run, first);
-  // Of the nemesis; a node that exits by itself has no operation.
+  // A kill is an operation of the nemesis. An exit has the same role, but no operation.
   const wasKilled = failure.steps.some(({ role, operation }) => role === "killed" && operation !== undefined);
   return buildFindings(run, "never-ok", severity, [
     buildCase({
       headline: { kind: "never-succeeded", name, times: fail + info },
       ...failure,
-      ...(wasKilled ? { advice: REVIVE } : {}),
+      ...(wasKilled ? { advice: RESTART_SOONER } : {}),
     }),
   ]);
 }

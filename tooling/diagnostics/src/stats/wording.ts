@@ -1,6 +1,7 @@
-/** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
+/** The advice for operations that never succeed, or no longer do. */
 
 export const STATS_WORDING = {
   "advice-shorter-nemesis-interval":
     "If nodes were down for most of the run, restart them sooner with a shorter --nemesis-interval.",
+  "advice-timers-still-run": "Do the timers for heartbeats and elections still run?",
 } as const;

@@ -11,11 +11,28 @@ import { findInvocation } from "../evidence/operations.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type PhraseId, phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 
 /** A stall can explain a wait if it makes up this fraction of it. */
 const MIN_STALL_FRACTION = 0.5;
+
+/** Claims that show what a node did instead of replying. It would do the same on an idle machine. */
+const NODE_MISTAKES: ReadonlySet<PhraseId> = new Set<PhraseId>([
+  "raised-at",
+  "silent-since-duplicate",
+  "still-logged",
+  "type-never-answered",
+  "reply-unrequested",
+  "read-missing-key-repeatedly",
+  "cas-retried-without-read",
+]);
+
+/** Whether a finding explains missing or late replies by a mistake of the node, which load cannot cause. */
+export function rulesOutBusyMachine({ story }: Pick<Finding, "story">): boolean {
+  const { headline, because } = story.phrases;
+  return [headline, ...because].some(({ id }) => NODE_MISTAKES.has(id));
+}
 
 export function mayBeDueToStall(wait: Nanoseconds, lateness: Nanoseconds): boolean {
   return lateness > 0 && lateness >= wait * MIN_STALL_FRACTION;

@@ -1,4 +1,4 @@
-/** The statements with which the first questions are answered. Each has a proof in test/proofs/triage.ts. */
+/** The statements with which the first questions are answered. test/proofs/triage.ts joins their proofs. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { pluralize, withArticle } from "../wording/english.ts";
@@ -17,12 +17,42 @@ function quote(text: string): string {
   return text.includes('"') ? text : `"${text}"`;
 }
 
-export const TRIAGE_CLAIMS = {
-  crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
-  /** `name` is a file, and `number` a line in it. */
-  "raised-at": ({ name, number }: { node: string; name: string; number: number }): string =>
-    `The innermost frame in its own code is ${name}:${number}.`,
+function nameMessage(type: string): string {
+  return type === "" ? "a message without a type" : withArticle(type);
+}
 
+interface ServiceStreak {
+  readonly node: string;
+  readonly service: string;
+  readonly storeKey: BodyValue;
+  readonly count: number;
+}
+
+const CRASH_CLAIMS = {
+  crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
+  "raised-at": (p: { node: string; file: string; line: number }): string =>
+    `The innermost frame in its own code is ${p.file}:${p.line}.`,
+  "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
+  "exited-with-message": (p: { node: string; status: number; text: string }): string =>
+    `${p.node} exited with status ${p.status}: ${p.text}.`,
+  "exited-silently": (p: { node: string; status: number }): string =>
+    `${p.node} exited with status ${p.status}, and logged nothing.`,
+  /** `type` is empty for a message without one, here and below. */
+  "exited-without-handler": ({ node, type }: { node: string; type: string }): string =>
+    `${node} exited: it has no handler for ${type === "" ? nameMessage(type) : `"${type}"`}.`,
+  "request-open-at-exit": (p: { type: string; sender: string }): string =>
+    `It had not answered ${nameMessage(p.type)} from ${p.sender} yet.`,
+  "received-before-exit": (p: { type: string; sender: string }): string =>
+    `Before that it had received ${nameMessage(p.type)} from ${p.sender}.`,
+  "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
+  "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
+  "reply-received-twice": (p: { peer: string }): string =>
+    `It had received the same reply from ${p.peer} before.`,
+  "reply-to-one-way-message": (p: { peer: string; type: string }): string =>
+    `It had sent ${p.peer} ${withArticle(p.type)} without a msg_id, and ${p.peer} replied anyway.`,
+} as const;
+
+const BAD_REPLY_CLAIMS = {
   "reply-has-wrong-type": ({ node, type, found }: WrongValue): string =>
     `${node}'s answer to ${withArticle(type)} has the type ${formatBodyValue(found)}, not "${type}_ok".`,
   "reply-lacks-field": (p: { node: string; type: string; name: string }): string =>
@@ -31,27 +61,84 @@ export const TRIAGE_CLAIMS = {
     `${p.node}'s answer to ${withArticle(p.type)} has a field that does not belong there, "${p.name}".`,
   "reply-has-wrong-value": ({ node, type, name, found }: WrongValue & { name: string }): string =>
     `${node} answered ${withArticle(type)} with ${found.json === "null" ? "null" : formatBodyValue(found)} in "${name}".`,
+  "reply-has-field-instead": (p: { name: string }): string => `It has "${p.name}" instead.`,
+  "reply-also-has-extra-field": (p: { name: string }): string =>
+    `It also has a field that does not belong there, "${p.name}".`,
   "replied-twice": (p: { node: string; type: string; client: string }): string =>
     `${p.node} answered ${withArticle(p.type)} by ${p.client} twice.`,
   "succeeded-after-error": (p: { node: string }): string =>
     `${p.node} sent an error first, and then reported success.`,
   "open-request-unanswered": (p: { name: string; client: string }): string =>
     `The ${p.name} by ${p.client} that was open then got no answer.`,
+} as const;
 
+const STORM_CLAIMS = {
   "message-storm": (p: { count: number }): string =>
     `Message storm: the nodes sent ${p.count} messages per operation.`,
-  "sent-repeatedly": (claim: { from: string; to: string; count: number; time: Nanoseconds }): string =>
-    `${claim.from} sent ${claim.to} the same message ${claim.count} times in ${formatRoughDuration(claim.time)}.`,
+  "sent-repeatedly": (p: { from: string; to: string; count: number; duration: Nanoseconds }): string =>
+    `${p.from} sent ${p.to === p.from ? "itself" : p.to} the same message ${p.count} times in ${formatRoughDuration(p.duration)}.`,
   "received-repeatedly": (p: { count: number }): string =>
     `It goes round: other nodes sent it back ${p.count} times.`,
+  "resent-despite-replies": (p: { type: string; count: number }): string =>
+    `It went on after it had received "${p.type}" for ${p.count} of them.`,
+  "resent-without-pause": (p: { count: number }): string =>
+    `${p.count} copies left before any reply had arrived.`,
+  "replies-to-replies": (p: { from: string; to: string; count: number }): string =>
+    `${p.from} and ${p.to} reply to each other's replies, ${p.count} times in a row.`,
   "operations-timed-out": (claim: { count: number }): string =>
     `${pluralize(claim.count, "operation")} timed out.`,
+} as const;
 
+const MISSING_REPLY_CLAIMS = {
   "type-never-answered": (p: { request: string; answered: string }): string =>
     `No ${p.request} was ever answered, though every ${p.answered} was.`,
+  "request-skipped": (p: { node: string; type: string; client: string }): string =>
+    `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it answered others.`,
+  "request-unanswered": (p: { node: string; type: string; client: string }): string =>
+    `${p.node} never answered ${withArticle(p.type)} request by ${p.client}.`,
+  "never-replied": (p: { node: string }): string => `${p.node} never answered a client.`,
+  "replied-only-to-init": (p: { node: string; type: string }): string =>
+    `${p.node} answered init, but not ${p.type}.`,
+  "stopped-replying": (p: { node: string; count: number }): string =>
+    `${p.node} stopped answering: ${pluralize(p.count, "request")} had no answer.`,
+  "request-open-until-end": (p: { type: string; client: string; duration: Nanoseconds }): string =>
+    `It left ${withArticle(p.type)} by ${p.client} unanswered for ${formatRoughDuration(p.duration)}.`,
+  "sent-nothing-after": (p: { node: string }): string => `${p.node} sent nothing at all after that.`,
+  "still-sent": (p: { node: string; count: number; receivers: "other nodes" | "services" }): string =>
+    `${p.node} still sent ${pluralize(p.count, "message")} to ${p.receivers}.`,
+  "logged-nothing-then": (p: { node: string }): string => `${p.node} wrote nothing to stderr then.`,
+  "logged-before-silence": (p: { node: string; text: string }): string =>
+    `After its last reply, ${p.node} wrote to stderr: ${quote(p.text)}.`,
   "logged-then": ({ node, text }: { node: string; text: string }): string =>
     `Just then ${node} wrote to stderr: ${quote(text)}.`,
   "still-logged": (_: { node: string }): string => "It still wrote to stderr.",
   "silent-since-duplicate": (p: { node: string }): string =>
     `${p.node} answered before and still writes to stderr, but fell silent right after it received a value for the second time.`,
+
+  // Retry loops
+  "read-missing-key-repeatedly": (p: ServiceStreak): string =>
+    `Meanwhile ${p.node} asked ${p.service} for ${formatBodyValue(p.storeKey)} ${p.count} times in a row, and it did not exist.`,
+  "key-never-written": "No node had written it.",
+  "cas-retried-without-read": (p: ServiceStreak): string =>
+    `${p.service} refused ${p.count} cas of ${p.node} on ${formatBodyValue(p.storeKey)} in a row, with no read between them.`,
+  "cas-expected-other-value": (p: { expected: BodyValue; actual: BodyValue }): string =>
+    `The last expected ${formatBodyValue(p.expected)}, but the value was ${formatBodyValue(p.actual)}.`,
+
+  // Outages
+  outage: (p: { count: number; duration: Nanoseconds }): string =>
+    `The last ${p.count} replies, over ${formatRoughDuration(p.duration)}, were all errors, with no fault injected.`,
+  "last-rejection": (p: { text: string }): string => `The last was ${p.text}.`,
+  "no-traffic-during-outage": "In that time the nodes sent nothing but these replies.",
 } as const;
+
+export type CrashClaims = typeof CRASH_CLAIMS;
+export type BadReplyClaims = typeof BAD_REPLY_CLAIMS;
+export type StormClaims = typeof STORM_CLAIMS;
+export type MissingReplyClaims = typeof MISSING_REPLY_CLAIMS;
+
+export const TRIAGE_CLAIMS: CrashClaims & BadReplyClaims & StormClaims & MissingReplyClaims = {
+  ...CRASH_CLAIMS,
+  ...BAD_REPLY_CLAIMS,
+  ...STORM_CLAIMS,
+  ...MISSING_REPLY_CLAIMS,
+};

@@ -85,12 +85,33 @@ export function mayFollowFrom(run: Run, effect: Finding, cause: Finding): boolea
 function followsFromCrash(run: Run, effect: Finding, crash: Finding): boolean {
   if (isNothingChecked(effect)) return true;
   if (MISSING_UPDATE_KINDS.has(effect.kind)) return isLater(effect, crash);
+  // A record counts as unseen if the final polls lack it, and the crash came before those.
+  if (effect.kind === "unseen") return true;
+  if (effect.kind === "not-json") return isLastWords(effect, crash);
+  if (effect.kind === "unresponsive" && haveSameFrame(effect, crash)) return true;
   return isFailure(run, effect) && (isLaterOnSameNode(effect, crash) || sharesEvidence(effect, crash));
 }
 
 function followsFromBlockedHandler(run: Run, effect: Finding, cause: Finding): boolean {
   if (isNothingChecked(effect)) return concernsRead(run, cause);
   return isFailure(run, effect) && sharesEvidence(effect, cause);
+}
+
+/** Whether the only stray line of a node is the error that it printed as it exited. */
+function isLastWords({ node, story }: Finding, crash: Finding): boolean {
+  if (node !== crash.node || story.count > 1) return false;
+  const stray = story.phrases.quotes.find((quote) => quote.id === "detail-output");
+  return crash.story.phrases.quotes.some(
+    (quote) => quote.id === "detail-output" && quote.params.line === stray?.params.line,
+  );
+}
+
+/** An uncaught error may end one node's process, and only the main thread of another. */
+function haveSameFrame(a: Finding, b: Finding): boolean {
+  const first = a.story.phrases.because.find((reason) => reason.id === "raised-at");
+  const second = b.story.phrases.because.find((reason) => reason.id === "raised-at");
+  if (first === undefined || second === undefined) return false;
+  return first.params.file === second.params.file && first.params.line === second.params.line;
 }
 
 function followsFromBadOutput(run: Run, effect: Finding, cause: Finding): boolean {

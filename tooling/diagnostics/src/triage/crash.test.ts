@@ -5,26 +5,29 @@ import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
 import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 
-interface End {
+interface Exit {
   readonly code?: number | null;
   readonly signal?: string | null;
   readonly stderr?: readonly string[];
 }
 
-/** What is said of n0's end at 0.100 s, after what `talk` tells. */
-function toldOf({ code = 1, signal = null, stderr = [] }: End, talk: (script: Script) => void = () => {}) {
+/** Returns the finding for n0's exit at 0.100 s, after the messages that `arrange` adds. */
+function explainExit(
+  { code = 1, signal = null, stderr = [] }: Exit,
+  arrange: (script: Script) => void = () => {},
+) {
   const script = new Script();
-  talk(script);
+  arrange(script);
   script.fault(100, "n0", { fault: "exited", code, signal, stdout: ["{}"], stderr });
   const { findings } = checkNodeFaults(runOfEvents(script.events), { maelstromCompat: false });
   expect(verifyClaimsOf(findings, script.events)).toEqual([]);
   const [finding] = findings;
-  if (finding === undefined) throw new Error("an exit is a finding");
+  if (finding === undefined) throw new Error("an exit must have a finding");
   return finding;
 }
 
-test("a crash is told with the error and the first request that was left open, not with the last that came", () => {
-  const finding = toldOf(
+test("a crash shows the error and the first open request, not the last one received", () => {
+  const finding = explainExit(
     { stderr: ["Traceback (most recent call last):", "  line 7", "KeyError: 'msg_id'"] },
     (script) => {
       script.message(10, "c1", "n0", { type: "echo", msg_id: 1 });
@@ -35,21 +38,21 @@ test("a crash is told with the error and the first request that was left open, n
   );
   expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [1] });
   expect(formatStory(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
-It had not answered an echo by c2 yet. Maelstrom gives no verdict if a node exits.
+It had not answered an echo from c2 yet. Maelstrom gives no verdict if a node exits.
 0.020 request: c2 sends n0 "echo"
 0.100 killed: n0 exits ←`);
 });
 
-test("of news, which nobody answers, the last before the end is named", () => {
-  const { story } = toldOf({}, (script) => {
+test("among one-way messages, the last before the next request is shown", () => {
+  const { story } = explainExit({}, (script) => {
     script.message(10, "n1", "n0", { type: "gossip", n: 1 });
     script.message(20, "n2", "n0", { type: "gossip", n: 2 });
     script.message(30, "c1", "n0", { type: "read", msg_id: 1 });
   });
-  expect(story.because).toMatch(/^Before that it had got a gossip from n2\. /);
+  expect(story.because).toMatch(/^Before that it had received a gossip from n2\. /);
 });
 
-test.each<[end: End, headline: string]>([
+test.each<[exit: Exit, headline: string]>([
   [{ code: 0 }, "n0 exited with status 0, and logged nothing."],
   [{ code: 3, stderr: ["the disk is full"] }, 'n0 exited with status 3: "the disk is full".'],
   [{ code: null, signal: "SIGSEGV" }, "n0 was ended by SIGSEGV."],
@@ -62,13 +65,13 @@ test.each<[end: End, headline: string]>([
     { stderr: ["thread 'main' panicked at src/main.rs:3:5:", "index out of bounds"] },
     'n0 crashed: "index out of bounds".',
   ],
-])("%j", (end, headline) => {
-  const { story } = toldOf(end);
+])("the headline for the exit %j is %s", (exit, headline) => {
+  const { story } = explainExit(exit);
   expect(story.headline).toBe(headline);
-  expect(story.because).toMatch(/n0 had not got any message yet\. /);
+  expect(story.because).toMatch(/n0 had not received any message yet\. /);
 });
 
-test("a panic of Go is quoted as far as the line of the program", () => {
+test("the quotation of a Go panic includes the line in the author's code", () => {
   const stderr = [
     "panic: boom",
     "[signal SIGSEGV]",
@@ -77,5 +80,5 @@ test("a panic of Go is quoted as far as the line of the program", () => {
     "main.flush()",
     "\t/me/main.go:41",
   ];
-  expect(toldOf({ stderr }).story.quotes).toContain("stderr: \t/me/main.go:41");
+  expect(explainExit({ stderr }).story.quotes).toContain("stderr: \t/me/main.go:41");
 });

@@ -12,7 +12,7 @@ type Flood = Extract<NodeFault, { fault: "flood" }>;
 export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at: Nanoseconds): ClaimedCase {
   const { stream, reason, line } = flood;
   const explanation: ClaimedCase = {
-    headline: { kind: "printed-too-much", node, text: reason, name: stream },
+    headline: { kind: "output-limit-exceeded", node, amount: reason, stream },
     advice: phrase("advice-maelstrom-reads-all-output"),
     steps: [],
     details: [phrase("detail-output", { stream, line })],

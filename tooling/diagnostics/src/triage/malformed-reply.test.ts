@@ -31,6 +31,12 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
   [SEND, { type: "send_ok", offset: "3" }, 'a send with "3" in "offset". It must be an integer.'],
   [SEND, { type: "send_ok" }, 'a send lacks the field "offset".'],
   [SEND, { type: "send_ok", offset: 3, key: "7" }, 'a send has a field that does not belong there, "key".'],
+  [SEND, { type: "send_ok", index: 3 }, 'lacks the field "offset". It has "index" instead.'],
+  [
+    POLL,
+    { type: "poll_ok", offsets: {}, msgs: btoa("{}") },
+    'with "e30=" in "msgs". It also has a field that does not belong there, "offsets". That string is encoded JSON',
+  ],
   [SEND, { type: "send", offset: 3 }, 'a send has the type "send", not "send_ok".'],
 ])("says what is wrong with the reply to %j: %j", (request, reply, expected) => {
   const run = new RunBuilder();

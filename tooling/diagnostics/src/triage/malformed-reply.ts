@@ -5,7 +5,13 @@
  */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isExactRecord, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import {
+  type ExactJson,
+  isExactRecord,
+  type Operation,
+  printExactJson,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { findLastExchange, findReplier } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -42,13 +48,21 @@ function explainFromTrace(
   checked: CheckedReply,
 ): FindingCase {
   const expected = sketchReply(`${typeOf(request)}_ok`, checked.shape);
+  // An operation can have another name than its request: Kafka's `assign` sends `list_committed_offsets`.
+  const sends = phrase("step-client-message", {
+    from: request.src,
+    to: request.dest,
+    body: { type: typeOf(request) },
+  });
+  const marks = typeOf(request) === op.f ? {} : { phrase: sends };
   return buildCase({
     headline: describeViolation(request, reply, checked),
+    claims: describeExtraField(reply, checked),
     advice: [
       ...adviseOnViolation(checked),
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
-    steps: [messageStep(run, request), messageStep(run, reply, { isWrong: true, isGuilty: true })],
+    steps: [messageStep(run, request, marks), messageStep(run, reply, { isWrong: true, isGuilty: true })],
     details: [quoteReply(reply), phrase("detail-expected-reply", { text: expected })],
     at: op.time,
     node: reply.src,
@@ -72,6 +86,13 @@ function describeViolation(request: SendEvent, reply: SendEvent, { violation }: 
   }
 }
 
+function describeExtraField({ id }: SendEvent, { violation, extraField }: CheckedReply): readonly Claim[] {
+  if (extraField === undefined) return [];
+  const kind =
+    violation.problem === "missing-field" ? "reply-has-field-instead" : "reply-also-has-extra-field";
+  return [{ kind, name: firstWords(extraField, MAX_FIELD_NAME_WORDS), messages: [id] }];
+}
+
 function adviseOnViolation({ violation, shape }: CheckedReply): readonly Phrase[] {
   if (violation.problem === "wrong-type") return [phrase("advice-reply-type")];
   if (!("value" in violation)) return [phrase("advice-reply-has-schema-fields")];
@@ -82,11 +103,19 @@ function adviseOnViolation({ violation, shape }: CheckedReply): readonly Phrase[
   if (typeof violation.value === "bigint" && /^(integer|number)/.test(sketch)) {
     return [phrase("advice-integer-too-large")];
   }
+  if (/^[[{]/.test(sketch) && isEncodedJson(violation.value)) return [phrase("advice-encoded-twice")];
   const advice = [phrase("advice-field-shape", { text: sketch })];
   if (sketch.startsWith("[") && isExactRecord(violation.value)) {
     advice.push(phrase("advice-convert-set-to-array"));
   }
   return advice;
+}
+
+/** Whether a value is a string of JSON, or the same in base64, which is how Go encodes a `[]byte`. */
+function isEncodedJson(value: ExactJson): boolean {
+  if (typeof value !== "string") return false;
+  const isBase64 = value.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(value);
+  return /^[[{].*[\]}]$/s.test(isBase64 ? atob(value) : value);
 }
 
 /** Without the messages, all that is known is the exception in the history. */

@@ -8,7 +8,7 @@
 import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type LogEvent, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { findUnansweredCall } from "../answers/failed-operation.ts";
-import { isBetweenNodes, Journal } from "../evidence/journal.ts";
+import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
@@ -23,6 +23,7 @@ import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import { abbreviateError, describeFrame } from "./crash.ts";
+import { findRetryLoop } from "./retry-loop.ts";
 import { findLoggedError } from "./stack-trace.ts";
 import {
   findSilences,
@@ -45,6 +46,18 @@ const REACTION_NS: Nanoseconds = 1e8;
 const MAX_LISTED_REQUESTS = 5;
 const MAX_QUOTED_LINES = 5;
 const MAX_LOG_WORDS = 10;
+
+const MAX_SHOWN_SERVICE_REPLIES = 2;
+
+/** Claims about the fate of one request, which say nothing about the node's other handlers. */
+const HANDLER_FAILURES: ReadonlySet<Claim["kind"]> = new Set([
+  "logged-then",
+  "read-missing-key-repeatedly",
+  "cas-retried-without-read",
+]);
+
+/** A log line that only records a message. Most libraries write one for each. */
+const MESSAGE_LOG = /["'](type|msg_id|in_reply_to)["']/;
 
 /** One unanswered request does not show that its type is the reason. */
 const MIN_REQUESTS_OF_TYPE = 2;
@@ -69,6 +82,8 @@ export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): read
 
 interface Evidence extends Cause {
   readonly quotes?: readonly Phrase[];
+  /** The steps between the request and the silence. By default, the messages that the claims cite. */
+  readonly steps?: readonly Step[];
 }
 
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
@@ -77,12 +92,14 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   const pattern = findTypePattern(run, first);
   const evidence: Evidence =
     findError(run, first) ??
+    findEarlierError(run, silence) ??
+    findRetryLoop(run, request, end) ??
     pattern?.evidence ??
     findStall(run, silence) ??
     describeActivity(run, first, end);
   const sentence = phrase("step-still-silent", { node });
   return buildCase({
-    headline: pattern?.headline ?? describeSilence(silence),
+    headline: pattern?.headline ?? describeSilence(silence, evidence),
     claims: evidence.claims,
     advice: evidence.advice,
     steps: [
@@ -97,9 +114,15 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   });
 }
 
-function describeSilence({ node, lastReply, requests }: Silence): Claim {
-  if (lastReply < 0) return { kind: "never-answered", node };
-  return { kind: "stopped-answering", node, times: requests.length };
+function describeSilence({ node, lastReply, first, requests }: Silence, { claims }: Evidence): Claim {
+  // If one handler failed and no other request came, the node may well have been able to serve others.
+  const isOneHandler = requests.length === 1 && claims.some(({ kind }) => HANDLER_FAILURES.has(kind));
+  if (isOneHandler) {
+    const { id, src: client } = first.request;
+    return { kind: "request-unanswered", node, type: typeOf(first.request), client, messages: [id] };
+  }
+  if (lastReply < 0) return { kind: "never-replied", node };
+  return { kind: "stopped-replying", node, count: requests.length };
 }
 
 function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
@@ -108,10 +131,17 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const pattern = findTypePattern(run, skipped);
   const evidence: Evidence =
     findError(run, skipped) ??
+    findRetryLoop(run, request, until) ??
     pattern?.evidence ??
     findUnansweredCall(run, request, until) ??
     describeLogs(run, skipped);
-  const skip: Claim = { kind: "left-one-out", node, type: typeOf(request), client, messages: [request.id] };
+  const skip: Claim = {
+    kind: "request-skipped",
+    node,
+    type: typeOf(request),
+    client,
+    messages: [request.id],
+  };
   const sentence = phrase("step-gives-up", { client });
   return buildCase({
     headline: pattern?.headline ?? skip,
@@ -130,9 +160,11 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   });
 }
 
-function showMessages(run: Run, request: SendEvent, { claims }: Evidence): readonly Step[] {
+function showMessages(run: Run, request: SendEvent, { claims, steps }: Evidence): readonly Step[] {
+  if (steps !== undefined) return [messageStep(run, request), ...steps];
   const messages = claims
     .flatMap((claim) => claim.messages ?? [])
+    .filter((id) => id !== request.id)
     .flatMap((id) => run.messages.get(id) ?? []);
   return [messageStep(run, request), ...messages.map((message) => quotedStep(run, message))];
 }
@@ -163,7 +195,7 @@ function findTypePattern(run: Run, { node, request }: ClientRequest): TypePatter
     .filter(({ dest }) => isClient(dest));
   if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
   return {
-    headline: { kind: "answered-init-alone", node, type },
+    headline: { kind: "replied-only-to-init", node, type },
     evidence: { claims: [], advice: phrase("advice-handler-or-workload") },
   };
 }
@@ -192,9 +224,37 @@ function findError(run: Run, request: ClientRequest): Evidence | null {
   const error = findLoggedError(logs.map(({ line }) => line));
   if (error === null) return null;
   const { node } = request;
+  const errorAt = logs.find(({ line }) => error.excerpt.includes(line))?.at ?? request.at;
   return {
+    steps: listServiceReplies(run, request, errorAt).map((reply) => quotedStep(run, reply)),
     claims: [{ kind: "logged-then", node, text: abbreviateError(error) }, ...describeFrame(node, error)],
     advice: phrase("advice-answer-every-request"),
+    quotes: quoteLogs(logs.filter(({ line }) => error.excerpt.includes(line))),
+  };
+}
+
+/** Returns the last replies that services gave the node before an error, which is often about one of them. */
+function listServiceReplies(run: Run, { node, request }: ClientRequest, until: Nanoseconds): SendEvent[] {
+  const journal = Journal.of(run);
+  const start = journal.arrivalPosition(request);
+  return journal
+    .deliveriesTo(node)
+    .filter(({ position }) => position > start && journal.timeAt(position) <= until)
+    .map(({ message }) => message)
+    .filter(({ src }) => isService(src))
+    .slice(-MAX_SHOWN_SERVICE_REPLIES);
+}
+
+/** In Python and on the JVM, an uncaught error ends the main thread, and the process lives on in the others. */
+function findEarlierError(run: Run, { node, lastReply, first }: Silence): Evidence | null {
+  const since = lastReply < 0 ? 0 : Journal.of(run).timeAt(lastReply);
+  const logs = (run.logs.get(node) ?? []).filter(({ at }) => at >= since && at < first.at);
+  const error = findLoggedError(logs.map(({ line }) => line));
+  if (error === null || error.frame === null) return null;
+  const logged: Claim = { kind: "logged-before-silence", node, text: abbreviateError(error) };
+  return {
+    claims: [logged, ...describeFrame(node, error)],
+    advice: phrase("advice-main-loop-died"),
     quotes: quoteLogs(logs.filter(({ line }) => error.excerpt.includes(line))),
   };
 }
@@ -227,10 +287,10 @@ function describeActivity(run: Run, { node, request, at }: ClientRequest, end: N
   const messages = [request.id];
   const type = typeOf(request);
   const waited: Claim = {
-    kind: "first-without-an-answer",
+    kind: "request-open-until-end",
     type,
     client: request.src,
-    time: end - at,
+    duration: end - at,
     messages,
   };
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
@@ -238,10 +298,16 @@ function describeActivity(run: Run, { node, request, at }: ClientRequest, end: N
 
   const journal = Journal.of(run);
   const sent = journal.sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY);
-  const times = sent.filter(({ dest }) => dest !== node && !isClient(dest)).length;
-  if (times > 0) return { claims: [waited, { kind: "still-told-others", node, times }] };
+  const toPeers = sent.filter((message) => isBetweenNodes(message) && message.dest !== node).length;
+  const toServices = sent.filter(({ dest }) => isService(dest)).length;
+  if (toPeers + toServices > 0) {
+    const receivers = toPeers > 0 ? "other nodes" : "services";
+    const count = toPeers > 0 ? toPeers : toServices;
+    return { claims: [waited, { kind: "still-sent", node, count, receivers, messages }] };
+  }
+  if (sent.length > 0) return { claims: [waited] };
 
-  const claims: readonly Claim[] = [waited, { kind: "sent-nothing-after", node }];
+  const claims: readonly Claim[] = [waited, { kind: "sent-nothing-after", node, messages }];
   const isLogging = (run.logs.get(node) ?? []).some((log) => log.at > at + MAX_HARMLESS_STALL_NS);
   if (!isLogging) return { claims };
   return {
@@ -252,9 +318,12 @@ function describeActivity(run: Run, { node, request, at }: ClientRequest, end: N
 
 function describeLogs(run: Run, request: ClientRequest): Evidence {
   const { node } = request;
-  const log = findLogsAfter(run, request).at(-1);
+  const messages = [request.request.id];
+  const logs = findLogsAfter(run, request);
   const advice = phrase("advice-answer-every-request");
-  if (log === undefined) return cause({ kind: "wrote-nothing-then", node }, advice);
+  if (logs.length === 0) return cause({ kind: "logged-nothing-then", node, messages }, advice);
+  const log = logs.findLast(({ line }) => !MESSAGE_LOG.test(line));
+  if (log === undefined) return { claims: [], advice };
   return cause({ kind: "logged-then", node, text: firstWords(log.line, MAX_LOG_WORDS) }, advice);
 }
 

@@ -43,6 +43,6 @@ export function questionAnsweredBy({ kind, story }: Pick<Finding, "kind" | "stor
   // Too many messages and too much output share one kind.
   if (kind === "flood") return id === "message-storm" ? "storm" : "bad-output";
   // A reply to a client that never asked is misaddressed rather than late.
-  if (id === "never-asked") return "bad-output";
+  if (id === "reply-unrequested") return "bad-output";
   return QUESTION_BY_KIND.get(kind) ?? null;
 }

@@ -27,6 +27,8 @@ export type SchemaViolation =
 export interface CheckedReply {
   readonly violation: SchemaViolation;
   readonly shape: ReplyShape;
+  /** A field that the reply should not have, if `violation` is about another one. */
+  readonly extraField?: string;
 }
 
 /** Returns null if the reply is valid, or if the trace does not show which schema applies. */
@@ -67,7 +69,28 @@ function acceptsRequest(workload: WorkloadName, request: SendEvent): boolean {
 
 const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["msg_id", "in_reply_to"]);
 
-function checkReply({ shape, check }: ExpectedReply, type: string, reply: SendEvent): CheckedReply | null {
+/** A validator stops at its first complaint. An extra field is the least of them, and must not hide another. */
+function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): CheckedReply | null {
+  const checked = findFirstViolation(expected, type, reply);
+  const { body } = reply;
+  if (checked === null || !isExactRecord(body)) return checked;
+  const isExpected = (field: string) =>
+    field === "type" || ENVELOPE_FIELDS.has(field) || Object.hasOwn(expected.shape, field);
+  const extraField = Object.keys(body).find((field) => !isExpected(field));
+  if (extraField === undefined) return checked;
+  if (checked.violation.problem === "missing-field") return { ...checked, extraField };
+  if (checked.violation.problem !== "extra-field") return checked;
+
+  const trimmed = Object.fromEntries(Object.entries(body).filter(([field]) => isExpected(field)));
+  const hidden = findFirstViolation(expected, type, { ...reply, body: trimmed });
+  return hidden === null ? checked : { ...hidden, extraField: checked.violation.field };
+}
+
+function findFirstViolation(
+  { shape, check }: ExpectedReply,
+  type: string,
+  reply: SendEvent,
+): CheckedReply | null {
   if (typeOf(reply) !== `${type}_ok`) return { shape, violation: { problem: "wrong-type" } };
   const pointer = check?.(schemaView(reply.body))?.path;
   if (pointer === undefined) return null;

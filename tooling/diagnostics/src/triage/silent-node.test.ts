@@ -65,7 +65,7 @@ describe("a node that falls silent", () => {
     expect(check(script)).toStrictEqual([]);
   });
 
-  test("does not know its challenge, if it answered nothing but init", () => {
+  test("is asked about the workload if it replied only to init", () => {
     const script = new Script();
     script.message(10, "c0", "n0", { type: "init", msg_id: 1 });
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
@@ -90,7 +90,7 @@ describe("a node that falls silent", () => {
     expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to other nodes\.$/);
   });
 
-  test("may have told others something before it fell silent", () => {
+  test("is said to have sent nothing if its last message came before the request", () => {
     const script = new Script();
     script.operation(100, 0, "n0", "echo", "a", { at: 105, ...ok });
     script.message(200, "n0", "n1", { type: "gossip" });
@@ -98,7 +98,7 @@ describe("a node that falls silent", () => {
     expect(check(script)[0]?.summary).toContain("n0 sent nothing at all after that.");
   });
 
-  test("is well if another answers in its place, as the leader of a Raft does", () => {
+  test("is not accused if another node replies in its place, as a Raft leader does", () => {
     const script = new Script();
     script.operation(100, 0, "n1", "read", null, { at: 105, type: "ok" });
     script.message(102, "n0", "c0", { type: "read_ok", in_reply_to: 1 });
@@ -107,7 +107,7 @@ describe("a node that falls silent", () => {
     expect(check(script)).toStrictEqual([]);
   });
 
-  test("is not accused if it waited for somebody whom the network had cut off", () => {
+  test("is not accused if it waited for a peer that the network had cut off", () => {
     const script = new Script();
     script.message(100, "c0", "n1", { type: "read", msg_id: 1 });
     script.drop(103, script.lost(102, "n1", "n0", { type: "forward", msg_id: 1 }));
@@ -127,7 +127,7 @@ describe("a node that falls silent", () => {
     expect(check(script)).toStrictEqual([]);
   });
 
-  test("is not told twice if it had ended", () => {
+  test("gets no second finding if it has exited", () => {
     const script = new Script();
     script.operation(100, 0, "n0", "echo", "a", { at: 105, ...ok });
     script.fault(200, "n0", { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] });

@@ -136,3 +136,18 @@ test.each(["got read\nreplied", "sent at 12:30:45", "request\n  at n1"])(
     expect(findLoggedError(log.split("\n"))).toBeNull();
   },
 );
+
+test("a Python error that set off another inside a library is preferred to it", () => {
+  const error = findLoggedError([
+    "Traceback (most recent call last):",
+    '  File "/me/node.py", line 9, in run',
+    "KeyError: 4",
+    "",
+    "During handling of the above exception, another exception occurred:",
+    "",
+    "Traceback (most recent call last):",
+    '  File "/usr/lib/python3.12/asyncio/threads.py", line 25, in to_thread',
+    "asyncio.exceptions.CancelledError",
+  ]);
+  expect(error).toMatchObject({ message: "KeyError: 4", frame: { file: "/me/node.py", line: 9 } });
+});

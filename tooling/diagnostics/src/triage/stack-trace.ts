@@ -117,7 +117,11 @@ function parsePythonTraceback(lines: readonly string[]): ParsedError | null {
     const indexes = hasSourceLine ? [previous, previous + 1] : [previous];
     return { index, message, frame: { file, line: Number(line), indexes } };
   }
-  return { index, message, frame: null };
+  // An error can set off others inside a library, as when asyncio cancels its tasks. Each has a traceback.
+  const start = lines.findLastIndex((line, lineIndex) => lineIndex < innermost && !line.startsWith(" "));
+  const isChained = lines[start - 1]?.startsWith("During handling of the above exception") === true;
+  const original = isChained ? parsePythonTraceback(lines.slice(0, start - 1)) : null;
+  return original?.frame ? original : { index, message, frame: null };
 }
 
 const JVM_FRAME = /^\s+at \S+\((\S+):(\d+)\)/;

@@ -5,9 +5,9 @@
  * out, and then every other symptom points at the wrong place.
  */
 
-import { bodyField, groupBy, perRun, type Run } from "@gossip-glomers/checkers";
-import { involvesClient, isClient, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { isService, Journal } from "../evidence/journal.ts";
 import { fingerprintMessage, fingerprintPayload } from "../evidence/message-body.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -17,13 +17,14 @@ import type { Finding } from "../finding.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { findCirculatingValue, findReplyChain, MIN_REPEATS, sampleFinalTraffic } from "./endless-exchange.ts";
 
 /** A node that sends each peer its whole state ten times a second stays far below one of these limits. */
 const MAX_MESSAGES_PER_OPERATION = 100;
 const MAX_MESSAGES_PER_LINK_AND_SECOND = 50;
 
-/** Retries and fan-out explain fewer copies of one message on one link. */
-const MIN_REPEATS = 20;
+/** Copies that follow each other this closely were sent without waiting for anything. */
+const MAX_BURST_GAP_NS: Nanoseconds = 2e6;
 
 /** The most repeated message is sought among this many, so that a storm of millions is explained quickly. */
 const MAX_SAMPLED_MESSAGES = 20_000;
@@ -31,6 +32,8 @@ const MAX_SAMPLED_MESSAGES = 20_000;
 export interface Storm {
   readonly messagesPerOperation: number;
   readonly repetition: Repetition | null;
+  /** Equal messages, each of which replies to the one before. */
+  readonly replyChain: readonly SendEvent[] | null;
   /** How many operations timed out although the network lost nothing. */
   readonly timeouts: number;
 }
@@ -53,34 +56,47 @@ const cachedStorm = perRun((run: Run) => ({ storm: detectStorm(run) }));
 
 function detectStorm(run: Run): Storm | null {
   const operations = run.history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
-  const limit = operations.length * MAX_MESSAGES_PER_OPERATION;
-  if (operations.length === 0 || run.events.length <= limit) return null;
   const traffic = [...run.messages.values()].filter((message) => !involvesClient(message));
-  if (traffic.length <= limit) return null;
+  if (operations.length === 0 || traffic.length < MIN_REPEATS) return null;
 
-  const seconds = (run.events.at(-1)?.at ?? 0) / 1e9;
-  const links = new Set(traffic.map(({ src, dest }) => `${src} ${dest}`));
-  const isFast = traffic.length / links.size / seconds > MAX_MESSAGES_PER_LINK_AND_SECOND;
-  const repetition = findRepetition(run, traffic);
+  const sample = sampleFinalTraffic(run, traffic);
+  const replyChain = findReplyChain(run, sample);
+  const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
+  const repeated = isHeavy ? findMostRepeated(traffic) : findCirculatingValue(run, sample);
+  const repetition = repeated === null ? null : traceRepetition(run, repeated);
+  const goesRound = repetition !== null && isCirculating(repetition);
   // Slow nodes or a slow machine limit the rate, but a client's request never has a reason to circulate.
-  if (!isFast && !(repetition?.isClientRequest && isCirculating(repetition))) return null;
+  const isStorm = isHeavy
+    ? isFast(run, traffic) ||
+      (goesRound && (repetition.isClientRequest || findCirculatingValue(run, sample) !== null))
+    : goesRound;
+  if (!isStorm && replyChain === null) return null;
   return {
     messagesPerOperation: Math.round(traffic.length / operations.length),
     repetition,
+    replyChain,
     timeouts: run.drops.size === 0 ? run.history.filter((op) => isTimeout(run, op)).length : 0,
   };
 }
 
-export function isCirculating({ received }: Repetition): boolean {
-  return received.length >= MIN_REPEATS;
+function isFast(run: Run, traffic: readonly SendEvent[]): boolean {
+  const seconds = (run.events.at(-1)?.at ?? 0) / 1e9;
+  const links = new Set(traffic.map(({ src, dest }) => `${src} ${dest}`));
+  return traffic.length / links.size / seconds > MAX_MESSAGES_PER_LINK_AND_SECOND;
 }
 
-function findRepetition(run: Run, traffic: readonly SendEvent[]): Repetition | null {
-  const requests = traffic.filter((message) => bodyField(message, "in_reply_to") === undefined);
-  const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
-  const [sample] = [...groups].toSorted((a, b) => b.length - a.length)[0] ?? [];
-  if (sample === undefined) return null;
+/** Whether the sender keeps receiving the message, from other nodes or from itself. */
+export function isCirculating({ first, received }: Repetition): boolean {
+  return received.length >= MIN_REPEATS || first.src === first.dest;
+}
 
+function findMostRepeated(traffic: readonly SendEvent[]): SendEvent | null {
+  const requests = traffic.filter((message) => (bodyField(message, "in_reply_to") ?? null) === null);
+  const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
+  return [...groups].toSorted((a, b) => b.length - a.length)[0]?.[0] ?? null;
+}
+
+function traceRepetition(run: Run, sample: SendEvent): Repetition | null {
   const journal = Journal.of(run);
   const payload = fingerprintPayload(sample);
   const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
@@ -91,7 +107,9 @@ function findRepetition(run: Run, traffic: readonly SendEvent[]): Repetition | n
   return {
     first,
     copies,
-    received: arrivals.filter((message) => !isClient(message.src) && isCopy(message)),
+    received: arrivals.filter(
+      (message) => !isClient(message.src) && message.src !== sample.src && isCopy(message),
+    ),
     isClientRequest: [...run.messages.values()].some((message) => isClient(message.src) && isCopy(message)),
   };
 }
@@ -99,10 +117,9 @@ function findRepetition(run: Run, traffic: readonly SendEvent[]): Repetition | n
 export function explainStorm(run: Run): readonly Finding[] {
   const storm = findStorm(run);
   if (storm === null) return [];
-  const { messagesPerOperation, repetition, timeouts } = storm;
-  const cause = repetition === null ? { claims: [] } : explainRepetition(run, repetition);
+  const { messagesPerOperation, timeouts } = storm;
+  const { shown, ...cause } = explainTraffic(run, storm);
   const harm: readonly Claim[] = timeouts === 0 ? [] : [{ kind: "operations-timed-out", count: timeouts }];
-  const shown = repetition === null ? [] : pickMessagesToShow(repetition);
   return buildFindings(run, "flood", "warning", [
     buildCase({
       ...cause,
@@ -117,33 +134,99 @@ export function explainStorm(run: Run): readonly Finding[] {
   ]);
 }
 
+interface TrafficCause extends Cause {
+  /** The messages for the diagram. */
+  readonly shown: readonly SendEvent[];
+}
+
+function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCause {
+  const first = replyChain?.[0];
+  const last = replyChain?.at(-1);
+  if (replyChain !== null && first !== undefined && last !== undefined) {
+    const link = { from: first.src, to: first.dest };
+    const messages = [first.id, last.id];
+    const origin = Journal.of(run).requestOf(first);
+    return {
+      claims: [{ kind: "replies-to-replies", ...link, count: replyChain.length, messages }],
+      advice: phrase("advice-do-not-reply-to-replies"),
+      shown: [...(origin === undefined ? [] : [origin]), ...replyChain.slice(0, 2)],
+    };
+  }
+  if (repetition === null) return { claims: [], shown: [] };
+  return { ...explainRepetition(run, repetition), shown: pickMessagesToShow(repetition) };
+}
+
 function explainRepetition(run: Run, repetition: Repetition): Cause {
   const { first, copies, received } = repetition;
   const messages = [first.id];
-  const time = (copies.at(-1) ?? first).at - first.at;
+  const duration = (copies.at(-1) ?? first).at - first.at;
   const link = { from: first.src, to: first.dest };
-  const repeated: Claim = { kind: "sent-repeatedly", ...link, count: copies.length, time, messages };
-  if (isCirculating(repetition)) {
-    const returned: Claim = { kind: "received-repeatedly", count: received.length, messages };
-    return { claims: [repeated, returned], advice: phrase("advice-forward-only-new-values") };
+  const claims: Claim[] = [{ kind: "sent-repeatedly", ...link, count: copies.length, duration, messages }];
+  if (!isCirculating(repetition)) {
+    const resending = explainResending(run, repetition);
+    return { claims: [...claims, ...resending.claims], advice: resending.advice };
   }
-  return { claims: [repeated], advice: adviseOnResending(run, repetition) };
+  if (received.length >= MIN_REPEATS) {
+    claims.push({ kind: "received-repeatedly", count: received.length, messages });
+  }
+  return { claims, advice: adviseOnCirculation(repetition) };
 }
 
-function adviseOnResending(run: Run, { first, copies }: Repetition): Phrase {
+/** A node can recognize a member of a set that it already has, but not a repeated add or transaction. */
+function adviseOnCirculation({ first, isClientRequest }: Repetition): Phrase {
+  const isSetMember = typeOf(first) === "broadcast" || bodyField(first, "element") !== undefined;
+  if (!isClientRequest || isSetMember) return phrase("advice-forward-only-new-values");
+  return phrase("advice-forward-under-own-type", { type: typeOf(first) });
+}
+
+/** A retry loop has three parts that can be broken: the pause, the acknowledgement, and the check for it. */
+function explainResending(run: Run, { first, copies }: Repetition): Cause {
   const journal = Journal.of(run);
+  const messages = [first.id];
+  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
+  const replies = copies
+    .flatMap((copy) => journal.replyTo(copy) ?? [])
+    .filter((reply) => bodyField(reply, "in_reply_to") !== undefined)
+    .sort((a, b) => a.id - b.id);
+  const firstReplyAt = replies.reduce(
+    (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
+    Number.POSITIVE_INFINITY,
+  );
+
+  const unanswered = copies.filter((copy) => journal.sendPosition(copy) < firstReplyAt);
   const delivered = copies.filter(({ id }) => run.deliveries.has(id));
   const expectsReply = bodyField(first, "msg_id") !== undefined && delivered.length >= MIN_REPEATS;
-  if (expectsReply && delivered.every((copy) => journal.replyTo(copy) === undefined)) {
-    return phrase("advice-acknowledge-request", { to: first.dest });
+  const isEverAnswered = journal.sentOnLink(first.dest, first.src).some((sent) => journal.requestOf(sent));
+  if (expectsReply && !isEverAnswered) {
+    return { claims: [], advice: phrase("advice-acknowledge-request", { to: first.dest }) };
   }
-  return phrase("advice-pause-before-repeating");
+  if (bodyField(first, "msg_id") !== undefined && isBurst(unanswered)) {
+    const claim: Claim = { kind: "resent-without-pause", count: unanswered.length, messages };
+    return { claims: [claim], advice: phrase("advice-timeout-already-expired") };
+  }
+
+  const type = replies[0] === undefined ? "error" : typeOf(replies[0]);
+  const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
+  if (type !== "error" && acks.length >= MIN_REPEATS && !isService(first.dest)) {
+    const claim: Claim = { kind: "resent-despite-replies", type, count: acks.length, messages };
+    return { claims: [claim], advice: phrase("advice-recognize-acknowledgement") };
+  }
+
+  return { claims: [], advice: phrase("advice-pause-before-repeating") };
+}
+
+/** Whether there are many copies, and most of them followed the previous one immediately. */
+function isBurst(copies: readonly SendEvent[]): boolean {
+  const immediate = copies.filter(
+    ({ at }, index) => at - (copies[index - 1]?.at ?? Number.NEGATIVE_INFINITY) <= MAX_BURST_GAP_NS,
+  );
+  return immediate.length >= MIN_REPEATS && immediate.length > copies.length / 2;
 }
 
 /** The first copy, the copy that came back if there is one, and the next copy after that. */
 function pickMessagesToShow(repetition: Repetition): readonly SendEvent[] {
   const { first, copies, received } = repetition;
-  const returned = isCirculating(repetition) ? received.find(({ id }) => id > first.id) : undefined;
+  const returned = received.length >= MIN_REPEATS ? received.find(({ id }) => id > first.id) : undefined;
   const again = copies.find(({ id }) => id > (returned ?? first).id);
   return [first, returned, again].filter((message) => message !== undefined);
 }

@@ -26,6 +26,14 @@ function describeViolation(violation: MaelstromViolation | null): string {
 
 export const TRIAGE_WORDING = {
   "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
+  "advice-export-fields": "Does the JSON encoder see the fields of its struct? In Go, they must be exported.",
+  "advice-ignore-unexpected-replies": "A retried request can get two replies: ignore the second.",
+  "advice-expect-reply-or-send-none": (p: { replyType: string }): string =>
+    `Send it as an RPC, register a handler for "${p.replyType}", or do not reply to it.`,
+  "advice-guard-map": "Handlers run concurrently: guard the map with a mutex.",
+  "advice-json-numbers-are-floats": "In an interface value, every JSON number is a float64.",
+  "advice-nil-becomes-null": "A nil slice or map is sent as null.",
+  "detail-fatal-message": (p: { id: number; body: string }): string => `message ${p.id}: ${p.body}`,
 
   "malformed-reply-in-history": ({ node, type, violation }: MalformedInHistory): string =>
     `${node}'s answer to ${withArticle(type)} ${describeViolation(violation)}.`,
@@ -38,6 +46,7 @@ export const TRIAGE_WORDING = {
   "advice-entry-shape": (p: { text: string }): string => `Each entry must be ${p.text}.`,
   "advice-convert-set-to-array": "Convert a set or a map to a list before it becomes JSON.",
   "advice-reply-counts-as-none": "The client treats this reply as no reply.",
+  "advice-encoded-twice": "That string is encoded JSON: send the value itself.",
   "advice-maelstrom-cannot-use-reply": "Maelstrom cannot use this reply.",
   "detail-reply": (p: { number: number; text: string }): string => `reply ${p.number}: ${p.text}`,
   "detail-expected-reply": (p: { text: string }): string => `expected: ${p.text}`,
@@ -48,6 +57,11 @@ export const TRIAGE_WORDING = {
   "advice-return-after-error": "Does the handler return after it sends an error?",
 
   "advice-forward-only-new-values": "Pass a value on only when it is new.",
+  "advice-forward-under-own-type": (p: { type: string }): string =>
+    `Is a forwarded ${p.type} handled like a client's, and forwarded again?`,
+  "advice-do-not-reply-to-replies": "Do not reply to a message that has in_reply_to.",
+  "advice-recognize-acknowledgement": "Does it recognize that reply as the acknowledgement?",
+  "advice-timeout-already-expired": "Has the timeout of each try already expired, or been cancelled?",
   "advice-acknowledge-request": (p: { to: string }): string => `Does ${p.to} acknowledge it?`,
   "advice-pause-before-repeating": "Wait longer between tries, and stop once it is acknowledged.",
 
@@ -58,6 +72,9 @@ export const TRIAGE_WORDING = {
   "advice-handler-replies": (p: { name: string }): string => `Does the ${p.name} handler reply?`,
   "advice-handler-blocked": "Does the handler wait for something, such as a lock?",
   "advice-lock-still-held": "Is a lock still held?",
+  "advice-main-loop-died": "Did that end its main loop, while other threads keep the process alive?",
+  "advice-handle-missing-key": "Write the key first, or treat it as empty.",
+  "advice-retry-cas-with-current-value": "Does each retry start from the current value?",
   "advice-answer-every-request": "Every request needs an answer, if only an error.",
 
   "machine-too-busy": ({ lateness }: { readonly lateness: Nanoseconds }): string =>

@@ -10,7 +10,6 @@ import type { Phrase } from "../../src/wording/phrase.ts";
 import type { ProofsOf } from "./proof.ts";
 import { exempting } from "./proof.ts";
 import {
-  isClient,
   isQuotationOf,
   listCompletions,
   type RawMessage,
@@ -20,12 +19,6 @@ import {
 
 const byId = (raw: RawTrace, id: number | undefined): RawMessage | undefined =>
   raw.messages.find((one) => one.id === id);
-/** Requests that reached a node and had no answer, of operations that are over. */
-const openAt = (raw: RawTrace, node: string): readonly RawMessage[] =>
-  listCompletions(raw).flatMap(({ request, reply }) => {
-    const message = reply === undefined ? byId(raw, request) : undefined;
-    return message?.dest === node && Number.isFinite(message.arrived) ? message : [];
-  });
 /** Whether an operation ended so, and who answered it or was asked. */
 const isEnded = (
   raw: RawTrace,
@@ -36,72 +29,12 @@ const isEnded = (
     const reply = byId(raw, event.reply);
     return (reply?.src ?? event.node) === node && isSo(event, reply);
   });
-/** When a node last told a client anything. */
-const lastAnswer = (raw: RawTrace, node: string): number =>
-  Math.max(
-    -1,
-    ...raw.messages.flatMap(({ src, dest, sent }) => (src === node && isClient(dest) ? sent : [])),
-  );
-/** When the first request reached a node after that. */
-const firstLeft = (raw: RawTrace, node: string): number =>
-  Math.min(
-    ...raw.messages.flatMap(({ src, dest, arrivals }) =>
-      isClient(src) && dest === node ? arrivals.filter((place) => place > lastAnswer(raw, node)) : [],
-    ),
-  );
-const toOthersSince = (raw: RawTrace, node: string, place: number): number =>
-  raw.messages.filter(
-    ({ src, dest, sent }) => src === node && dest !== node && !isClient(dest) && sent > place,
-  ).length;
 const isFrom = (message: Pick<RawMessage, "src" | "dest">, src: string, dest: string): boolean =>
   message.src === src && message.dest === dest;
 
 const NOT_WORDED = "The sentence does not depend on it.";
 
 export const ANSWER_PROOFS: ProofsOf<typeof ANSWER_CLAIMS> = {
-  "left-one-out": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    return (
-      isFrom(request, claim.client, claim.node) &&
-      request.body.type === claim.type &&
-      openAt(raw, claim.node).includes(request) &&
-      listCompletions(raw).some(
-        (event) => event.reply !== undefined && (byId(raw, event.request)?.arrived ?? 0) > request.arrived,
-      )
-    );
-  },
-  "never-answered": ({ node }, raw) => raw.nodes.includes(node) && lastAnswer(raw, node) < 0,
-  "answered-init-alone": ({ node, type }, raw) =>
-    raw.messages.every(({ src, dest, body }) => src !== node || !isClient(dest) || body.type === "init_ok") &&
-    openAt(raw, node).some(({ body }) => body.type === type),
-  "stopped-answering": ({ node, times }, raw) => {
-    const last = lastAnswer(raw, node);
-    const left = raw.messages.flatMap(({ src, dest, arrivals }) =>
-      isClient(src) && dest === node ? arrivals.filter((place) => place > last) : [],
-    );
-    return left.length >= times && times > 0;
-  },
-  "first-without-an-answer": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const end = raw.events.at(-1)?.at ?? 0;
-    return (
-      request.src === claim.client &&
-      request.body.type === claim.type &&
-      end - raw.timeAt(request.arrived) === claim.time
-    );
-  },
-  "sent-nothing-after": ({ node }, raw) =>
-    raw.nodes.includes(node) && toOthersSince(raw, node, firstLeft(raw, node)) === 0,
-  "still-told-others": ({ node, times }, raw) =>
-    times > 0 && toOthersSince(raw, node, firstLeft(raw, node)) === times,
-  "wrote-nothing-then": ({ node }, raw) =>
-    openAt(raw, node).some(({ arrived }) => {
-      const at = raw.timeAt(arrived);
-      return raw.events.every(
-        (event) => event.kind !== "log" || event.node !== node || event.at < at || event.at > at + 1e8,
-      );
-    }),
-
   "never-succeeded": ({ name, times }, raw) => {
     const all = listCompletions(raw).filter(({ op }) => op.f === name);
     return all.length === times && all.every(({ op }) => op.type !== "ok");

@@ -46,7 +46,7 @@ test("proves claims about unusable replies", () => {
 test("proves a claim about interleaved output", () => {
   const script = new Script();
   script.fault(0, node, { fault: "not-json", line: '{"dest":{"dest":"c1"}"c2"}', reason: "" });
-  expectProven(script, { kind: "printed-two-mixed", node });
+  expectProven(script, { kind: "messages-interleaved", node });
 });
 
 test("proves claims about a lost add", () => {

@@ -28,10 +28,13 @@ export function explainCrash(thrown: unknown, run: Run): string {
   if (typeScriptAdvice !== null) lines.push(typeScriptAdvice);
   else if (wasSilentAtInit(thrown, run)) lines.push(NO_OUTPUT_ADVICE);
 
-  lines.push(...faults, ...describeException(run, thrown.node));
+  const exitCause = describeExitCause(run, thrown.node);
+  lines.push(...faults);
+  if (exitCause !== null) lines.push(exitCause);
   lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "It wrote to stderr, last:");
   lines.push(...stderr.map((line) => `  ${line}`));
-  return [...lines, ...hints].join("\n");
+  const isAdviceNeedless = exitCause !== null && thrown.fallbackAdvice !== null;
+  return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
 }
 
 /** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
@@ -45,12 +48,15 @@ function wasSilentAtInit({ node, isInitTimeout, hasUnfinishedLine }: SetupError,
   return isInitTimeout && !hasUnfinishedLine && tellUnheard(run).length === 0 && !hasPrinted(run, node);
 }
 
-/** Names the error with which a node crashed, and the place in its own code, if its stderr shows them. */
-function describeException(run: Run, node: string): readonly string[] {
+/** Names the handler that a node lacks, or its error and the place in its own code, if its output shows them. */
+function describeExitCause(run: Run, node: string): string | null {
   const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
   const story = findings.find((finding) => finding.node === node && finding.kind === "exited")?.story;
-  const frame = story?.phrases.because.find(({ id }) => id === "raised-at");
-  return story === undefined || frame === undefined ? [] : [render([story.phrases.headline, frame])];
+  if (story === undefined) return null;
+  const { headline, because } = story.phrases;
+  const frame = because.find(({ id }) => id === "raised-at");
+  if (frame !== undefined) return render([headline, frame]);
+  return headline.id === "exited-without-handler" ? render(headline) : null;
 }
 
 /** Describes a node's protocol violations. Its exit is omitted, since the error already reports that. */

@@ -1,8 +1,11 @@
-import { render } from "@gossip-glomers/diagnostics";
+import { phrase, plainStory, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
 import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.ts";
+
+/** A story that names no mistake of a node. */
+const story = plainStory(phrase("findings-unexplained"));
 
 /** A run in which five clients were asked for 1000 operations: 100 per second for 10 seconds. */
 function createRun(
@@ -44,18 +47,30 @@ it("reports a rate that the clients could not reach", () => {
 
 it("reports nothing if load cannot cause the failure", () => {
   const explainKind = (kind: string, overrides: Partial<MeasuredRun> = {}) =>
-    explain({ ...createRun(130, overrides), findings: [{ kind }] }, 400);
+    explain({ ...createRun(130, overrides), findings: [{ kind, story }] }, 400);
   expect(explainKind("lost-element")).toMatch(/too much/);
   for (const kind of ["unheard-answer", "not-linearizable", "duplicate-id", "unresponsive"])
     expect(explainKind(kind)).toBe("");
   const machineLoad = { latestMs: 3, seconds: 10, starvedSeconds: 10 };
   expect(explainKind("unresponsive", { machineLoad })).toMatch(/too much/);
-  const findings = [{ kind: "stale-element" }, { kind: "flood" }];
+  const findings = [
+    { kind: "stale-element", story },
+    { kind: "flood", story },
+  ];
   expect(explain({ ...createRun(130), findings }, 400)).toBe("");
 });
 
 it.each(["exited", "flood", "unanswered"])("does not put %s down to load, even in a valid run", (kind) => {
-  expect(explain(createRun(130, { valid: true, findings: [{ kind }] }), 400)).toBe("");
+  expect(explain(createRun(130, { valid: true, findings: [{ kind, story }] }), 400)).toBe("");
+});
+
+it("does not put a silence down to load if an exception explains it, even in a valid run", () => {
+  const explainSilence = (because: Parameters<typeof plainStory>[1]) => {
+    const findings = [{ kind: "unresponsive", story: plainStory(story.phrases.headline, because) }];
+    return explain(createRun(130, { valid: true, findings }), 400);
+  };
+  expect(explainSilence([])).toMatch(/too much/);
+  expect(explainSilence([phrase("raised-at", { node: "n0", file: "node.py", line: 9 })])).toBe("");
 });
 
 it("reports nothing if replies are fast, even if few operations completed", () => {

@@ -6,7 +6,7 @@
  */
 
 import { latencies, type Run } from "@gossip-glomers/checkers";
-import { type Finding, type Phrase, phrase } from "@gossip-glomers/diagnostics";
+import { type Finding, type Phrase, phrase, rulesOutBusyMachine } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   describeLoad,
@@ -22,7 +22,7 @@ import { MS_PER_SECOND, NS_PER_SECOND } from "../format.ts";
 import { countOperations } from "./run-summary.ts";
 
 export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {
-  readonly findings?: readonly Pick<Finding, "kind" | "claims">[];
+  readonly findings?: readonly Pick<Finding, "kind" | "story">[];
 }
 
 /** For a run without limits on latency, load matters only once it makes clients time out. */
@@ -65,7 +65,6 @@ export function explainOverload(measured: MeasuredRun, clientLatencies: Latencie
     if (!hadEffect) return [];
   }
   if (isNodesOwnDoing(measured, missedChallenge !== null)) return [];
-  // This check comes last because it is slow: it explains every case of the first finding.
   if (measured.valid === false && !mayBeCausedByLoad(measured)) return [];
   return describeOverload(saturation, symptoms);
 }
@@ -101,14 +100,15 @@ function findChallengeMissedUnderLoad({
 function isNodesOwnDoing({ findings = [] }: MeasuredRun, hasMissedLimit: boolean): boolean {
   if (findings.some(({ kind }) => kind === "flood" || kind === "exited")) return true;
   // A missing reply explains a timeout, but not a missed limit on latency.
-  return !hasMissedLimit && NO_REPLY_KINDS.has(findings[0]?.kind ?? "");
+  const [first] = findings;
+  if (hasMissedLimit || first === undefined) return false;
+  return NO_REPLY_KINDS.has(first.kind) || rulesOutBusyMachine(first);
 }
 
 function mayBeCausedByLoad({ findings = [], machineLoad }: MeasuredRun): boolean {
   const [first] = findings;
   if (first === undefined) return true;
-  // A reply that went to the wrong client was misdirected, not late.
-  if (first.claims?.().some(({ kind }) => kind === "never-asked")) return false;
+  if (rulesOutBusyMachine(first)) return false;
   if (first.kind === "unresponsive") {
     // Any idle processor would have let the node run, so every second must have been starved.
     return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;

@@ -73,7 +73,10 @@ export function renderRunVerdict(
   const style = createStyle(colours, columns);
   if (interrupted !== null) {
     const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
-    return renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
+    // Other findings may only reflect that the run is incomplete, but a storm is certain, and may be why it is.
+    const [first] = findings;
+    const storm = first?.kind === "flood" ? [{ ...first, severity: "warning" as const }] : [];
+    return renderVerdict("unknown", `${summary}, so there is no verdict`, storm, style);
   }
   const overload = renderOverload(explainOverload(judged, summarizeLatencies(run)), style);
   return [...overload, renderVerdict(valid, summarizeRun(judged), findings, style)].join("\n");

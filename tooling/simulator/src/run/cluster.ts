@@ -26,6 +26,8 @@ export class SetupError extends Error {
   readonly isInitTimeout: boolean;
   /** Whether the node's last output lacks its newline, so that it was never read. */
   readonly hasUnfinishedLine: boolean;
+  /** The last line of the message, if it is advice that is needless once the cause is known. */
+  readonly fallbackAdvice: string | null;
 
   /** @param hints - possible causes and advice, as whole sentences */
   constructor(
@@ -35,12 +37,14 @@ export class SetupError extends Error {
     {
       isInitTimeout = false,
       hasUnfinishedLine = false,
-    }: { readonly isInitTimeout?: boolean; readonly hasUnfinishedLine?: boolean } = {},
+      fallbackAdvice = null,
+    }: Partial<Pick<SetupError, "isInitTimeout" | "hasUnfinishedLine" | "fallbackAdvice">> = {},
   ) {
-    super([`${node} ${problem}`, ...hints].join("\n"));
+    super([`${node} ${problem}`, ...hints, ...(fallbackAdvice === null ? [] : [fallbackAdvice])].join("\n"));
     this.node = node;
     this.isInitTimeout = isInitTimeout;
     this.hasUnfinishedLine = hasUnfinishedLine;
+    this.fallbackAdvice = fallbackAdvice;
   }
 }
 
@@ -255,7 +259,7 @@ export class Cluster {
   #failOnExit<T>(node: string, when: string, work: T | Promise<T>): Promise<T> {
     const exit = this.#recorder.waitForExit(node).then(async (fault): Promise<never> => {
       const hints = await this.#collectHints(node);
-      throw new SetupError(node, `${describeExit(fault)} ${when}`, [...hints, EXIT_ADVICE]);
+      throw new SetupError(node, `${describeExit(fault)} ${when}`, hints, { fallbackAdvice: EXIT_ADVICE });
     });
     return Promise.race([work, exit]);
   }

@@ -104,7 +104,8 @@ export async function runChallenge(
     judged === null ? new Map() : collectMetrics(row, judged.results, judged.run, options.nodes);
   const report: Omit<ChallengeReport, "store" | "text"> = {
     valid,
-    interrupted: judged?.interrupted ?? null,
+    // A run that a storm cut short has failed its challenge. Only the user's interruption leaves it open.
+    interrupted: interruption.signal.aborted ? (judged?.interrupted ?? null) : null,
     metrics: [...metrics],
     machineLoad: run.machineLoad,
     notes: [],

@@ -14,12 +14,13 @@ import {
   type Server,
   withDefaultPreemption,
 } from "@gossip-glomers/engine";
-import type { SavedFile } from "@gossip-glomers/history";
+import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
 import type { GuestPool } from "../guest/guest-worker.ts";
 import { runGuests } from "../guest/run-guests.ts";
 import { LoadMonitor } from "./machine-load.ts";
+import { StormLimit } from "./storm-limit.ts";
 import { watchRun } from "./watchdog.ts";
 
 /** The code under test: an executable at its absolute path, the server that a module exports, or a guest. */
@@ -98,12 +99,23 @@ async function runProcesses({ file, args }: Program, config: BaseRunConfig): Pro
     return { clock, host: new ProcessHost({ clock, bin: file, args, folders, muteOnFault }) };
   };
   const monitor = new LoadMonitor();
+  const stormLimit = new StormLimit();
+  const write = (event: TraceEvent): void => {
+    config.trace?.write(event);
+    stormLimit.write(event);
+  };
+  const signal = AbortSignal.any([
+    stormLimit.signal,
+    ...(config.signal === undefined ? [] : [config.signal]),
+  ]);
   try {
     const observer = monitor.wrapObserver(config.observer);
     const outcome = await runAndJudge({
       ...config,
       environment,
       observer,
+      signal,
+      trace: { write },
       machineLoad: () => monitor.stop(),
     });
     const isValid = outcome.kind === "judged" && outcome.judged.valid === true;

@@ -1,0 +1,149 @@
+/** Explains one fault of a node: what it did, how Maelstrom reacts, and what to do instead. */
+import { bodyField, findInterleavedLine, type Run } from "@gossip-glomers/checkers";
+import { isClient, isExactRecord, type NodeFaultEvent, readExactJson } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
+import { explainExit } from "../triage/crash.ts";
+import { explainExcessiveOutput } from "../triage/excessive-output.ts";
+import { capitalize } from "../wording/english.ts";
+import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+import { explainLateReply } from "./late-reply.ts";
+
+const MUTED = phrase("advice-maelstrom-mutes-node");
+const PRINT_IN_ONE_CALL = phrase("advice-print-in-one-call");
+
+const MAX_LINE_WORDS = 8;
+const MAX_ADDRESS_WORDS = 3;
+const MAX_JSON_ERROR_WORDS = 24;
+const MAX_ENVELOPE_ERROR_WORDS = 12;
+
+/** The details of the result quote the node's output. */
+export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
+  const { node, at, fault } = event;
+  switch (fault.fault) {
+    case "not-json":
+      return explainNonJsonLine(run, event, fault.line, fault.reason);
+    case "malformed-message": {
+      const reason = capitalize(firstWords(fault.reason, MAX_ENVELOPE_ERROR_WORDS));
+      return {
+        ...showLine(run, event, fault.line),
+        headline: { kind: "envelope-invalid", node },
+        claims: [{ kind: "parse-error", node, reason }],
+        advice: [phrase("advice-envelope-fields"), MUTED],
+      };
+    }
+    case "unknown-address": {
+      const kind = isSource(fault.address, fault.line) ? "source-unknown" : "destination-unknown";
+      return {
+        ...showLine(run, event, fault.line),
+        headline: { kind, node, address: quoteExcerpt(fault.address, MAX_ADDRESS_WORDS) },
+        advice: [phrase("advice-known-addresses"), MUTED],
+      };
+    }
+    case "late-reply":
+      return explainLateReply(run, event, fault);
+    case "exited":
+      return explainExit(run, node, fault, at);
+    case "trailing-text": {
+      const evidence = showLine(run, event, fault.line);
+      return {
+        ...evidence,
+        headline: { kind: "messages-share-line", node },
+        advice: phrase("advice-end-with-newline"),
+        details: [...evidence.details, phrase("detail-lost-text", { text: fault.text })],
+      };
+    }
+    case "flood":
+      return explainExcessiveOutput(run, node, fault, at);
+    case "data-race":
+    case "deadlock":
+    case "blocked-handler":
+      throw new Error(`explainFault: ${fault.fault} of ${node} is explained in src/concurrency`);
+    case "repeated":
+      throw new Error(
+        `explainFault: the count of ${node}'s ${fault.of} faults has no explanation of its own`,
+      );
+  }
+}
+
+function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reason: string): ClaimedCase {
+  const { node } = event;
+  const previous = findInterleavedLine(run, event)?.fault;
+  if (previous?.fault === "trailing-text") {
+    // This line is empty. The two messages that it belongs to are on the previous one.
+    const headline = { kind: "newlines-interleaved", node } as const;
+    return { ...showLine(run, event, previous.line), headline, advice: PRINT_IN_ONE_CALL };
+  }
+
+  const evidence = showLine(run, event, line);
+  if (line.trim() === "") {
+    const advice = [MUTED, phrase("advice-print-only-messages")];
+    return { ...evidence, headline: { kind: "stdout-has-empty-line", node }, advice };
+  }
+  if (!startsLikeMessage(line)) {
+    return {
+      ...evidence,
+      headline: { kind: "stdout-has-text", node },
+      claims: [{ kind: "first-text-line", node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) }],
+      advice: [MUTED, phrase("advice-log-to-stderr")],
+    };
+  }
+  if (hasTwoEnvelopes(line)) {
+    const advice = [MUTED, PRINT_IN_ONE_CALL];
+    return { ...evidence, headline: { kind: "messages-interleaved", node }, advice };
+  }
+  return {
+    ...evidence,
+    headline: { kind: "message-not-json", node },
+    claims: [{ kind: "parse-error", node, reason: capitalize(firstWords(reason, MAX_JSON_ERROR_WORDS)) }],
+    advice: MUTED,
+  };
+}
+
+/** A message is an object, possibly after a byte order mark. A line such as "[n0] ready" is a log. */
+function startsLikeMessage(line: string): boolean {
+  return /^\s*[{\ufeff]/.test(line);
+}
+
+function hasTwoEnvelopes(line: string): boolean {
+  return line.split('"dest"').length > 2 && line.split('"body"').length > 2;
+}
+
+function isSource(address: string, line: string): boolean {
+  const message = readExactJson(line);
+  return isExactRecord(message) && message.src === address && message.dest !== address;
+}
+
+type LineEvidence = Required<Pick<ClaimedCase, "steps" | "details" | "messages">>;
+
+/** Shows a line of stdout, after the last message that the node had received. */
+function showLine(run: Run, { node, at }: NodeFaultEvent, line: string): LineEvidence {
+  const journal = Journal.of(run);
+  const lastDelivery = journal.deliveriesTo(node).findLast(({ position }) => journal.timeAt(position) <= at);
+  const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
+  return {
+    steps: [
+      ...(lastDelivery === undefined ? [] : [messageStep(run, lastDelivery.message)]),
+      { role: "answer", phrase: prints, at, node, isWrong: true, isGuilty: true },
+    ],
+    details: [phrase("detail-output", { stream: "stdout", line })],
+    messages: findIntendedRequests(run, node, line),
+  };
+}
+
+/**
+ * Returns the ids of the requests that an unusable line was meant to reply to, judging by the clients and the
+ * `in_reply_to` that it mentions. Triage then knows that their timeouts follow from this fault.
+ */
+function findIntendedRequests(run: Run, node: string, line: string): readonly number[] {
+  const msgIds = [...line.matchAll(/in_reply_to\W+(\d+)/g)].map(([, digits]) => Number(digits));
+  const ids: number[] = [];
+  for (const message of run.messages.values()) {
+    if (message.dest !== node || !isClient(message.src)) continue;
+    if (!msgIds.includes(Number(bodyField(message, "msg_id")))) continue;
+    if (new RegExp(`\\b${message.src}\\b`).test(line)) ids.push(message.id);
+  }
+  return ids;
+}

@@ -1,0 +1,46 @@
+import { checkLinearizableByKey } from "@gossip-glomers/checkers";
+import { keyword } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder, summarize } from "../../test/run-builder.ts";
+
+function write(run: RunBuilder): void {
+  run.reply(run.call("n0", { type: "write", key: 0, value: 1 }, [0, 1]), { type: "write_ok" });
+}
+
+/** After one success and one heartbeat, n0 rejects 30 writes. */
+function rejectWrites(code: number, intervalMs: number): RunBuilder {
+  const run = new RunBuilder();
+  write(run);
+  run.send("n0", "n1", { type: "heartbeat" });
+  for (let attempt = 0; attempt < 30; attempt++) {
+    const call = run.wait(intervalMs).call("n0", { type: "write", key: 0, value: 2 }, [0, 2]);
+    const outcome = { type: "fail", error: [keyword("temporarily-unavailable"), "no leader"] } as const;
+    run.reply(call, { type: "error", code, text: "no leader" }, outcome);
+  }
+  return run;
+}
+
+function diagnose(run: RunBuilder): readonly string[] {
+  return summarize(run.diagnose((history) => checkLinearizableByKey(history)));
+}
+
+test("a cluster that rejects every request until the end gets a warning", () => {
+  expect(diagnose(rejectWrites(11, 199))).toEqual([
+    "warning outage: The last 30 replies, over 5.8 s, were all errors, with no fault injected. " +
+      'The last was "no leader". In that time the nodes sent nothing but these replies. ' +
+      "Do the timers for heartbeats and elections still run?",
+  ]);
+});
+
+test("a short outage, one that ends, and failed preconditions get no warning", () => {
+  const recovered = rejectWrites(11, 199);
+  write(recovered);
+  expect([rejectWrites(11, 50), recovered, rejectWrites(22, 199)].flatMap(diagnose)).toEqual([]);
+});
+
+test("an outage after a lost message gets no warning", () => {
+  const run = rejectWrites(11, 199);
+  const id = run.send("n0", "n1", { type: "heartbeat" });
+  run.events.push({ kind: "drop", id, at: run.events.pop()?.at ?? 0, reason: "partition" });
+  expect(diagnose(run)).toEqual([]);
+});

@@ -1,0 +1,66 @@
+/**
+ * Warns of a cluster that stopped serving for good, although no fault was injected.
+ *
+ * Errors are always consistent, so no checker objects as long as each type of operation succeeded once.
+ */
+
+import { bodyField, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
+import { involvesClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { quoteExcerpt } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** An election takes a few seconds at most, and a handful of errors in a row can be chance. */
+const MIN_OUTAGE_NS: Nanoseconds = 5e9;
+const MIN_REJECTIONS = 20;
+
+const MAX_ERROR_WORDS = 7;
+
+/** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
+const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
+
+export function explainOutage(run: Run): readonly Finding[] {
+  if (run.drops.size > 0 || run.faults.length > 0) return [];
+  if (run.history.some(({ process }) => process === "nemesis")) return [];
+  const replies = clientRequests(run)
+    .flatMap(({ reply }) => reply ?? [])
+    .sort((a, b) => a.id - b.id);
+  const lastServed = replies.findLastIndex((reply) => !isRejection(reply));
+  const served = replies[lastServed];
+  const rejections = replies.slice(lastServed + 1);
+  const [first] = rejections;
+  const last = rejections.at(-1);
+  // A cluster that never served anything has a finding of its own.
+  if (served === undefined || first === undefined || last === undefined) return [];
+  const duration = last.at - first.at;
+  if (rejections.length < MIN_REJECTIONS || duration < MIN_OUTAGE_NS) return [];
+
+  const traffic = [...run.messages.values()].filter((message) => !involvesClient(message));
+  const fellSilent = traffic.length > 0 && traffic.every(({ id }) => id < first.id);
+  const claims: Claim[] = [{ kind: "last-rejection", text: quoteError(last), messages: [last.id] }];
+  if (fellSilent) claims.push({ kind: "no-traffic-during-outage", messages: [first.id] });
+  return buildFindings(run, "outage", "warning", [
+    buildCase({
+      headline: { kind: "outage", count: rejections.length, duration, messages: [first.id, last.id] },
+      claims,
+      advice: fellSilent ? phrase("advice-timers-still-run") : undefined,
+      steps: [messageStep(run, served), messageStep(run, first, { isGuilty: true }), messageStep(run, last)],
+      at: first.at,
+      node: null,
+    }),
+  ]);
+}
+
+function isRejection(reply: SendEvent): boolean {
+  return typeOf(reply) === "error" && !RESULT_CODES.has(bodyField(reply, "code"));
+}
+
+function quoteError(reply: SendEvent): string {
+  const text = bodyField(reply, "text");
+  const hasText = typeof text === "string" && text.trim() !== "";
+  return hasText ? quoteExcerpt(text, MAX_ERROR_WORDS) : `error ${bodyField(reply, "code")}`;
+}

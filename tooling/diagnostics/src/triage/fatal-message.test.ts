@@ -1,0 +1,90 @@
+import { checkSetFull } from "@gossip-glomers/checkers";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+
+function exit(run: RunBuilder, stderr: readonly string[], stdout: readonly string[] = []): void {
+  run.log("n0", ...stderr);
+  run.wait(1).fault("n0", { fault: "exited", code: 1, signal: null, stdout, stderr });
+}
+
+function explain(run: RunBuilder) {
+  const [finding] = run.diagnose(checkSetFull);
+  return { text: finding?.summary, messages: finding?.story.steps.flatMap(({ message }) => message ?? []) };
+}
+
+function panic(error: string, frame = "main.main.func1()"): readonly string[] {
+  return [error, "goroutine 7 [running]:", frame, "\t/me/broadcast/main.go:12 +0x1f"];
+}
+
+test("the message that the last log line quotes is the fatal one, even if others arrived later", () => {
+  const run = new RunBuilder();
+  const request = run.send("n0", "n1", { type: "share", message: 1 });
+  const reply = run.send("n1", "n0", { type: "share_ok", in_reply_to: 0 });
+  run.send("n2", "n0", { type: "share", message: 2 });
+  exit(run, [
+    `2030/01/01 00:00:00 No handler for {"id":${reply},"src":"n1","dest":"n0","body":{"type":"share_ok"}}`,
+  ]);
+  expect(explain(run)).toEqual({
+    text:
+      'n0 exited: it has no handler for "share_ok". It had sent n1 a share without a msg_id, and n1 replied anyway. ' +
+      'Send it as an RPC, register a handler for "share_ok", or do not reply to it.',
+    messages: [request, reply],
+  });
+});
+
+test("a second reply to a retried request is shown with the first", () => {
+  const run = new RunBuilder();
+  const first = run.send("n1", "n0", { type: "share_ok", in_reply_to: 4 });
+  const second = run.wait(500).send("n1", "n0", { type: "share_ok", in_reply_to: 4 });
+  exit(run, ["Traceback:", '  File "/me/node.py", line 9, in run', "ValueError: unknown message 'share_ok'"]);
+  const { text, messages } = explain(run);
+  expect(text).toContain("node.py:9. It had received the same reply from n1 before.");
+  expect(messages).toEqual([first, second]);
+});
+
+test("a message without a type is named, and the error on stdout is not a second finding", () => {
+  const run = new RunBuilder();
+  const id = run.send("n1", "n0", { msg_id: 1 });
+  const line = `fatal: No handler for {"id":${id},"src":"n1","dest":"n0","body":{"msg_id":1}}`;
+  run.fault("n0", { fault: "not-json", line, reason: "" });
+  exit(run, ["got a message"], [line]);
+  expect(explain(run).text).toMatch(
+    /^n0 exited: it has no handler for a message without a type\. n1 sent it/,
+  );
+  expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).not.toContain("not-json");
+});
+
+test("among open requests, the one whose handler is in the frame is shown, whatever the folder's name", () => {
+  const run = new RunBuilder();
+  run.call("n0", { type: "broadcast", message: 1 }, 1);
+  const read = run.call("n0", { type: "read" });
+  run.call("n0", { type: "broadcast", message: 2 }, 2);
+  exit(run, panic("fatal error: concurrent map read and map write", "main.(*server).handleRead()"));
+  const { text, messages } = explain(run);
+  expect(text).toContain("It had not answered a read from c1 yet. Handlers run concurrently");
+  expect(messages).toEqual([read.request]);
+});
+
+test("a message that arrived after the error was logged is not blamed", () => {
+  const run = new RunBuilder();
+  const stderr = panic("panic: interface conversion: interface {} is nil, not []interface {}");
+  run.send("n1", "n0", { type: "sync", values: null });
+  run.log("n0", ...stderr);
+  run.wait(5).send("n2", "n0", { type: "ping" });
+  run.fault("n0", { fault: "exited", code: 2, signal: null, stdout: [], stderr });
+  expect(explain(run).text).toContain("it had received a sync from n1. A nil slice or map is sent as null.");
+});
+
+test("a node whose main loop died of the same error is not a second finding", () => {
+  const run = new RunBuilder();
+  const traceback = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];
+  run.reply(run.call("n1", { type: "broadcast", message: 1 }, 1), { type: "broadcast_ok" });
+  run.wait(10).log("n1", ...traceback);
+  run.timeOut(run.wait(500).call("n1", { type: "read" }));
+  expect(explain(run).text).toContain(
+    'After its last reply, n1 wrote to stderr: "KeyError: 4". The innermost frame in its own code is node.py:9. ' +
+      "Did that end its main loop",
+  );
+  exit(run, traceback);
+  expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited"]);
+});

@@ -1,0 +1,100 @@
+import { type Checker, checkCounter, checkSetFull } from "@gossip-glomers/checkers";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+
+const GOSSIP = { type: "gossip", message: 7 };
+
+/** Ten operations keep the storms below the limit on messages per operation. */
+function startBroadcast(): RunBuilder {
+  const run = new RunBuilder();
+  for (let message = 0; message < 10; message++) {
+    run.reply(run.call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
+  }
+  return run;
+}
+
+function explainStorm(run: RunBuilder, checker: Checker = checkSetFull): string | undefined {
+  return run.diagnose(checker).find(({ kind }) => kind === "flood")?.story.because;
+}
+
+/** Like `send`, but the message takes this long. */
+function sendSlowly(run: RunBuilder, src: string, dest: string, latencyMs: number): void {
+  const id = run.send(src, dest, GOSSIP);
+  const sentAt = run.events.pop()?.at ?? 0;
+  run.wait(latencyMs).events.push({ kind: "recv", id, at: sentAt + latencyMs * 1e6 });
+}
+
+function bounce(run: RunBuilder, rounds: number): RunBuilder {
+  for (let round = 0; round < rounds; round++) {
+    sendSlowly(run, "n0", "n1", 50);
+    sendSlowly(run, "n1", "n0", 50);
+  }
+  return run;
+}
+
+test("a value that bounces at the pace of the latency is a storm", () => {
+  expect(explainStorm(bounce(startBroadcast(), 30))).toBe(
+    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes sent it back 30 times. " +
+      "Pass a value on only when it is new.",
+  );
+});
+
+test("a value that stops bouncing by itself is not a storm", () => {
+  const run = bounce(startBroadcast(), 30).wait(2_000);
+  run.log("n0", "idle");
+  expect(explainStorm(run)).toBeUndefined();
+});
+
+test("timers that resend a value are not a storm", () => {
+  const run = startBroadcast();
+  for (let round = 0; round < 60; round++) {
+    sendSlowly(run, "n0", "n1", 1);
+    sendSlowly(run, "n1", "n0", 1);
+    run.wait(98);
+  }
+  expect(explainStorm(run)).toBeUndefined();
+});
+
+function replyInTurns(run: RunBuilder, readFields: (hop: number) => { [name: string]: number }): RunBuilder {
+  run.send("n0", "n1", { type: "gossip", msg_id: 0 });
+  for (let hop = 1; hop <= 40; hop++) {
+    const body = { type: "ack", msg_id: hop, in_reply_to: hop - 1, ...readFields(hop) };
+    run.wait(50).send(`n${hop % 2}`, `n${1 - (hop % 2)}`, body);
+  }
+  return run;
+}
+
+test("equal replies to replies are a storm", () => {
+  expect(explainStorm(replyInTurns(startBroadcast(), () => ({})))).toBe(
+    "n1 and n0 reply to each other's replies, 40 times in a row. Do not reply to a message that has in_reply_to.",
+  );
+});
+
+test("a dialogue of replies that makes progress is not a storm", () => {
+  expect(explainStorm(replyInTurns(startBroadcast(), (hop) => ({ next: hop })))).toBeUndefined();
+});
+
+test("an add that a node forwards to itself is not said to come back from others", () => {
+  const run = new RunBuilder();
+  run.reply(run.call("n0", { type: "add", delta: 2 }, 2), { type: "add_ok" });
+  for (let copy = 0; copy < 200; copy++) run.wait(1).send("n0", "n0", { type: "add", delta: 2 });
+  expect(explainStorm(run, checkCounter)).toBe(
+    "n0 sent itself the same message 200 times in 199 ms. Is a forwarded add handled like a client's, and forwarded again?",
+  );
+});
+
+test("retries that ignore their acknowledgements name the reply", () => {
+  const run = startBroadcast();
+  for (let copy = 0; copy < 600; copy++) {
+    run.wait(5).send("n0", "n1", { ...GOSSIP, msg_id: copy });
+    run.send("n1", "n0", { type: "gossip_ok", in_reply_to: copy });
+  }
+  expect(explainStorm(run)).toContain('It went on after it had received "gossip_ok" for 599 of them.');
+});
+
+test("retries that never wait for a reply ask about the timeout", () => {
+  const run = startBroadcast();
+  for (let copy = 0; copy < 1_100; copy++) run.wait(1).send("n0", "n1", { ...GOSSIP, msg_id: copy });
+  run.send("n1", "n0", { type: "gossip_ok", in_reply_to: 0 });
+  expect(explainStorm(run)).toContain("1100 copies left before any reply had arrived. Has the timeout");
+});

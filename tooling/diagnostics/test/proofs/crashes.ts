@@ -1,0 +1,85 @@
+/** Proofs of the claims about a node's exit. */
+import { isDeepStrictEqual } from "node:util";
+import type { CrashClaims } from "../../src/triage/claims.ts";
+import { listFaults, quotesError, readStderr } from "./node-output.ts";
+import type { ProofsOf } from "./proof.ts";
+import { isOnLink, isQuotationOf, type RawMessage, type RawTrace } from "./raw-trace.ts";
+
+export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
+  crashed: ({ node, text }, raw) =>
+    listExits(raw, node).length > 0 && readStderr(raw, node).some((line) => quotesError(line, text)),
+  "raised-at": ({ node, file, line }, raw) =>
+    readStderr(raw, node).some((logged) =>
+      [...logged.matchAll(/([^\s\\/("]+?)(?::|", line )(\d+)/g)].some(
+        ([, name, number]) => name === file && Number(number) === line,
+      ),
+    ),
+  "killed-by-signal": ({ node, signal }, raw) => listExits(raw, node).some((exit) => exit.signal === signal),
+  "exited-with-message": ({ node, status, text }, raw) =>
+    listExits(raw, node).some(
+      ({ code, stderr }) =>
+        code === status &&
+        stderr.some((line) => isQuotationOf(text, line.replace(/^[\d/]{10} [\d:.]+ /, ""))),
+    ),
+  "exited-silently": ({ node, status }, raw) =>
+    listExits(raw, node).some(({ code, stderr }) => code === status && stderr.join("").trim() === ""),
+  "exited-without-handler": (claim, raw) => {
+    const message = raw.message(claim, 0);
+    const output = listExits(raw, claim.node).flatMap(({ stdout, stderr }) => [...stdout, ...stderr]);
+    const complaints = output.filter((line) => /no handler|unknown|unexpected|unhandled/i.test(line));
+    return (
+      message.dest === claim.node &&
+      wasReceivedBeforeExit(raw, message, claim.type) &&
+      complaints.some((line) => line.includes(claim.type))
+    );
+  },
+  "request-open-at-exit": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const isOpen = request.body.msg_id !== undefined && raw.replyTo(request) === undefined;
+    return isOpen && request.src === claim.sender && wasReceivedBeforeExit(raw, request, claim.type);
+  },
+  "received-before-exit": (claim, raw) => {
+    const message = raw.message(claim, 0);
+    return message.src === claim.sender && wasReceivedBeforeExit(raw, message, claim.type);
+  },
+  "exited-before-any-message": ({ node }, raw) =>
+    listExits(raw, node).some(({ at }) => raw.to(node).every(({ arrived }) => raw.timeAt(arrived) > at)),
+  "sent-without-type": (claim, raw) => {
+    const { src, body } = raw.message(claim, 0);
+    return src === claim.node && readType(body) === "";
+  },
+  "reply-received-twice": (claim, raw) => {
+    const first = raw.message(claim, 0);
+    const second = raw.message(claim, 1);
+    return (
+      second.src === claim.peer &&
+      isOnLink(first, second.src, second.dest) &&
+      first.arrived < second.arrived &&
+      isDeepStrictEqual({ ...first.body, msg_id: null }, { ...second.body, msg_id: null })
+    );
+  },
+  "reply-to-one-way-message": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    return (
+      request.dest === claim.peer &&
+      request.body.type === claim.type &&
+      request.body.msg_id === undefined &&
+      isOnLink(reply, claim.peer, request.src) &&
+      reply.body.type === `${claim.type}_ok` &&
+      request.arrived < reply.sent
+    );
+  },
+};
+
+function listExits(raw: RawTrace, node: string) {
+  return listFaults(raw, node, "exited");
+}
+
+function readType(body: RawMessage["body"]): string {
+  return typeof body?.type === "string" ? body.type : "";
+}
+
+function wasReceivedBeforeExit(raw: RawTrace, { dest, arrived, body }: RawMessage, type: string): boolean {
+  return readType(body) === type && listExits(raw, dest).some(({ at }) => raw.timeAt(arrived) <= at);
+}

@@ -1,0 +1,37 @@
+/** Reads from a raw trace what a node did besides sending messages: its faults and its stderr. */
+import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
+import { isQuotationOf, type RawTrace } from "./raw-trace.ts";
+
+type FaultOf<Kind extends NodeFault["fault"]> = Extract<NodeFault, { readonly fault: Kind }>;
+
+export function listFaults<Kind extends NodeFault["fault"]>(
+  raw: RawTrace,
+  node: string,
+  kind: Kind,
+): readonly (FaultOf<Kind> & { readonly at: Nanoseconds })[] {
+  const hasKind = (fault: NodeFault): fault is FaultOf<Kind> => fault.fault === kind;
+  return raw.events.flatMap((event) =>
+    event.kind === "fault" && event.node === node && hasKind(event.fault)
+      ? [{ ...event.fault, at: event.at }]
+      : [],
+  );
+}
+
+/** Returns the lines that a node logged after a position in the trace. */
+export function readLogs(raw: RawTrace, node: string, after = -1): readonly string[] {
+  return raw.events
+    .slice(after + 1)
+    .flatMap((event) => (event.kind === "log" && event.node === node ? [event.line] : []));
+}
+
+/** Includes the tail that was recorded with an exit. */
+export function readStderr(raw: RawTrace, node: string): readonly string[] {
+  return [...readLogs(raw, node), ...listFaults(raw, node, "exited").flatMap(({ stderr }) => stderr)];
+}
+
+/** Whether a text quotes the error in a line, which may begin with a runtime's preamble. */
+export function quotesError(line: string, text: string): boolean {
+  const rustMessage = /panicked at '(.*)', /.exec(line)?.[1];
+  const withoutPreamble = line.replace(/^(Exception in thread ".*?"|Caused by:) /, "");
+  return isQuotationOf(text, rustMessage ?? withoutPreamble);
+}
