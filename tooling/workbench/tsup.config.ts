@@ -30,10 +30,11 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
 };
 
 export default defineConfig({
-  // The command line, the guests' worker thread and the entry points `simulate` and `workload` share chunks.
+  // The command line, the guests' worker threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
     "guest-worker": "src/guest/worker.ts",
+    "process-thread": "src/guest/process-thread.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),

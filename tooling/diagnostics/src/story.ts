@@ -87,6 +87,8 @@ export type StoryStep = {
   readonly operation?: number;
   /** The id of the message in the trace. */
   readonly message?: number;
+  /** The line that sent the message, if the trace has it. */
+  readonly source?: { readonly file: string; readonly line: number };
   /** The nodes that receive the story's value in this step. */
   readonly gives?: readonly string[];
   /** The nodes whose reply in this step shows that they lack the value. */

@@ -1,5 +1,5 @@
 /** Formats numbers, durations and lists. Shared by the terminal and the page. */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 
 export const NS_PER_MS = 1e6;
 export const NS_PER_SECOND = 1e9;
@@ -16,6 +16,11 @@ export function pluralize(count: number, noun: string): string {
 export function joinWithAnd(items: readonly string[]): string {
   if (items.length < 2) return items.join("");
   return `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
+}
+
+/** `main.go:41` */
+export function formatSource({ file, line }: SourceLocation): string {
+  return `${file}:${line}`;
 }
 
 export function capitalize(text: string): string {

@@ -84,7 +84,7 @@ export function buildFindings(
     story: {
       headline: render(headline),
       because: render(storyBecause),
-      steps: steps.map(renderStep),
+      steps: steps.map((step) => renderStep(run, step)),
       ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote)) }),
       others: lazyCases.slice(1).map((getCase) => buildStoryCase(run, getCase)),
       count: otherCount + 1,
@@ -148,7 +148,7 @@ function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
       return render(getCase().because ?? []);
     },
     get steps() {
-      return buildSteps(run, getCase()).map(renderStep);
+      return buildSteps(run, getCase()).map((step) => renderStep(run, step));
     },
     get phrases() {
       const { headline, because = [] } = getCase();
@@ -167,8 +167,12 @@ function buildSteps(run: Run, { steps = [], claims = [] }: FindingCase): readonl
   return completeSteps(run, steps, key);
 }
 
-function renderStep(step: Step): StoryStep {
-  return { ...step, sentence: render(step.phrase) };
+function renderStep(run: Run, step: Step): StoryStep {
+  const rendered = { ...step, sentence: render(step.phrase) };
+  const isReply = step.role === "answer" && step.operation !== undefined;
+  const messageId = step.message ?? (isReply ? run.operationEvents.get(step.operation)?.reply : undefined);
+  const source = messageId === undefined ? undefined : run.messages.get(messageId)?.source;
+  return source === undefined ? rendered : { ...rendered, source };
 }
 
 function listMessageIds(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {

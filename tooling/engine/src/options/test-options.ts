@@ -123,7 +123,8 @@ export const clusterOptions = {
     ...OWN_GROUP,
     flags: "--module <file>",
     parse: nonEmpty,
-    description: "module or package folder that exports `server`; runs in virtual time",
+    description:
+      "source of a program in Go, JavaScript or TypeScript, or a module that exports `server`; runs in virtual time",
   }),
 };
 

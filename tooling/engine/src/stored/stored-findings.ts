@@ -68,6 +68,7 @@ const isStep = objectWith({
   sides: optional(listOf(listOf(isText))),
   operation: optional(isNumber),
   message: optional(isNumber),
+  source: optional(objectWith({ file: isText, line: isNumber })),
 });
 
 const isOperationRow = objectWith({

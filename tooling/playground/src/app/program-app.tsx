@@ -1,4 +1,4 @@
-/** The page of `glomers play --bin`. It has the same lessons and runs, but the node is a program on disk. */
+/** The page of `glomers play --bin` or `--module`. It has the same lessons and runs, but the node is a program on disk. */
 import { shellQuote } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
@@ -30,8 +30,9 @@ interface Props {
 }
 
 export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.Element {
+  const isRealTime = program.kind === "bin";
   const [workspace, setWorkspace] = useState(() =>
-    createProgramWorkspace(initialStep, FIRST_PROGRAM_VERSION),
+    createProgramWorkspace(initialStep, FIRST_PROGRAM_VERSION, isRealTime),
   );
   const step = getStep(workspace.step);
   const update = (change: Partial<Workspace>): void => setWorkspace((current) => ({ ...current, ...change }));
@@ -45,14 +46,14 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
     if (!isOfficialRun) saveProgramSettings(step.id, workspace);
   }, [workspace]);
   const toggleOfficialRun = (): void =>
-    update(isOfficialRun ? createProgramWorkspace(step, workspace.code) : { options: officialOptions });
+    update(isOfficialRun ? createProgramWorkspace(step, workspace.code, isRealTime) : { options: officialOptions });
 
   const { upload, openUpload, closeUpload } = useUpload();
   const uploadRunner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
 
   const showStep = (target: Step): void => {
     closeUpload();
-    setWorkspace(({ code }) => createProgramWorkspace(target, code));
+    setWorkspace(({ code }) => createProgramWorkspace(target, code, isRealTime));
   };
   const goToStep = (target: Step): void => {
     history.pushState(null, "", `#${target.id}`);
@@ -98,7 +99,7 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
         />
         {upload !== null && <UploadedRun upload={upload} runner={uploadRunner} onClose={closeUpload} />}
         {upload === null && (
-          <RunPanel workspace={workspace} runState={runState} onChangeSettings={update} isRealTime />
+          <RunPanel workspace={workspace} runState={runState} onChangeSettings={update} isRealTime={isRealTime} />
         )}
       </main>
     </>
@@ -120,8 +121,10 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
     <section class="program" aria-label="Program">
       <h2>{program.name}</h2>
       <p>
-        It runs again whenever you save a script or rebuild a compiled program. If it is for another
-        challenge, choose that at the top.
+        {program.kind === "bin"
+          ? "It runs again whenever you save a script or rebuild a compiled program."
+          : "It runs again whenever you save. Nodes take no time here, so real time decides the official limits."}{" "}
+        If it is for another challenge, choose that at the top.
       </p>
       <p>
         {isOfficialRun ? "This is the challenge’s official run." : "This is a short run."}{" "}
@@ -130,7 +133,7 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
         </button>
       </p>
       <p>The official run in a terminal:</p>
-      <pre>{`glomers challenges ${step.id} --bin ${shellQuote(program.name)}`}</pre>
+      <pre>{`glomers challenges ${step.id} --${program.kind} ${shellQuote(program.name)}`}</pre>
       {repeatCommand !== undefined && (
         <>
           <p>The command that repeats the last run:</p>
@@ -141,8 +144,8 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
   );
 }
 
-function createProgramWorkspace(step: Step, version: string): Workspace {
-  const defaults = { options: shortenForRealTime(step.options), seed: DEFAULT_SEED };
+function createProgramWorkspace(step: Step, version: string, isRealTime: boolean): Workspace {
+  const defaults = { options: isRealTime ? shortenForRealTime(step.options) : step.options, seed: DEFAULT_SEED };
   const settings = loadProgramSettings(step.id) ?? defaults;
   return { step: step.id, code: version, ...settings };
 }

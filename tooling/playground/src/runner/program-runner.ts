@@ -8,8 +8,9 @@ import { createStoppedRun, type RunResponse } from "../worker/messages.ts";
 import type { Runner } from "./runner.ts";
 
 export interface Program {
-  /** The value of `--bin`. */
+  /** The value of `--bin`, which runs in real time, or of `--module`, which runs in virtual time. */
   readonly name: string;
+  readonly kind: "bin" | "module";
 }
 
 /** The first version that the server reports. Starting with it avoids a second run. */

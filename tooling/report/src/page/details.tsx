@@ -3,6 +3,7 @@ import type { Run } from "@gossip-glomers/checkers";
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { SendEvent } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
+import { formatSource } from "../format.ts";
 import { formatBody } from "./format.ts";
 
 interface RunProps {
@@ -32,6 +33,7 @@ export function MessageDetails({ id, run }: RunProps & { readonly id: number }):
         <>
           <p>
             {message.src} → {message.dest}, sent at {formatTime(message.at)}
+            {message.source !== undefined && ` by ${formatSource(message.source)}`}
           </p>
           <Delivery message={message} run={run} />
           <pre>{formatBody(message.body)}</pre>
@@ -89,6 +91,7 @@ function Body({ label, message }: { readonly label: string; readonly message: Se
     <>
       <p class="caption">
         {label}: message {message.id}
+        {message.source !== undefined && `, sent by ${formatSource(message.source)}`}
       </p>
       <pre>{formatBody(message.body)}</pre>
     </>

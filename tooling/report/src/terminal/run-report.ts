@@ -29,6 +29,8 @@ export interface RunReportOptions {
   readonly page?: string | null;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;
+  /** One line on the other kind of time: what real time is for, or how to run the program in virtual time. */
+  readonly timeNote?: string | null;
 }
 
 export function renderRunReport(judged: RunResult, options: RunReportOptions): string {
@@ -43,7 +45,7 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
 
 /** Renders the report without its closing lines, for callers that add a verdict of their own. */
 export function renderRunDetails(judged: RunResult, options: RunReportOptions): string {
-  const { store, colours, page = null, debugCommand = null } = options;
+  const { store, colours, page = null, debugCommand = null, timeNote = null } = options;
   const { results, header, run, again, findings, valid, interrupted } = judged;
   const style = createStyle(colours, options.columns);
   const { columns, palette } = style;
@@ -58,6 +60,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   fields.push(renderRunLocation(store, again));
   if (valid !== true) fields.push(renderField("", REPLAY_NOTES[header.clock], columns));
   if (interrupted === null && debugCommand !== null) fields.push(renderField("Debug", debugCommand));
+  if (interrupted === null && timeNote !== null) fields.push(renderField("Time", timeNote));
 
   const verdict = renderRunVerdict(judged, colours, columns);
   return [verdict, ...renderEvidence(findings, style), fields.join("\n")].join("\n\n");

@@ -8,7 +8,7 @@
 
 import { compareNodeNames, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
 import { services } from "@gossip-glomers/engine/data";
-import { NS_PER_SECOND } from "../format.ts";
+import { formatSource, NS_PER_SECOND } from "../format.ts";
 import { escapeControls, quoteSentence } from "./escape.ts";
 import type { Palette, Style } from "./style.ts";
 import { wrapText } from "./text.ts";
@@ -74,11 +74,12 @@ export function renderSequenceDiagram(
   return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
 }
 
-/** `  (operation 4, message 12)`. It is never wrapped, so a search for "message 12" finds it. */
-function formatIds({ operation, message }: StoryStep, palette: Palette): string {
+/** `  (operation 4, message 12, main.go:41)`. It is never wrapped, so a search for "message 12" finds it. */
+function formatIds({ operation, message, source }: StoryStep, palette: Palette): string {
   const ids: string[] = [];
   if (operation !== undefined) ids.push(`operation ${operation}`);
   if (message !== undefined) ids.push(`message ${message}`);
+  if (source !== undefined) ids.push(escapeControls(formatSource(source)));
   if (ids.length === 0) return "";
   return `  ${palette.dim(`(${ids.join(", ")})`.replaceAll(" ", NO_BREAK_SPACE))}`;
 }

@@ -28,6 +28,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
 import { resolveSubjectPath } from "../subject/resolve-subject.ts";
 
 export const challenges = defineCommand({
@@ -42,7 +43,7 @@ export const challenges = defineCommand({
     bin: textOption("--bin <file>", "run these rows on your program, with the official limits"),
     module: textOption(
       "--module <file>",
-      "the same for a module that exports `server`; runs in virtual time",
+      "the same in virtual time, for a program in Go, JavaScript or TypeScript, or a module that exports `server`",
     ),
     virtual: flag({ flags: "--virtual", description: "run each solution in virtual time" }),
     jobs: option({
@@ -81,7 +82,9 @@ Exit codes:
       );
     }
     if (values.virtual && subject.kind === "bin") {
-      throw new OptionError("Expected --bin or --virtual, not both: a program runs in real time");
+      throw new OptionError(
+        "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module",
+      );
     }
     // The user's own program gets our unofficial rows, such as 5c+f, only if they are named by their id.
     const ids = selection.ids.filter((id) => operands.includes(id) || isOfficial(id));
@@ -125,7 +128,12 @@ Exit codes:
       const hint = subject === null ? " Or use --virtual: virtual time does not depend on the load." : "";
       output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
     }
-    return interruption.cause?.code ?? exitCodeForResults(results);
+    const code = interruption.cause?.code ?? exitCodeForResults(results);
+    if (subject?.kind === "module") output.print(REAL_TIME_NOTE);
+    const offer =
+      subject !== null && code === exitCode.failed ? await offerVirtualTime(subject, context) : null;
+    if (offer !== null) output.print(offer);
+    return code;
   },
 });
 

@@ -23,7 +23,10 @@ export const explore = defineCommand({
   usage: "-w WORKLOAD --module FILE [options] [-- ARGUMENTS]",
   options: {
     workload: workloadOption,
-    module: textOption("--module <file>", "module or package folder that exports `server`"),
+    module: textOption(
+      "--module <file>",
+      "source of a program in Go, JavaScript or TypeScript, or a module that exports `server`",
+    ),
     nodeCount: option({
       flags: "--node-count <n>",
       fallback: "2",

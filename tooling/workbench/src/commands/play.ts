@@ -1,7 +1,7 @@
-/** `glomers play`: serves the playground on localhost. With `--bin`, the page runs a program on disk. */
+/** `glomers play`: serves the playground on localhost. With `--bin` or `--module`, the page runs a program on disk. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CHALLENGES, oneOf, option, textOption } from "@gossip-glomers/engine";
+import { CHALLENGES, oneOf, option, readSubject, textOption } from "@gossip-glomers/engine";
 import { getTestArguments, getWorkload } from "../challenges/challenge-options.ts";
 import { selectChallenges } from "../challenges/solutions.ts";
 import { defineCommand } from "../cli/command.ts";
@@ -9,12 +9,11 @@ import { exitCode } from "../cli/exit-code.ts";
 import { openBrowser } from "../page/browser.ts";
 import { ProgramRunner } from "../play/program-runner.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
-import { resolveBin } from "../subject/resolve-subject.ts";
 
 export const play = defineCommand({
   description:
-    "Serves the playground, for this machine alone: a page on which you solve the challenges step by step. With --bin it runs your own " +
-    "program, in any language, and again whenever it changes. Arguments after -- go to the program.",
+    "Serves the playground, for this machine alone: a page on which you solve the challenges step by step. With --bin or --module it runs your own " +
+    "program, and again whenever it changes. Arguments after -- go to the program.",
   operands: [["[challenge]", "the challenge to begin with, such as 3d"]],
   options: {
     workload: option({
@@ -23,23 +22,31 @@ export const play = defineCommand({
       description: "begin with this workload",
     }),
     bin: textOption("--bin <file>", "run this program instead of code that is written in the page"),
+    module: textOption(
+      "--module <file>",
+      "the same in virtual time, for a program in Go, JavaScript or TypeScript",
+    ),
     port: portOption("8081"),
   },
-  acceptsProgramArgs: ({ bin }) => bin !== undefined,
-  read({ operands, values: { workload, ...values } }) {
+  acceptsProgramArgs: ({ bin, module }) => bin !== undefined || module !== undefined,
+  read({ reader, operands, programArgs, values: { workload, bin, module, port } }) {
+    const subject = bin === null && module === null ? null : readSubject(reader, programArgs);
     const namedId = operands.length > 0 ? selectChallenges(operands).ids[0] : undefined;
-    return { ...values, challengeId: namedId ?? chooseChallenge(workload ?? guessWorkload(values.bin)) };
+    return {
+      subject,
+      port,
+      challengeId: namedId ?? chooseChallenge(workload ?? guessWorkload(bin ?? module)),
+    };
   },
-  async run({ bin, port, challengeId }, { output, directory, installDirectory, interruption, programArgs }) {
+  async run({ subject, port, challengeId }, { output, directory, installDirectory, interruption }) {
     const { signal } = interruption;
-    const runner =
-      bin === null ? null : new ProgramRunner(bin, await resolveBin(bin, directory), programArgs, signal);
+    const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
     // Node's HTTP server is slow to load, and most commands do not need it.
     const { createPlayServer } = await import("../play/server.ts");
     const page = readFileSync(join(installDirectory, "playground.html.br"));
     await serveUntilAborted(signal, createPlayServer({ page, runner }), "127.0.0.1", port, (baseUrl) => {
       const url = challengeId === null ? baseUrl : `${baseUrl}#${challengeId}`;
-      const purpose = bin === null ? "is the playground" : `runs ${bin} whenever it changes`;
+      const purpose = subject === null ? "is the playground" : `runs ${subject.file} whenever it changes`;
       output.print(`${url} ${purpose}; Ctrl-C ends it.`);
       return openBrowser(url);
     });
@@ -58,8 +65,8 @@ const WORKLOAD_BY_KEYWORD: Readonly<Record<string, string>> = {
 };
 
 /** A wrong guess costs little, because the page lets the user choose another challenge. */
-function guessWorkload(bin: string | null): string | null {
-  const words = bin?.toLowerCase().split(/[^a-z]+/) ?? [];
+function guessWorkload(path: string | null): string | null {
+  const words = path?.toLowerCase().split(/[^a-z]+/) ?? [];
   const keyword = words.findLast((word) => Object.hasOwn(WORKLOAD_BY_KEYWORD, word));
   return WORKLOAD_BY_KEYWORD[keyword ?? ""] ?? null;
 }

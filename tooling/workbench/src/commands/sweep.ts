@@ -56,7 +56,7 @@ export const sweep = defineCommand({
     workload: workloadOption,
     module: textOption(
       "--module <file>",
-      "module or package folder that exports `server`. Runs in virtual time",
+      "source of a program in Go, JavaScript or TypeScript, or a module that exports `server`; runs in virtual time",
     ),
     bin: textOption(
       "--bin <file>",

@@ -19,11 +19,12 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore } from "../run/run-and-store.ts";
-import type { SharedRunConfig, TestCase } from "../run/run-case.ts";
+import type { CompletedRun, ResolvedSubject, SharedRunConfig, TestCase } from "../run/run-case.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
@@ -124,8 +125,17 @@ async function testSeed(
     interruption.reclaimSignals(),
   );
   output.status(null);
-  printRun(run, run.folder, context);
+  printRun(run, run.folder, context, await chooseTimeNote(run, setup.subject.kind, context));
   const note = warnOfLargeStore(root, options.store);
   if (note !== null) output.printError(note);
   return run.outcome;
+}
+
+async function chooseTimeNote(
+  { options, outcome }: CompletedRun,
+  kind: ResolvedSubject["kind"],
+  context: Context,
+): Promise<string | null> {
+  if (kind === "guest") return REAL_TIME_NOTE;
+  return exitCodeForOutcome(outcome) === exitCode.valid ? null : offerVirtualTime(options.subject, context);
 }

@@ -4,6 +4,7 @@
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
  * 2. `load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
  */
+import { extname } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { GoProgram } from "@gossip-glomers/simulator";
@@ -56,8 +57,10 @@ export async function isJavaScriptProgram(path: string): Promise<boolean> {
   return !(await exportsServer(path));
 }
 
-/** Judges by the extension, or else by the shebang. */
+/** Judges by the extension, or else by the shebang. Node also imports a text file that has neither. */
 export function mayBeJavaScript(path: string): boolean {
   if (/\.[cm]?[jt]sx?$/.test(path)) return true;
-  return /^#!.*\b(node|tsx|deno|bun)\b/.test(readHead(path, HEAD_BYTES));
+  const head = readHead(path, HEAD_BYTES);
+  if (head.startsWith("#!")) return /^.*\b(node|tsx|deno|bun)\b/.test(head);
+  return extname(path) === "" && !head.includes("\0");
 }

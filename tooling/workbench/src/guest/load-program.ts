@@ -1,8 +1,11 @@
 /** Loads a built program into a worker thread. */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { type CreateGuest, checkRacesAndLocks, loadGoProgram } from "@gossip-glomers/simulator";
-import { loadJavaScript } from "@gossip-glomers/simulator/javascript";
+import { loadJavaScript, ThreadedGuest } from "@gossip-glomers/simulator/javascript";
 import type { GuestProgram } from "./guest-program.ts";
+
+/** The bundle has this entry point beside the worker's. */
+const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
 
 export interface LoadedProgram {
   /** Called once per run. */
@@ -20,6 +23,11 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
         describeStack: describeWebAssemblyStack,
       };
     case "javascript": {
+      if (program.mayBlock) {
+        const createThreadedGuest: CreateGuest = (system) =>
+          new ThreadedGuest(system, program, PROCESS_THREAD_URL);
+        return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
+      }
       const { createGuest, describeStack } = loadJavaScript(program);
       return { prepareRun: () => createGuest, describeStack };
     }

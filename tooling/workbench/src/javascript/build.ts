@@ -27,7 +27,12 @@ import { toCommonJs } from "./to-commonjs.ts";
 const REQUIRE_CALL = /\brequire(?:\.resolve)?\s*\(\s*(["'`])([^"'`\n]+)\1\s*\)/g;
 
 /** A program that mentions none of these cannot receive a message. */
-const READS_STDIN = /stdin|\bread(File)?(Sync)?\(\s*0\b|\bfd:\s*0\b/i;
+const READS_STDIN = /stdin|\bread(File)?Sync\b|\bread\s*(\(|\.call\(void 0,)\s*0\b|\bfd:\s*0\b/i;
+
+/** Patterns that together show a synchronous read of stdin. A false match only costs time. */
+const SYNCHRONOUS_READ = /\bread(File)?Sync\b/;
+const STDIN_AS_FILE =
+  /\bread(File)?Sync\s*(\(|\.call\(void 0,)\s*(0\b|[^,)]*stdin)|stdin\.fd\b|\/dev\/stdin/i;
 
 /** Matches a use of another runtime's API, outside of comments. */
 const OTHER_RUNTIME_API = /^(?![ \t]*(?:\/\/|\/?\*)).*?\b((Deno|Bun)\.[a-z]\w*)[.(]/m;
@@ -52,7 +57,12 @@ export async function buildJavaScriptProgram(
         "or be a program that reads messages from stdin",
     );
   }
-  return { language: "javascript", modules, args };
+  return {
+    language: "javascript",
+    modules,
+    args,
+    mayBlock: modules.some(({ code }) => SYNCHRONOUS_READ.test(code) && STDIN_AS_FILE.test(code)),
+  };
 }
 
 /** Numbers the files of a program as they are found. */

@@ -3,7 +3,7 @@ import { ProgramRunner } from "./program-runner.ts";
 
 test("a program's run is graded against the limits of its challenge", async () => {
   const file = `${import.meta.dirname}/../../test/fixtures/echo.py`;
-  const runs = new ProgramRunner("echo.py", file, [], new AbortController().signal);
+  const runs = await ProgramRunner.create({ kind: "bin", file, args: [] }, "/", new AbortController().signal);
   const options = "-w echo --node-count 1 --time-limit 1 --rate 5";
   const outcome = await runs.run({ options, seed: 1, challengeId: "3d" });
   expect(outcome).toMatchObject({ limits: [{ value: "0", violation: null }] });

@@ -1,9 +1,10 @@
-/** Runs a program on disk for the playground page of `glomers play --bin`. */
-import { dirname } from "node:path";
+/** Runs a program on disk for the playground page of `glomers play --bin` or `--module`. */
+import { join } from "node:path";
 import {
   buildRepeatCommand,
   OptionError,
   parseTestArguments,
+  type Subject,
   splitShellWords,
   type TestOptions,
 } from "@gossip-glomers/engine";
@@ -12,11 +13,15 @@ import { evaluateLimits } from "@gossip-glomers/playground/limits";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/playground/messages";
 import { buildPageData } from "@gossip-glomers/report";
 import { getCliName } from "../cli/cli-name.ts";
-import { runCase } from "../run/run-case.ts";
-import { choosePathToWatch, snapshotFiles, waitForChange } from "../watch/program-files.ts";
+import { isGoProgram } from "../go/target.ts";
+import { isJavaScriptProgram } from "../guest/guest-program.ts";
+import { type ResolvedSubject, runCase } from "../run/run-case.ts";
+import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
+import { snapshotFiles, waitForChange } from "../watch/program-files.ts";
+import { findWatchedPath } from "../watch/watched-path.ts";
 
 export interface RunRequest {
-  /** The options of `glomers test` as one line, without `--bin`. */
+  /** The options of `glomers test` as one line, without `--bin` or `--module`. */
   readonly options: string;
   readonly seed: number;
   /** The id of the challenge whose limits apply, if any. */
@@ -30,22 +35,35 @@ interface ActiveRun {
 
 /** Runs one test at a time, because its processes need the whole machine. */
 export class ProgramRunner {
-  /** The value of `--bin`, for display. */
-  readonly name: string;
-  readonly #file: string;
-  readonly #args: readonly string[];
+  readonly subject: Subject;
+  readonly #directory: string;
+  readonly #watchedPath: string;
   readonly #shutdown: AbortSignal;
   #latestRun: ActiveRun | null = null;
+  /** The latest build, which serves all runs until the files change. */
+  #resolved: { readonly snapshot: string; readonly subject: ResolvedSubject } | null = null;
+
+  private constructor(subject: Subject, directory: string, watchedPath: string, shutdown: AbortSignal) {
+    this.subject = subject;
+    this.#directory = directory;
+    this.#watchedPath = watchedPath;
+    this.#shutdown = shutdown;
+  }
 
   /**
-   * @param file - the program's absolute path
    * @param shutdown - aborts the current run and all watching
+   * @throws {OptionError} if the program does not exist, or is a module that exports a server
    */
-  constructor(name: string, file: string, args: readonly string[], shutdown: AbortSignal) {
-    this.name = name;
-    this.#file = file;
-    this.#args = args;
-    this.#shutdown = shutdown;
+  static async create(subject: Subject, directory: string, shutdown: AbortSignal): Promise<ProgramRunner> {
+    const runner = new ProgramRunner(subject, directory, await findWatchedPath(subject, directory), shutdown);
+    const path = await resolveSubjectPath(subject, directory);
+    if (subject.kind === "bin" || isGoProgram(path)) return runner;
+    // The page shows why a program cannot be built, and tries again after an edit.
+    if (await isJavaScriptProgram(path).catch(() => true)) return runner;
+    throw new OptionError(
+      `${subject.file} exports a server, which cannot be loaded again after a change. ` +
+        "Pass the program that runs it, such as the package's bin.",
+    );
   }
 
   /**
@@ -68,20 +86,28 @@ export class ProgramRunner {
 
   async #execute(request: RunRequest, cancellation: AbortSignal): Promise<RunResponse | null> {
     const { seed } = request;
-    const testArguments = [...splitShellWords(request.options), "--bin", this.name];
+    const { kind, file, args } = this.subject;
+    const testArguments = [...splitShellWords(request.options), `--${kind}`, file];
     let options: TestOptions;
     try {
-      options = parseTestArguments(testArguments, this.#args);
+      options = parseTestArguments(testArguments, args);
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
       return createStoppedRun("These options cannot be run.", error.message);
     }
+    let subject: ResolvedSubject;
+    try {
+      subject = await this.#resolveSubject();
+    } catch (error) {
+      if (!(error instanceof OptionError)) throw error;
+      return createStoppedRun("The program cannot be run.", error.message);
+    }
     const { outcome } = await runCase(
       { options, seed },
       {
-        subject: { kind: "bin", file: this.#file, args: this.#args },
+        subject,
         signal: AbortSignal.any([cancellation, this.#shutdown]),
-        again: buildRepeatCommand(["test", ...testArguments], this.#args, seed, getCliName()),
+        again: buildRepeatCommand(["test", ...testArguments], args, seed, getCliName()),
       },
     );
     if (cancellation.aborted) return null;
@@ -102,11 +128,22 @@ export class ProgramRunner {
     };
   }
 
+  async #resolveSubject(): Promise<ResolvedSubject> {
+    const snapshot = this.#takeSnapshot();
+    if (this.#resolved?.snapshot !== snapshot) {
+      this.#resolved = { snapshot, subject: await resolveSubject(this.subject, this.#directory) };
+    }
+    return this.#resolved.subject;
+  }
+
+  #takeSnapshot(): string {
+    return snapshotFiles(this.#watchedPath, join(this.#watchedPath, "store"));
+  }
+
   /** Yields 1 immediately, and the next number after each change to the program's files. */
   async *watchVersions(signal: AbortSignal): AsyncGenerator<number> {
     const stop = AbortSignal.any([signal, this.#shutdown]);
-    const path = choosePathToWatch(this.#file, "bin");
-    const takeSnapshot = (): string => snapshotFiles(path, `${dirname(this.#file)}/store`);
+    const takeSnapshot = (): string => this.#takeSnapshot();
     for (let version = 1; !stop.aborted; version++) {
       const snapshot = takeSnapshot();
       yield version;

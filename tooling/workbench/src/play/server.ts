@@ -1,5 +1,5 @@
 /**
- * The HTTP server of `glomers play`. It serves the playground page and, with `--bin`, two endpoints:
+ * The HTTP server of `glomers play`. It serves the playground page and, for a program on disk, two endpoints:
  *
  *     POST /run      takes options and a seed, and replies with the outcome of the run
  *     GET  /changes  sends a server-sent event whenever the program's files change
@@ -7,6 +7,7 @@
 import { createServer, type Server, type ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import { brotliDecompressSync } from "node:zlib";
+import type { Subject } from "@gossip-glomers/engine";
 import { isAllowedHost, LOOPBACK_HOSTS, respond } from "../serve/http.ts";
 import type { ProgramRunner, RunRequest } from "./program-runner.ts";
 
@@ -19,7 +20,7 @@ export interface PlayServerConfig {
 
 export function createPlayServer({ page, runner }: PlayServerConfig): Server {
   const standaloneHtml = brotliDecompressSync(page).toString("utf8");
-  const html = runner === null ? standaloneHtml : adaptPageToProgram(standaloneHtml, runner.name);
+  const html = runner === null ? standaloneHtml : adaptPageToProgram(standaloneHtml, runner.subject);
   return createServer(async (request, response) => {
     if (!isAllowedHost(LOOPBACK_HOSTS, request.headers.host)) {
       return respond(response, 403, "This name is not served.");
@@ -39,8 +40,8 @@ export function createPlayServer({ page, runner }: PlayServerConfig): Server {
 }
 
 /** Embeds the program's name. The content security policy then allows requests to us, and forbids `eval`. */
-function adaptPageToProgram(html: string, name: string): string {
-  const data = JSON.stringify({ name }).replaceAll("<", "\\u003c");
+function adaptPageToProgram(html: string, { kind, file }: Subject): string {
+  const data = JSON.stringify({ name: file, kind }).replaceAll("<", "\\u003c");
   return html
     .replace("default-src 'none'", "default-src 'none'; connect-src 'self'")
     .replace(" 'unsafe-eval'", "")

@@ -11,6 +11,7 @@ export function printRun(
   { outcome, again, machineLoad }: CompletedRun,
   folder: string,
   { output, directory }: Pick<Context, "output" | "directory">,
+  timeNote: string | null = null,
 ): void {
   const store = displayPath(folder, directory);
   if (outcome.kind === "crashed") {
@@ -20,5 +21,5 @@ export function printRun(
   const page = writePage(folder, outcome.judged);
   const debugCommand = debugCommandFor(store, outcome.judged);
   const { colours, columns } = output;
-  output.print(renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand }));
+  output.print(renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand, timeNote }));
 }

@@ -4,6 +4,7 @@ import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
+import { offerVirtualTime } from "../guest/virtual-time-advice.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, isPreemptible, type TestCase } from "../run/run-case.ts";
@@ -105,6 +106,8 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
     output.print("");
     await shrinkAndReport(failure, setup, budgetMs, storage.root, context);
   }
+  const offer = tally.failures > 0 ? await offerVirtualTime(options.subject, context) : null;
+  if (offer !== null) output.print(`\n${offer}`);
   return interruption.cause?.code ?? tally.code;
 }
 

@@ -11,8 +11,8 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { forwardInterruption } from "../run/interruption.ts";
-import { resolveSubjectPath } from "../subject/resolve-subject.ts";
-import { choosePathToWatch, snapshotFiles, waitForChange } from "./program-files.ts";
+import { snapshotFiles, waitForChange } from "./program-files.ts";
+import { findWatchedPath } from "./watched-path.ts";
 
 /** Defaults for a run that takes a few seconds, yet finds most bugs. */
 const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
@@ -34,7 +34,7 @@ export async function watchAndTest(
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const path = choosePathToWatch(await resolveSubjectPath(subject, directory), subject.kind);
+  const path = await findWatchedPath(subject, directory);
   const pathName = path === directory ? "this folder" : displayPath(path, directory);
   const paths = workloadFile === null ? [path] : [path, resolve(directory, workloadFile)];
   const takeSnapshot = (): string =>

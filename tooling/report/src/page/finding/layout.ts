@@ -6,7 +6,7 @@
  */
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { NS_PER_MS } from "../../format.ts";
+import { formatSource, NS_PER_MS } from "../../format.ts";
 import type { Kill, PageData, Partition } from "../../page-data.ts";
 import { type Columns, findRelevantPartition, groupBySide, layOutColumns } from "./columns.ts";
 
@@ -83,7 +83,7 @@ export function layOutDiagram(
   const isNarrow = availableWidth < NARROW_BELOW;
   const partition = findRelevantPartition(steps, partitions);
   const groups = groupBySide(steps, nodes, partition);
-  const longestSentence = Math.max(...steps.map((step) => measureText(step.sentence, step)));
+  const longestSentence = Math.max(...steps.map((step) => measureText(labelStep(step), step)));
   const horizontal = isNarrow
     ? layOutNarrow(groups, availableWidth)
     : layOutWide(groups, availableWidth, longestSentence);
@@ -119,6 +119,10 @@ function layOutWide(groups: Groups, availableWidth: number, longestSentence: num
   return { ...columns, text: { x: textX, width: textWidth }, width: textX + textWidth };
 }
 
+function labelStep({ sentence, source }: StoryStep): string {
+  return source === undefined ? sentence : `${sentence} (${formatSource(source)})`;
+}
+
 function layOutRows(
   steps: readonly StoryStep[],
   textWidth: number,
@@ -138,7 +142,7 @@ function layOutRows(
       pauses.push({ y: top + PAUSE_HEIGHT / 2, label: `+${formatDuration(gap)}` });
       top += PAUSE_HEIGHT;
     }
-    const sentence = bindUnitsToNumbers(step.sentence);
+    const sentence = bindUnitsToNumbers(labelStep(step));
     const lineCount = countLines(sentence, textWidth, (text) => measureText(text, step));
     // On a wide screen, the first line shares the height of the mark.
     const bottom = top + rowHeight + (isNarrow ? lineCount : lineCount - 1) * LINE_HEIGHT;

@@ -10,7 +10,8 @@ import { inspect } from "node:util";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Scheduled } from "../../../clock/clock.ts";
 import { milliseconds } from "../../../vocabulary.ts";
-import { type GuestSystem, RunAborted } from "../guest.ts";
+import { RunAborted } from "../guest.ts";
+import type { ProcessSystem } from "./process-system.ts";
 
 /**
  * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
@@ -41,7 +42,7 @@ function listenForUncaughtErrors(): void {
 export class EventLoop {
   /** The emitter behind `process`. */
   readonly events: EventEmitter & { exitCode?: number | undefined } = new EventEmitter();
-  readonly #system: GuestSystem;
+  readonly #system: ProcessSystem;
   readonly #isReadingInput: () => boolean;
   /** The number of pending callbacks that keep the process alive. */
   #referenceCount = 0;
@@ -50,7 +51,7 @@ export class EventLoop {
   #isIdleCheckScheduled = false;
   #hasExited = false;
 
-  constructor(system: GuestSystem, isReadingInput: () => boolean) {
+  constructor(system: ProcessSystem, isReadingInput: () => boolean) {
     this.#system = system;
     this.#isReadingInput = isReadingInput;
     listenForUncaughtErrors();

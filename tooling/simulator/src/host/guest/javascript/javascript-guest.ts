@@ -6,12 +6,13 @@
  *
  * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
  */
-import type { CreateGuest, Guest, GuestSystem } from "../guest.ts";
+import type { Guest } from "../guest.ts";
 import { DiskError } from "../memory-disk.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
 import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
 import type { ProcessParts } from "./process.ts";
+import type { ProcessSystem } from "./process-system.ts";
 import type { JavaScriptProgram } from "./program.ts";
 import { Realm } from "./realm.ts";
 import { SourceLocator } from "./source-locator.ts";
@@ -22,7 +23,7 @@ import { Unsupported } from "./unsupported.ts";
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedJavaScript {
-  readonly createGuest: CreateGuest;
+  readonly createGuest: (system: ProcessSystem) => Guest;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -52,7 +53,7 @@ class JavaScriptGuest implements Guest {
   readonly #loader: ModuleLoader;
 
   constructor(
-    system: GuestSystem,
+    system: ProcessSystem,
     scripts: readonly ModuleScript[],
     locator: SourceLocator,
     argv: readonly string[],

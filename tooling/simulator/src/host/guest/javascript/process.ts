@@ -1,14 +1,14 @@
 /** The `process`, `performance`, `console` and `node:os` of a JavaScript guest. They are the same on every machine. */
 import { Console } from "node:console";
-import type { GuestSystem } from "../guest.ts";
 import { DATA_DIRECTORY } from "../memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
+import type { ProcessSystem } from "./process-system.ts";
 import type { StandardStreams } from "./standard-streams.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
 /** The parts of one process, from which its globals and built-in modules are made. */
 export interface ProcessParts {
-  readonly system: GuestSystem;
+  readonly system: ProcessSystem;
   readonly loop: EventLoop;
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;

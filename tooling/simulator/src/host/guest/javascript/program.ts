@@ -5,6 +5,8 @@ export interface JavaScriptProgram {
   /** The first module is the entry point. */
   readonly modules: readonly CompiledModule[];
   readonly args: readonly string[];
+  /** Whether it reads stdin synchronously. Each of its processes then needs a thread, which is much slower. */
+  readonly mayBlock: boolean;
 }
 
 export interface CompiledModule {

@@ -2,7 +2,7 @@
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { SourceLocation } from "@gossip-glomers/history";
-import type { GuestSystem } from "../guest.ts";
+import type { ProcessSystem } from "./process-system.ts";
 import type { SourceLocator } from "./source-locator.ts";
 
 /** A program may serialize messages that it never writes. Beyond this many, their lines are forgotten. */
@@ -12,7 +12,7 @@ export class StandardStreams {
   readonly stdin: Readable;
   readonly stdout: Writable;
   readonly stderr: Writable;
-  readonly #system: GuestSystem;
+  readonly #system: ProcessSystem;
   readonly #locator: SourceLocator;
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
   /** The senders of the messages that were serialized and not yet written, by their text. */
@@ -20,7 +20,7 @@ export class StandardStreams {
   /** Calls of `fs.read` that wait for input. */
   readonly #waitingReads: (() => void)[] = [];
 
-  constructor(system: GuestSystem, locator: SourceLocator) {
+  constructor(system: ProcessSystem, locator: SourceLocator) {
     this.#system = system;
     this.#locator = locator;
     this.stdin = Object.assign(new Readable({ read() {} }), { fd: 0, ref: returnThis, unref: returnThis });
@@ -40,8 +40,11 @@ export class StandardStreams {
     while (this.stdin.readableLength > 0 && this.#waitingReads.length > 0) this.#waitingReads.shift()?.();
   }
 
-  /** Moves available input into `target`, and returns the number of bytes. */
+  /** Moves input into `target`, and returns the number of bytes. If there is none, it blocks or else returns 0. */
   read(target: Uint8Array): number {
+    const line =
+      this.stdin.readableLength === 0 && target.length > 0 ? this.#system.waitForInput?.() : undefined;
+    if (line !== undefined) this.stdin.push(Buffer.from(line));
     const length = Math.min(target.length, this.stdin.readableLength);
     if (length === 0) return 0;
     const bytes = Buffer.from(this.stdin.read(length));

@@ -53,7 +53,7 @@ export class SyncFileSystem {
     if (count > 0 || bytes.length === 0) return count;
     return this.#parts.unsupported.abort(
       "a blocking read of stdin",
-      "all nodes share one thread, so none can block. Read with readline, process.stdin or fs.read",
+      "a program can block only if its source shows it, as in fs.readSync(0, …)",
     );
   }
 

@@ -2,7 +2,7 @@
  * Stand-ins for the APIs that cannot work in virtual time. Importing one is harmless, because libraries often
  * import more than they use. Calling it ends the run.
  */
-import type { GuestSystem } from "../guest.ts";
+import type { ProcessSystem } from "./process-system.ts";
 import { requireReal } from "./real-modules.ts";
 
 export const REASONS = {
@@ -15,11 +15,11 @@ export const REASONS = {
 type Reason = (typeof REASONS)[keyof typeof REASONS];
 
 export class Unsupported {
-  readonly #system: GuestSystem;
+  readonly #system: ProcessSystem;
   readonly #describeCaller: () => string;
 
   /** @param describeCaller - returns a phrase such as " at main.js:3", or nothing */
-  constructor(system: GuestSystem, describeCaller: () => string) {
+  constructor(system: ProcessSystem, describeCaller: () => string) {
     this.#system = system;
     this.#describeCaller = describeCaller;
   }

@@ -1,0 +1,7 @@
+import type { GuestSystem } from "../guest.ts";
+
+/** The system as a JavaScript process uses it. */
+export interface ProcessSystem extends Omit<GuestSystem, "reportFault"> {
+  /** Blocks until the next line of input, and returns it. Only a process with a thread of its own can do that. */
+  waitForInput?(): string;
+}

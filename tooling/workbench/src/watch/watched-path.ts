@@ -1,0 +1,26 @@
+/** Chooses the files whose changes make `--watch` and `glomers play` run a subject again. */
+import { statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import { isGoProgram } from "../go/target.ts";
+import { isJavaScriptProgram } from "../guest/guest-program.ts";
+import { findFolderWith, findProgramFolder } from "../javascript/program-folder.ts";
+import { resolveSubjectPath } from "../subject/resolve-subject.ts";
+import { choosePathToWatch } from "./program-files.ts";
+
+/**
+ * A guest is built from source, so its whole Go module or npm package is watched.
+ *
+ * @throws {OptionError} if the subject does not exist
+ */
+export async function findWatchedPath(subject: Subject, directory: string): Promise<string> {
+  const path = await resolveSubjectPath(subject, directory);
+  if (subject.kind === "bin") return choosePathToWatch(path, "bin");
+  if (isGoProgram(path)) {
+    const file = statSync(path).isDirectory() ? join(path, "main.go") : path;
+    return findFolderWith("go.mod", file) ?? dirname(file);
+  }
+  // A file with a syntax error is watched as a program until it is fixed.
+  const isProgram = await isJavaScriptProgram(path).catch(() => true);
+  return isProgram ? findProgramFolder(path) : choosePathToWatch(path, "module");
+}
