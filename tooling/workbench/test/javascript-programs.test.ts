@@ -1,0 +1,256 @@
+/** Plain JavaScript and TypeScript programs with `--module`. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { parseTrace } from "@gossip-glomers/history";
+import { describe, expect, it } from "vitest";
+import { ProgramRunner } from "../src/play/program-runner.ts";
+import { glomers, glomersInChild, type TempDirectory, useTempDirectories } from "./glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+const SHORT_ECHO = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "2"];
+
+function writeFiles(files: Readonly<Record<string, string>>): TempDirectory {
+  const directory = createDirectory();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory.path, name)), { recursive: true });
+    writeFileSync(join(directory.path, name), text);
+  }
+  return directory;
+}
+
+const REPLY = `function reply({ src, dest, body }) {
+  return JSON.stringify({ src: dest, dest: src, body: { ...body, type: body.type + "_ok", in_reply_to: body.msg_id } });
+}`;
+
+/** An echo node in either module format. `onEcho` is on its second line. */
+function echoNode(setup: string, onEcho = ""): string {
+  return `${setup.replaceAll("\n", " ")}
+async function onEcho() { ${onEcho} }
+process.stdin.on("data", async (line) => {
+  const message = JSON.parse(line);
+  if (message.body.type === "echo") await onEcho();
+  console.log(reply(message));
+});
+${REPLY}`;
+}
+
+async function runEcho(directory: TempDirectory, module: string, ...args: readonly string[]) {
+  const result = await glomers(directory.path, ...SHORT_ECHO, "--module", module, "--seed", "1", ...args);
+  const trace = result.code === 254 ? null : directory.readCurrentRun("trace.jsonl");
+  const events = trace === null ? [] : parseTrace(trace).events;
+  const logs = events.flatMap((event) => (event.kind === "log" && event.node === "n0" ? [event.line] : []));
+  return { ...result, trace, events, logs };
+}
+
+describe("modules", () => {
+  it("an ES module has top-level await, import.meta, JSON and npm dependencies", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`
+        import { createRequire } from "node:module";
+        import { slow, isMain } from "./slow.mjs";
+        import legacy, { named } from "legacy";
+        import { condition } from "dual";
+        import data from "./data.json" with { type: "json" };
+        const require = createRequire(import.meta.url);
+        const { late } = await import("./late.mjs");
+        console.error(slow, isMain, import.meta.main, legacy.named, named, data.x, late, condition, require("dual"));`),
+      "slow.mjs": `import { setTimeout } from "node:timers/promises";
+        export const slow = await setTimeout(5, "slow"), isMain = import.meta.main;`,
+      "late.mjs": `import { slow } from "./slow.mjs"; export const late = "late-" + slow;`,
+      "data.json": '{ "x": 7 }',
+      "node_modules/legacy/index.js": 'exports.named = "named"; require("node:net");',
+      "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
+      "node_modules/dual/a.mjs": 'export const condition = "import";',
+      "node_modules/dual/b.cjs": 'module.exports = "require";',
+    });
+    const { code, logs } = await runEcho(directory, "main.mjs");
+    expect([code, logs]).toEqual([0, ["slow false true named named 7 late-slow import require"]]);
+  });
+
+  it("each node has its own modules, globals and prototypes", async () => {
+    const directory = writeFiles({
+      "main.js": echoNode(`const state = require("./state"), next = (n) => (n ?? 0) + 1;
+        implicit = next(globalThis.implicit);
+        Array.prototype.uses = next([].uses);
+        console.error(++state.count, implicit, [].uses, require.main === module);`),
+      "state.js": "exports.count = 0;",
+    });
+    const { events } = await runEcho(directory, "main.js");
+    expect(events.flatMap((event) => (event.kind === "log" ? [event.line] : []))).toEqual(["1 1 1 true", "1 1 1 true"]);
+  });
+
+  it("TypeScript may have enums, parameter properties and imports without extensions", async () => {
+    const directory = writeFiles({
+      "main.ts": echoNode(`import { Box, type Shape } from "./box"; import { Kind } from "./kind.js";
+        console.error(new Box(2).double, Kind.Second, process.argv.slice(2));`),
+      "box.ts": `export interface Shape {}
+        export class Box { double = this.size * 2; constructor(private size: number) {} }`,
+      "kind.ts": "export enum Kind { First, Second }",
+    });
+    expect((await runEcho(directory, "main.ts", "--", "-x")).logs).toEqual(["4 1 [ '-x' ]"]);
+  });
+
+  it("a module that passes on a server is still imported", async () => {
+    const directory = writeFiles({
+      "index.mjs": 'export * from "./server.cjs";',
+      "server.cjs": 'exports.server = () => { throw new Error("set up as a server"); };',
+    });
+    expect((await runEcho(directory, "index.mjs")).err).toContain("set up as a server");
+  });
+
+  it.each<[problem: string, name: string, text: string, message: RegExp]>([
+    ["a syntax error", "a.mjs", "process.stdin;\nlet = = 1;", /a\.mjs:2 is not/],
+    ["a missing import", "a.mjs", 'import "left-pad"; process.stdin;', /imports "left-pad".*install it/],
+    ["Deno's API", "a.ts", "Deno.stdin.readable;", /uses Deno\.stdin[^]*--bin/],
+    ["another language", "a.py", "import sys", /Go, JavaScript or TypeScript.*--bin/],
+    ["no input, which is not run to find out,", "a.cjs", "process.exit(9);", /reads messages from stdin/],
+  ])("a program with %s is rejected", async (_, name, text, message) => {
+    const { code, err } = await runEcho(writeFiles({ [name]: text }), name);
+    expect([code, err]).toEqual([254, expect.stringMatching(message)]);
+  });
+});
+
+describe("Node's API", () => {
+  it("time and chance follow the seed", async () => {
+    const directory = writeFiles({
+      "main.cjs": echoNode(`const c = require("crypto");
+        console.error(Date.now(), new Date(), performance.now(), process.hrtime(), process.pid, Math.random());
+        console.error(c.randomUUID(), c.randomBytes(4), c.randomInt(1e9), crypto.getRandomValues(new Uint32Array(1)));`),
+    });
+    const first = await runEcho(directory, "main.cjs");
+    expect(first.logs[0]).toContain("2026-01-01T");
+    expect((await runEcho(directory, "main.cjs")).trace).toBe(first.trace);
+    const other = await runEcho(directory, "main.cjs", "--seed", "2");
+    expect(other.logs[1]).not.toBe(first.logs[1]);
+  });
+
+  it("timers fire in Node's order, on the virtual clock", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`import timers from "node:timers/promises"; import { promisify } from "node:util";
+        const log = (name) => console.error(name, Math.round(performance.now()));
+        clearTimeout(+setTimeout(log, 1, "cleared"));
+        setTimeout(log, 20, "timeout");
+        setImmediate(log, "immediate");
+        queueMicrotask(() => log("microtask"));
+        await promisify(setTimeout)(30);
+        await timers.setTimeout(1e6, 0, { signal: AbortSignal.timeout(10) }).catch((error) => log(error.name));
+        for await (const name of timers.setInterval(5, "interval")) { log(name); break; }
+        while (performance.now() < 50) await timers.setImmediate();
+        log(structuredClone(new Map()) instanceof Map && Buffer.alloc(1) instanceof Uint8Array);`),
+    });
+    const { code, logs } = await runEcho(directory, "main.mjs");
+    expect(logs).toEqual(["microtask 0", "immediate 0", "timeout 20", "AbortError 40", "interval 45", "true 50"]);
+    expect(code).toBe(0);
+  });
+
+  it.each<[style: string, loop: string]>([
+    ["readline/promises", 'for await (const line of (await import("node:readline/promises")).createInterface({ input: process.stdin })) answer(line);'],
+    ["an async iterator", "for await (const chunk of process.stdin) String(chunk).trim().split('\\n').forEach(answer);"],
+    ["fs.read", "const next = () => fs.read(0, (_, count, bytes) => { answer(bytes.toString('utf8', 0, count)); next(); }); next();"],
+    ["a blocking fs.readSync", "for (const bytes = Buffer.alloc(999); ; ) { answer(bytes.toString('utf8', 0, fs.readSync(0, bytes))); fs.appendFileSync('log', 'x'); fs.readFileSync('log'); }"],
+  ])("stdin can be read with %s", async (_, loop) => {
+    const answer = 'const answer = (line) => fs.writeSync(1, reply(JSON.parse(line)) + "\\n");';
+    const directory = writeFiles({ "main.mjs": `import fs from "node:fs";\n${answer}\n${loop}\n${REPLY}` });
+    const { code, out, err } = await runEcho(directory, "main.mjs");
+    expect([code, out + err]).toEqual([0, expect.stringMatching(/^VALID/)]);
+  });
+
+  it("the data directory starts empty and survives a kill", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`import fs from "node:fs"; import { open, rename, readFile } from "node:fs/promises";
+        const folder = process.env.GLOMERS_DATA_DIR;
+        console.error(fs.readdirSync(folder).join() || "empty", await readFile("a", "utf8").catch(({ code }) => code));
+        const file = await open(folder + "/new", "w");
+        await file.write("kept"); await file.sync(); await file.close();
+        await rename("new", "a");
+        await new Promise((resolve) => fs.createWriteStream("a", { flags: "a" }).end("!", resolve));`),
+    });
+    const { logs } = await runEcho(directory, "main.mjs", "--at", "0.5-1s kill n0");
+    expect(logs).toEqual(["empty ENOENT", "a kept!"]);
+  });
+
+  it("an uncaught error ends the node, and names the author's line", async () => {
+    const { code, out } = await runEcho(writeFiles({ "main.mjs": echoNode("", "null.x;") }), "main.mjs");
+    expect([code, out]).toEqual([255, expect.stringMatching(/crashed: "TypeError[^]*main\.mjs:2\./)]);
+  });
+
+  it("a program that stops waiting for anything exits", async () => {
+    const program = "process.stdin.pause(); process.exitCode = 3; setInterval(() => {}, 5).unref();";
+    const { err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
+    expect(err).toContain("n0 exited with code 3 before it replied to init");
+  });
+
+  it("an API that cannot work ends the run, even if the program catches the error", async () => {
+    const program = echoNode("", 'try { require("child_process").spawn("true"); } catch {}');
+    const { code, err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
+    expect([code, err]).toEqual([255, expect.stringMatching(/uses child_process\.spawn at main\.cjs:2[^]*--bin/)]);
+  });
+});
+
+describe("limits", () => {
+  it.each<[what: string, code: string, limit: Record<string, string>, message: RegExp]>([
+    ["a busy loop", "for (;;);", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s[^]*at onEcho \(main\.mjs:2:/],
+    ["endless microtasks", "for (;;) await 0;", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s/],
+    ["a growing heap", "for (const all = []; ; ) all.push([{}]);", { GLOMERS_MEMORY_MB: "64" }, /more than 64 MB/],
+    ["growing buffers", "for (const all = []; ; ) all.push(Buffer.alloc(1e6, 1));", { GLOMERS_MEMORY_MB: "64" }, /more than 64 MB/],
+    ["a flood", "for (;;) console.error('x\\n'.repeat(999));", {}, /flooded stderr/],
+  ])("%s ends the run with a message", async (_, code, limit, message) => {
+    const { path } = writeFiles({ "main.mjs": echoNode("", code) });
+    const result = await glomersInChild(limit, path, ...SHORT_ECHO, "--module", "main.mjs");
+    expect([result.code, result.err]).toEqual([255, expect.stringMatching(message)]);
+  });
+});
+
+describe("commands", () => {
+  async function createBroadcastNode(language: string): Promise<TempDirectory> {
+    const directory = createDirectory();
+    await glomers(directory.path, "new", "node", "--lang", language, "-w", "broadcast");
+    return directory;
+  }
+
+  it("explore finds the lost message of a template, and the report names the author's lines", async () => {
+    const { path } = await createBroadcastNode("js");
+    const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
+    expect(code).toBe(1);
+    expect(out).toMatch(/is lost\s[^]*?message \d+, node\.mjs:10\)/);
+    expect(out).not.toContain("maelstrom.mjs");
+  });
+
+  it("a sweep prints the same with one worker as with three", async () => {
+    const { path } = await createBroadcastNode("ts");
+    const sweep = async (jobs: string): Promise<string> => {
+      const size = ["--seeds", "12", "--max-failures", "2", "--time-limit", "2", "--budget", "0"];
+      const { out } = await glomers(path, "sweep", "-w", "broadcast", "--module", "node", ...size, "--jobs", jobs);
+      return out.replace(/^Store .*|^.* runs\/s   .*\n|[\d.]+ runs\/s.*/gm, "");
+    };
+    const alone = await sweep("1");
+    expect(alone).toContain("Stopped after 2 failures");
+    expect(await sweep("3")).toBe(alone);
+  });
+
+  it("a program that uses our library names the handler behind a reply", async () => {
+    const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
+    const { code, out, events } = await runEcho(createDirectory(), bin);
+    expect([code, out]).toEqual([0, expect.stringContaining("real time (--bin) decides")]);
+    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({ source: { file: "src/server.ts" } });
+  });
+
+  it("a failure with --bin offers virtual time", async () => {
+    const { path } = createDirectory();
+    writeFileSync(join(path, "a.mjs"), `#!/usr/bin/env node\n${echoNode("", "process.exit(1);")}`, { mode: 0o755 });
+    const args = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50"];
+    const { out } = await glomers(path, ...args, "--bin=a.mjs");
+    expect(out).toMatch(/^Time +In virtual time.* test -w echo .* --module a\.mjs$/m);
+  });
+
+  it("play shows why a program cannot be built, and runs it once it is fixed", async () => {
+    const { path } = writeFiles({ "main.mjs": "let = = 1;" });
+    const subject = { kind: "module", file: "main.mjs", args: [] } as const;
+    const runner = await ProgramRunner.create(subject, path, new AbortController().signal);
+    const request = { options: "-w echo --time-limit 1", seed: 1, challengeId: null };
+    expect(JSON.stringify(await runner.run(request))).toContain("main.mjs:1 is not");
+    writeFileSync(join(path, "main.mjs"), echoNode(""));
+    expect(await runner.run(request)).toMatchObject({ kind: "finished" });
+  });
+});
