@@ -697,6 +697,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      acorn:
+        specifier: ^8.19.0
+        version: 8.19.0
       axe-core:
         specifier: ^4.14.1
         version: 4.14.1

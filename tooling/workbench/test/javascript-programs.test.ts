@@ -44,7 +44,7 @@ async function runEcho(directory: TempDirectory, module: string, ...args: readon
 }
 
 describe("modules", () => {
-  it("an ES module has top-level await, import.meta, JSON and npm dependencies", async () => {
+  it("an ES module has top-level await, import.meta, JSON, cycles and npm dependencies", async () => {
     const directory = writeFiles({
       "main.mjs": echoNode(`
         import { createRequire } from "node:module";
@@ -57,7 +57,9 @@ describe("modules", () => {
         console.error(slow, isMain, import.meta.main, legacy.named, named, data.x, late, condition, require("dual"));`),
       "slow.mjs": `import { setTimeout } from "node:timers/promises";
         export const slow = await setTimeout(5, "slow"), isMain = import.meta.main;`,
-      "late.mjs": `import { slow } from "./slow.mjs"; export const late = "late-" + slow;`,
+      "late.mjs": `import { slow } from "./slow.mjs"; export default function prefix() { return "late-"; }
+        import { early } from "./cycle.mjs"; export let late; late = early() + slow;`,
+      "cycle.mjs": 'import prefix from "./late.mjs"; export const early = () => prefix();',
       "data.json": '{ "x": 7 }',
       "node_modules/legacy/index.js": 'exports.named = "named"; require("node:net");',
       "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
@@ -77,7 +79,10 @@ describe("modules", () => {
       "state.js": "exports.count = 0;",
     });
     const { events } = await runEcho(directory, "main.js");
-    expect(events.flatMap((event) => (event.kind === "log" ? [event.line] : []))).toEqual(["1 1 1 true", "1 1 1 true"]);
+    expect(events.flatMap((event) => (event.kind === "log" ? [event.line] : []))).toEqual([
+      "1 1 1 true",
+      "1 1 1 true",
+    ]);
   });
 
   it("TypeScript may have enums, parameter properties and imports without extensions", async () => {
@@ -102,7 +107,7 @@ describe("modules", () => {
   it.each<[problem: string, name: string, text: string, message: RegExp]>([
     ["a syntax error", "a.mjs", "process.stdin;\nlet = = 1;", /a\.mjs:2 is not/],
     ["a missing import", "a.mjs", 'import "left-pad"; process.stdin;', /imports "left-pad".*install it/],
-    ["Deno's API", "a.ts", "Deno.stdin.readable;", /uses Deno\.stdin[^]*--bin/],
+    ["Deno's API", "a.ts", "Deno.stdin.readable;", /uses Deno\.stdin.*--bin/s],
     ["another language", "a.py", "import sys", /Go, JavaScript or TypeScript.*--bin/],
     ["no input, which is not run to find out,", "a.cjs", "process.exit(9);", /reads messages from stdin/],
   ])("a program with %s is rejected", async (_, name, text, message) => {
@@ -140,15 +145,34 @@ describe("Node's API", () => {
         log(structuredClone(new Map()) instanceof Map && Buffer.alloc(1) instanceof Uint8Array);`),
     });
     const { code, logs } = await runEcho(directory, "main.mjs");
-    expect(logs).toEqual(["microtask 0", "immediate 0", "timeout 20", "AbortError 40", "interval 45", "true 50"]);
+    expect(logs).toEqual([
+      "microtask 0",
+      "immediate 0",
+      "timeout 20",
+      "AbortError 40",
+      "interval 45",
+      "true 50",
+    ]);
     expect(code).toBe(0);
   });
 
   it.each<[style: string, loop: string]>([
-    ["readline/promises", 'for await (const line of (await import("node:readline/promises")).createInterface({ input: process.stdin })) answer(line);'],
-    ["an async iterator", "for await (const chunk of process.stdin) String(chunk).trim().split('\\n').forEach(answer);"],
-    ["fs.read", "const next = () => fs.read(0, (_, count, bytes) => { answer(bytes.toString('utf8', 0, count)); next(); }); next();"],
-    ["a blocking fs.readSync", "for (const bytes = Buffer.alloc(999); ; ) { answer(bytes.toString('utf8', 0, fs.readSync(0, bytes))); fs.appendFileSync('log', 'x'); fs.readFileSync('log'); }"],
+    [
+      "readline/promises",
+      'for await (const line of (await import("node:readline/promises")).createInterface({ input: process.stdin })) answer(line);',
+    ],
+    [
+      "an async iterator",
+      "for await (const chunk of process.stdin) String(chunk).trim().split('\\n').forEach(answer);",
+    ],
+    [
+      "fs.read",
+      "const next = () => fs.read(0, (_, count, bytes) => { answer(bytes.toString('utf8', 0, count)); next(); }); next();",
+    ],
+    [
+      "a blocking fs.readSync",
+      "for (const bytes = Buffer.alloc(999); ; ) { answer(bytes.toString('utf8', 0, fs.readSync(0, bytes))); fs.appendFileSync('log', 'x'); fs.readFileSync('log'); }",
+    ],
   ])("stdin can be read with %s", async (_, loop) => {
     const answer = 'const answer = (line) => fs.writeSync(1, reply(JSON.parse(line)) + "\\n");';
     const directory = writeFiles({ "main.mjs": `import fs from "node:fs";\n${answer}\n${loop}\n${REPLY}` });
@@ -158,7 +182,8 @@ describe("Node's API", () => {
 
   it("the data directory starts empty and survives a kill", async () => {
     const directory = writeFiles({
-      "main.mjs": echoNode(`import fs from "node:fs"; import { open, rename, readFile } from "node:fs/promises";
+      "main.mjs":
+        echoNode(`import fs from "node:fs"; import { open, rename, readFile } from "node:fs/promises";
         const folder = process.env.GLOMERS_DATA_DIR;
         console.error(fs.readdirSync(folder).join() || "empty", await readFile("a", "utf8").catch(({ code }) => code));
         const file = await open(folder + "/new", "w");
@@ -172,7 +197,7 @@ describe("Node's API", () => {
 
   it("an uncaught error ends the node, and names the author's line", async () => {
     const { code, out } = await runEcho(writeFiles({ "main.mjs": echoNode("", "null.x;") }), "main.mjs");
-    expect([code, out]).toEqual([255, expect.stringMatching(/crashed: "TypeError[^]*main\.mjs:2\./)]);
+    expect([code, out]).toEqual([255, expect.stringMatching(/crashed: "TypeError.*main\.mjs:2\./s)]);
   });
 
   it("a program that stops waiting for anything exits", async () => {
@@ -184,16 +209,38 @@ describe("Node's API", () => {
   it("an API that cannot work ends the run, even if the program catches the error", async () => {
     const program = echoNode("", 'try { require("child_process").spawn("true"); } catch {}');
     const { code, err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
-    expect([code, err]).toEqual([255, expect.stringMatching(/uses child_process\.spawn at main\.cjs:2[^]*--bin/)]);
+    expect([code, err]).toEqual([
+      255,
+      expect.stringMatching(/uses child_process\.spawn at main\.cjs:2.*--bin/s),
+    ]);
   });
 });
 
 describe("limits", () => {
+  it("a node that only logs too much is warned, and keeps its verdict", async () => {
+    const logOnce =
+      'if (!globalThis.hasLogged) for (let i = 0; i < 60; i++) console.error("\\n".repeat(999));';
+    const directory = writeFiles({ "main.mjs": echoNode("", `${logOnce} globalThis.hasLogged = true;`) });
+    const { code, out, logs } = await runEcho(directory, "main.mjs");
+    expect([code, logs.length]).toEqual([0, 51_000]);
+    expect(out).toMatch(/WARNING .*stderr/);
+  });
+
   it.each<[what: string, code: string, limit: Record<string, string>, message: RegExp]>([
-    ["a busy loop", "for (;;);", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s[^]*at onEcho \(main\.mjs:2:/],
+    ["a busy loop", "for (;;);", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s.*at onEcho \(main\.mjs:2:/s],
     ["endless microtasks", "for (;;) await 0;", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s/],
-    ["a growing heap", "for (const all = []; ; ) all.push([{}]);", { GLOMERS_MEMORY_MB: "64" }, /more than 64 MB/],
-    ["growing buffers", "for (const all = []; ; ) all.push(Buffer.alloc(1e6, 1));", { GLOMERS_MEMORY_MB: "64" }, /more than 64 MB/],
+    [
+      "a growing heap",
+      "for (const all = []; ; ) all.push([{}]);",
+      { GLOMERS_MEMORY_MB: "64" },
+      /more than 64 MB/,
+    ],
+    [
+      "growing buffers",
+      "for (const all = []; ; ) all.push(Buffer.alloc(1e6, 1));",
+      { GLOMERS_MEMORY_MB: "64" },
+      /more than 64 MB/,
+    ],
     ["a flood", "for (;;) console.error('x\\n'.repeat(999));", {}, /flooded stderr/],
   ])("%s ends the run with a message", async (_, code, limit, message) => {
     const { path } = writeFiles({ "main.mjs": echoNode("", code) });
@@ -213,16 +260,39 @@ describe("commands", () => {
     const { path } = await createBroadcastNode("js");
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);
-    expect(out).toMatch(/is lost\s[^]*?message \d+, node\.mjs:10\)/);
+    expect(out).toMatch(/is lost\s.*?message \d+, node\.mjs:10\)/s);
     expect(out).not.toContain("maelstrom.mjs");
   });
 
   it("a sweep prints the same with one worker as with three", async () => {
     const { path } = await createBroadcastNode("ts");
     const sweep = async (jobs: string): Promise<string> => {
-      const size = ["--seeds", "12", "--max-failures", "2", "--time-limit", "2", "--budget", "0"];
-      const { out } = await glomers(path, "sweep", "-w", "broadcast", "--module", "node", ...size, "--jobs", jobs);
-      return out.replace(/^Store .*|^.* runs\/s   .*\n|[\d.]+ runs\/s.*/gm, "");
+      const size = [
+        "--seeds",
+        "20",
+        "--node-counts",
+        "3",
+        "--faults",
+        "partition",
+        "--max-failures",
+        "2",
+        "--time-limit",
+        "2",
+        "--budget",
+        "0",
+      ];
+      const { out } = await glomers(
+        path,
+        "sweep",
+        "-w",
+        "broadcast",
+        "--module",
+        "node",
+        ...size,
+        "--jobs",
+        jobs,
+      );
+      return out.replace(/^Store .*|^.* runs\/s {3}.*\n|[\d.]+ runs\/s.*/gm, "");
     };
     const alone = await sweep("1");
     expect(alone).toContain("Stopped after 2 failures");
@@ -233,12 +303,16 @@ describe("commands", () => {
     const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
     const { code, out, events } = await runEcho(createDirectory(), bin);
     expect([code, out]).toEqual([0, expect.stringContaining("real time (--bin) decides")]);
-    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({ source: { file: "src/server.ts" } });
+    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
+      source: { file: "src/server.ts" },
+    });
   });
 
   it("a failure with --bin offers virtual time", async () => {
     const { path } = createDirectory();
-    writeFileSync(join(path, "a.mjs"), `#!/usr/bin/env node\n${echoNode("", "process.exit(1);")}`, { mode: 0o755 });
+    writeFileSync(join(path, "a.mjs"), `#!/usr/bin/env node\n${echoNode("", "process.exit(1);")}`, {
+      mode: 0o755,
+    });
     const args = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50"];
     const { out } = await glomers(path, ...args, "--bin=a.mjs");
     expect(out).toMatch(/^Time +In virtual time.* test -w echo .* --module a\.mjs$/m);

@@ -134,8 +134,10 @@ function chooseFormat(file: string, { hasEsSyntax }: SourceFile): CompiledModule
   return isTypeScript(file) ? "transpiled" : "module";
 }
 
-/** V8 gives the position of a syntax error only in the first line of its stack. Returns a suffix such as `:3`. */
+/** Returns a suffix such as `:3`. V8 gives the position of a syntax error only in the first line of its stack. */
 function findErrorLine(error: unknown, path: string): string {
+  const parserLine: unknown = Object(error).loc?.line;
+  if (typeof parserLine === "number") return `:${parserLine}`;
   const [firstLine = ""] = String(Object(error).stack).split("\n");
   return firstLine.startsWith(`${path}:`) ? firstLine.slice(path.length) : "";
 }

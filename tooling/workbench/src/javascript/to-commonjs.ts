@@ -2,6 +2,7 @@
 import { MODULE_HELPERS } from "@gossip-glomers/simulator/javascript";
 import { ImportType } from "es-module-lexer";
 import { transform } from "sucrase";
+import { hoistExports } from "./hoist-exports.ts";
 import type { SourceFile } from "./source-file.ts";
 
 /**
@@ -29,7 +30,10 @@ export function toCommonJs({ code, imports, hasEsSyntax }: SourceFile): string {
     }
   }
   if (!hasEsSyntax) return rewritten;
-  const commonJs = transform(rewritten, { transforms: ["imports"], disableESTransforms: true }).code;
+  const commonJs = transform(hoistExports(rewritten), {
+    transforms: ["imports"],
+    disableESTransforms: true,
+  }).code;
   return commonJs.replace(MARKED_REQUIRE, (_, quote) => `${MODULE_HELPERS.staticImport}(${quote}`);
 }
 

@@ -18,13 +18,12 @@ import { PauseGate } from "../in-process/pause-gate.ts";
 import { classifyOverlongLine, quoteLine, sendOutputLine } from "../node-output.ts";
 import { drawStartWallTime } from "../start-time.ts";
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
-import { GuestOutput, MAX_LINE_LENGTH } from "./guest-output.ts";
+import { GuestLog } from "./guest-log.ts";
+import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { ProcessFiles } from "./process-files.ts";
 
-/** Limits on the output of all nodes together, because the whole trace is kept in memory. */
-const MAX_LINES_PER_RUN = 2_000_000;
-const MAX_MEGABYTES_PER_RUN = 256;
+const MAX_QUOTED_CHARS = 200;
 
 /** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
 const CLOCK_READING_NS = 41;
@@ -47,8 +46,8 @@ interface Machine {
   readonly startWallTimeMs: number;
   /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
   lastReading: Nanoseconds;
-  linesWritten: number;
-  charactersWritten: number;
+  readonly stdoutQuota: OutputQuota;
+  readonly stderrQuota: OutputQuota;
   readonly onStep: (node: string) => void;
 }
 
@@ -65,8 +64,8 @@ export class GuestHost implements Host {
       clock,
       startWallTimeMs: drawStartWallTime(random),
       lastReading: 0,
-      linesWritten: 0,
-      charactersWritten: 0,
+      stdoutQuota: new OutputQuota(),
+      stderrQuota: new OutputQuota(),
       onStep,
     };
   }
@@ -129,7 +128,7 @@ class GuestNode implements HostedNode, GuestSystem {
   /** Holds back input and timers during a pause. */
   readonly #gate: PauseGate;
   readonly #stdout: GuestOutput;
-  readonly #stderr: GuestOutput;
+  readonly #stderr: GuestLog;
   /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
   #guest: Guest | null;
   #state: "running" | "inspected" | "ended" = "running";
@@ -152,9 +151,10 @@ class GuestNode implements HostedNode, GuestSystem {
       (line) => this.#sendLine(line),
       (prefix) => faults.report(classifyOverlongLine("stdout", prefix, MAX_LINE_LENGTH)),
     );
-    this.#stderr = new GuestOutput(
+    this.#stderr = new GuestLog(
+      machine.stderrQuota,
       (line) => events.log(name, line),
-      (prefix) => faults.report(classifyOverlongLine("stderr", prefix, MAX_LINE_LENGTH)),
+      (fault) => faults.report(fault),
     );
     this.#guest = createGuest(this);
     this.setTimer(0, () => this.#guest?.start());
@@ -231,20 +231,27 @@ class GuestNode implements HostedNode, GuestSystem {
     this.#writeSource = source;
     if (this.#stdout.unfinished === "") this.#lineSource = source;
     else this.#lineSource ??= source;
-    this.#write(this.#stdout, "stdout", text);
+    const { stdoutQuota } = this.#context.machine;
+    stdoutQuota.use(this.#stdout.write(text, this.now()), text.length);
+    // A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends.
+    const flood =
+      this.#stdout.flood === null ? stdoutQuota.violation : `${this.#stdout.flood} of virtual time`;
+    if (flood !== null) this.#abortForFlood("stdout", this.#stdout, flood);
   }
 
   writeStderr(text: string): void {
     if (this.#abort !== null) throw this.#abort;
-    if (this.#state !== "ended") this.#write(this.#stderr, "stderr", text);
+    if (this.#state === "ended") return;
+    const flood = this.#stderr.write(text, this.now());
+    if (flood !== null) this.#abortForFlood("stderr", this.#stderr.output, flood);
   }
 
   exit(code: number): void {
     if (this.#state !== "running") return;
     this.#stdout.end();
-    this.#stderr.end();
+    this.#stderr.output.end();
     this.#state = "ended";
-    const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.tail };
+    const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.output.tail };
     this.#context.faults.report({ fault: "exited", code, signal: null, ...tails });
   }
 
@@ -267,15 +274,9 @@ class GuestNode implements HostedNode, GuestSystem {
     throw abort;
   }
 
-  /** A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends. */
-  #write(output: GuestOutput, stream: "stdout" | "stderr", text: string): void {
-    const { machine } = this.#context;
-    machine.linesWritten += output.write(text, this.now());
-    machine.charactersWritten += text.length;
-    const flood = output.flood === null ? describeExcessOutput(machine) : `${output.flood} of virtual time`;
-    if (flood === null) return;
-    const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, 200));
-    this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
+  #abortForFlood(stream: "stdout" | "stderr", output: GuestOutput, flood: string): never {
+    const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, MAX_QUOTED_CHARS));
+    return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
   }
 
   #sendLine(line: string): void {
@@ -292,12 +293,4 @@ class GuestNode implements HostedNode, GuestSystem {
       task();
     });
   }
-}
-
-function describeExcessOutput({ linesWritten, charactersWritten }: Machine): string | null {
-  const scope = "in one run, counting all nodes";
-  if (linesWritten > MAX_LINES_PER_RUN) return `more than ${MAX_LINES_PER_RUN} lines ${scope}`;
-  if (charactersWritten > MAX_MEGABYTES_PER_RUN * 2 ** 20)
-    return `more than ${MAX_MEGABYTES_PER_RUN} MB ${scope}`;
-  return null;
 }

@@ -10,11 +10,35 @@ const MAX_TAIL_LINES = 32;
 /** The limit on a line, in UTF-16 code units, as for a process. */
 export const MAX_LINE_LENGTH: number = 2 ** 25;
 
+/** Limits on stdout, and again on stderr, for all nodes together, because the whole trace is kept in memory. */
+const MAX_LINES_PER_RUN = 1_500_000;
+const MAX_MEGABYTES_PER_RUN = 256;
+
+export class OutputQuota {
+  #lines = 0;
+  #characters = 0;
+
+  /** Describes the limit that has been exceeded. Null if there is none. */
+  get violation(): string | null {
+    const scope = "in one run, counting all nodes";
+    if (this.#lines > MAX_LINES_PER_RUN) return `more than ${MAX_LINES_PER_RUN} lines ${scope}`;
+    if (this.#characters > MAX_MEGABYTES_PER_RUN * 2 ** 20)
+      return `more than ${MAX_MEGABYTES_PER_RUN} MB ${scope}`;
+    return null;
+  }
+
+  use(lines: number, characters: number): void {
+    this.#lines += lines;
+    this.#characters += characters;
+  }
+}
+
 export class GuestOutput {
   readonly #splitter: LineSplitter;
   readonly #limiter = new RateLimiter(DEFAULT_RATE_LIMIT);
   readonly #tail: string[] = [];
   #linesInWrite = 0;
+  #throttledUntil: Nanoseconds = 0;
 
   constructor(onLine: (line: string) => void, onOverlongLine: (prefix: string) => void) {
     const recordLine = (line: string): void => {
@@ -41,11 +65,16 @@ export class GuestOutput {
     return this.#limiter.violation;
   }
 
+  /** Whether a process with this output would be blocked now, by the rate limit. */
+  isThrottled(now: Nanoseconds): boolean {
+    return now < this.#throttledUntil;
+  }
+
   /** Returns the number of lines that `text` completes. */
   write(text: string, now: Nanoseconds): number {
     this.#linesInWrite = 0;
     this.#splitter.push(text);
-    this.#limiter.record(this.#linesInWrite, text.length, now);
+    this.#throttledUntil = this.#limiter.record(this.#linesInWrite, text.length, now);
     return this.#linesInWrite;
   }
 

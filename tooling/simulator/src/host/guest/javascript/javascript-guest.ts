@@ -22,8 +22,12 @@ import { Unsupported } from "./unsupported.ts";
 /** An error's stack has at most as many frames as in Node. */
 const MAX_PRINTED_FRAMES = 10;
 
+export interface JavaScriptProcess extends Guest {
+  input(line: string): void;
+}
+
 export interface LoadedJavaScript {
-  readonly createGuest: (system: ProcessSystem) => Guest;
+  readonly createGuest: (system: ProcessSystem) => JavaScriptProcess;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -46,7 +50,7 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   };
 }
 
-class JavaScriptGuest implements Guest {
+class JavaScriptGuest implements JavaScriptProcess {
   readonly #realm = new Realm();
   readonly #streams: StandardStreams;
   readonly #loop: EventLoop;

@@ -90,6 +90,8 @@ export class ModuleLoader {
       loaded: false,
     };
     this.#instances.set(script, instance);
+    // In a cycle, an importer tests this before the module has run.
+    if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
     try {
       const waits: Promise<unknown>[] = [];
       for (const specifier of module.staticImports) {

@@ -15,8 +15,10 @@ import type { Command, SystemCall, ThreadData } from "./threaded-guest.ts";
 export async function runProcessThread(data: ThreadData): Promise<never> {
   const channel = new LockstepChannel<SystemCall, Command>(data.channel);
   const system = new RemoteSystem(data, channel);
+  // Creating the process makes system calls, so it has to wait for the first turn.
+  const start = channel.receive();
   const guest = loadJavaScript(data.program).createGuest(system);
-  for (let command = channel.receive(); ; command = channel.exchange({ kind: "idle" })) {
+  for (let command = start; ; command = channel.exchange({ kind: "idle" })) {
     if (command.kind === "start") guest.start();
     if (command.kind === "input") guest.input(command.line);
     if (command.kind === "timer") system.fireTimer(command.id);

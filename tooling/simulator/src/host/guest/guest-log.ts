@@ -1,0 +1,49 @@
+/**
+ * The stderr of a guest. A node that logs too much is not wrong, and as a process it would only be slowed down.
+ * A guest cannot be, so its excess lines are left out of the trace instead, with a warning.
+ */
+import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
+import { classifyOverlongLine } from "../node-output.ts";
+import { GuestOutput, MAX_LINE_LENGTH, type OutputQuota } from "./guest-output.ts";
+
+/** More lines than this while no time passes come from an endless loop. */
+const MAX_LINES_PER_INSTANT = 500_000;
+
+export class GuestLog {
+  readonly output: GuestOutput;
+  readonly #quota: OutputQuota;
+  readonly #reportFault: (fault: NodeFault) => void;
+  #isDropping = false;
+  #hasWarned = false;
+  #instant: Nanoseconds = 0;
+  #linesInInstant = 0;
+
+  /** @param quota - shared by the logs of all nodes */
+  constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
+    this.#quota = quota;
+    this.#reportFault = reportFault;
+    this.output = new GuestOutput(
+      (line) => {
+        if (!this.#isDropping) onLine(line);
+      },
+      (prefix) => reportFault(classifyOverlongLine("stderr", prefix, MAX_LINE_LENGTH)),
+    );
+  }
+
+  /** Returns a description of the flood if the node seems to log in an endless loop, and otherwise null. */
+  write(text: string, now: Nanoseconds): string | null {
+    const { output } = this;
+    const reason = output.isThrottled(now) ? output.flood : this.#quota.violation;
+    this.#isDropping = reason !== null;
+    if (reason !== null && !this.#hasWarned) {
+      this.#hasWarned = true;
+      this.#reportFault({ fault: "flood", stream: "stderr", line: output.tail.at(-1) ?? "", reason });
+    }
+    const lines = output.write(text, now);
+    if (!this.#isDropping) this.#quota.use(lines, text.length);
+    this.#linesInInstant = now === this.#instant ? this.#linesInInstant + lines : lines;
+    this.#instant = now;
+    const isEndless = this.#linesInInstant > MAX_LINES_PER_INSTANT;
+    return isEndless ? `more than ${MAX_LINES_PER_INSTANT} lines while no time passed` : null;
+  }
+}
