@@ -2,7 +2,7 @@
  * The findings of a run whose workload is a file. They are stored with the run, because explaining it again
  * would run that file's code, and whoever opens the run may not have the file, or not trust it.
  */
-import { type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, phrase, plainFinding, type StepRole } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, readUtf8, type SavedFile } from "@gossip-glomers/history";
 
 const FINDINGS_FILE = "findings.json";
@@ -58,14 +58,28 @@ function objectWith(fields: { readonly [name: string]: Test }): Test {
 
 const isPhrase = objectWith({ id: isText });
 
+const STEP_ROLES: { readonly [role in StepRole]: true } = {
+  request: true,
+  answer: true,
+  told: true,
+  lost: true,
+  killed: true,
+  restarted: true,
+  cut: true,
+  healed: true,
+  silence: true,
+};
+
 const isStep = objectWith({
-  role: isText,
+  role: (value) => typeof value === "string" && Object.hasOwn(STEP_ROLES, value),
   sentence: isText,
   at: isNumber,
   node: optional(isText),
   to: optional(isText),
   arrives: optional(isNumber),
   sides: optional(listOf(listOf(isText))),
+  gives: optional(listOf(isText)),
+  takes: optional(listOf(isText)),
   operation: optional(isNumber),
   message: optional(isNumber),
   source: optional(objectWith({ file: isText, line: isNumber })),
