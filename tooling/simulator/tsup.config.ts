@@ -7,5 +7,6 @@ export default defineConfig(
     node: "src/node.ts",
     javascript: "src/javascript.ts",
     vocabulary: "src/vocabulary.ts",
+    workloads: "src/workloads.ts",
   }),
 );

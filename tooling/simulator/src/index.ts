@@ -5,28 +5,6 @@ export {
 export { RpcTimeout } from "./client/network-client.ts";
 export type { Clock } from "./clock/clock.ts";
 export { VirtualClock } from "./clock/virtual-clock.ts";
-export {
-  filter,
-  mix,
-  once,
-  phases,
-  processLimit,
-  stagger,
-  staggerEndless,
-  timeLimit,
-} from "./generator/combinators.ts";
-export type {
-  Generator,
-  Invocation,
-  OpSpec,
-} from "./generator/generator.ts";
-export { repeat, unfold } from "./generator/sources.ts";
-export {
-  any,
-  eachThread,
-  independentKeys,
-  reserve,
-} from "./generator/threads.ts";
 export { type GoProgram, loadGoProgram } from "./host/guest/go/go-guest.ts";
 export { checkRacesAndLocks } from "./host/guest/go/hooks-host.ts";
 export { HOST_CALLS, HOST_EVENTS } from "./host/guest/go/host-calls.ts";
@@ -43,7 +21,6 @@ export type {
   OutgoingMessage,
 } from "./network/message.ts";
 export { SimulatedNetwork } from "./network/simulated-network.ts";
-export { Random } from "./random/random.ts";
 export { SetupError } from "./run/cluster.ts";
 export type {
   Observer,
@@ -53,12 +30,5 @@ export type {
 } from "./run/config.ts";
 export { runSimulation } from "./run/run-simulation.ts";
 export type { Script, ScriptedFault, ScriptedOperation } from "./run/script.ts";
-export type {
-  Completion,
-  Connection,
-  GeneratorOptions,
-  Workload,
-  WorkloadClient,
-} from "./run/workload.ts";
 export { attachServices } from "./service/attach-services.ts";
-export * from "./vocabulary.ts";
+export * from "./workloads.ts";

@@ -1,6 +1,6 @@
 /** The workloads `echo` and `unique-ids`, in which every operation stands alone. */
 import { echo, uniqueIds } from "@gossip-glomers/protocol";
-import { eachThread, repeat, type Workload } from "@gossip-glomers/simulator";
+import { eachThread, repeat, type Workload } from "@gossip-glomers/simulator/workloads";
 
 /** A node must reply with the request's value (MAELSTROM.md 10.1). */
 export const echoWorkload: Workload = {

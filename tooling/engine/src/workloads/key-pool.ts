@@ -1,5 +1,5 @@
 /** Chooses the keys and values of reads and writes, for the transactional workloads and kafka. */
-import type { Random } from "@gossip-glomers/simulator";
+import type { Random } from "@gossip-glomers/simulator/workloads";
 
 /** The number of live keys without `--key-count`. */
 export const DEFAULT_KEY_COUNT = 10;

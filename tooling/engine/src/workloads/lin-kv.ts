@@ -14,7 +14,7 @@ import {
   repeat,
   reserve,
   type Workload,
-} from "@gossip-glomers/simulator";
+} from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../options/read-options.ts";
 
 /** Bounds the concurrency in one key's history, on which the cost of checking depends exponentially. */

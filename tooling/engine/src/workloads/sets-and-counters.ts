@@ -15,7 +15,7 @@ import {
   unfold,
   type Workload,
   type WorkloadClient,
-} from "@gossip-glomers/simulator";
+} from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../options/read-options.ts";
 
 const reads = repeat(() => ({ f: "read", value: null }));

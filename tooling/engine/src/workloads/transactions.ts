@@ -1,7 +1,7 @@
 /** The workloads `txn-list-append` and `txn-rw-register` (MAELSTROM.md 10.8). */
 import { type Datum, isVector, Keyword, keyword } from "@gossip-glomers/history";
 import { txnListAppend, txnRwRegister } from "@gossip-glomers/protocol";
-import { type Connection, type Generator, unfold, type Workload } from "@gossip-glomers/simulator";
+import { type Connection, type Generator, unfold, type Workload } from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../options/read-options.ts";
 import { createKeyPool, DEFAULT_KEY_COUNT, drawAccess } from "./key-pool.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { Checker, ReplyContract } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
-import type { Workload as Clients } from "@gossip-glomers/simulator";
+import type { Workload as Clients } from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../options/read-options.ts";
 
 export interface Workload {

@@ -12,7 +12,7 @@ import {
   milliseconds,
   type OpSpec,
   unfold,
-} from "@gossip-glomers/simulator";
+} from "@gossip-glomers/simulator/workloads";
 import { readCall } from "./calls.ts";
 import { type Definition, ENVELOPE_FIELDS, type Message, type Messages } from "./definition.ts";
 import { decodeValue, encodeValue, type Payload } from "./operation-value.ts";

@@ -1,6 +1,6 @@
 /** Asks a workload's `generate` and `final` for requests, and validates them against its messages. */
 import type { Operation } from "@gossip-glomers/history";
-import type { OpSpec, Random } from "@gossip-glomers/simulator";
+import type { OpSpec, Random } from "@gossip-glomers/simulator/workloads";
 import { type Call, readCalls } from "./calls.ts";
 import type { Definition, Messages, UncheckedFunction } from "./definition.ts";
 import { encodeValue, type Payload } from "./operation-value.ts";

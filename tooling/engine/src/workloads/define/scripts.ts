@@ -1,6 +1,6 @@
 /** The operations of a defined workload in the notation of scripts, for `--at` and `glomers explore`. */
 import { type Datum, isRecord, printEdn } from "@gossip-glomers/history";
-import { type OpSpec, Random } from "@gossip-glomers/simulator";
+import { type OpSpec, Random } from "@gossip-glomers/simulator/workloads";
 import { InvalidValue } from "../../options/parsers.ts";
 import type { Definition, Message } from "./definition.ts";
 import { findKey } from "./model.ts";

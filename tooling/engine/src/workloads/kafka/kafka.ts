@@ -1,7 +1,13 @@
 /** The workload `kafka` (MAELSTROM.md 10.7): one log per key, which clients append to and consume. */
 import { type Datum, isVector, keyword } from "@gossip-glomers/history";
 import { kafka } from "@gossip-glomers/protocol";
-import type { Completion, Connection, Invocation, Workload, WorkloadClient } from "@gossip-glomers/simulator";
+import type {
+  Completion,
+  Connection,
+  Invocation,
+  Workload,
+  WorkloadClient,
+} from "@gossip-glomers/simulator/workloads";
 import { findHighestOffsets, getArguments, incrementOffset, type Offset, raiseOffset } from "./offsets.ts";
 import { generateFinalPhase, generateMainPhase, type KafkaOptions } from "./operations.ts";
 

@@ -14,7 +14,7 @@ import {
   staggerEndless,
   timeLimit,
   unfold,
-} from "@gossip-glomers/simulator";
+} from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../../options/read-options.ts";
 import { createKeyPool, DEFAULT_KEY_COUNT, drawAccess, type KeyPool } from "../key-pool.ts";
 import { findKnownOffsets, getPolledOffsets, type Offsets, updateUnread, withoutReached } from "./offsets.ts";

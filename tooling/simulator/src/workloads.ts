@@ -1,0 +1,35 @@
+/**
+ * The parts from which workloads are built. A workload also has a checker, so `glomers check` loads it. With this
+ * entry point, that does not load the rest of the simulator.
+ */
+export {
+  filter,
+  mix,
+  once,
+  phases,
+  processLimit,
+  stagger,
+  staggerEndless,
+  timeLimit,
+} from "./generator/combinators.ts";
+export type {
+  Generator,
+  Invocation,
+  OpSpec,
+} from "./generator/generator.ts";
+export { repeat, unfold } from "./generator/sources.ts";
+export {
+  any,
+  eachThread,
+  independentKeys,
+  reserve,
+} from "./generator/threads.ts";
+export { Random } from "./random/random.ts";
+export type {
+  Completion,
+  Connection,
+  GeneratorOptions,
+  Workload,
+  WorkloadClient,
+} from "./run/workload.ts";
+export * from "./vocabulary.ts";
