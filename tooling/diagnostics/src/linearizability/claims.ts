@@ -1,92 +1,140 @@
-/** What is claimed of registers, and the words for it. See claims.ts. Values are texts, as a sentence has them. */
+/**
+ * The statements that explanations make about registers. Each has a proof in test/proofs/linearizability/.
+ *
+ * A comment lists the messages that a claim cites. An operation is cited by its client's request.
+ */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { capitalize, pluralize } from "../wording/english.ts";
+import { formatTimeBefore } from "../wording/time.ts";
 
-import { listNodes, nameOrIt } from "../wording/english.ts";
-import type { Phrase, Renderer } from "../wording/phrase.ts";
-
-/** What a node did for a client. */
-export interface Done {
-  readonly node: string;
+export interface OperationEffect {
   readonly f: string;
-  /** What a read answered or a cas changed; null for a write. */
+  /** The result of a read, or the `from` of a cas. Null for a write. */
   readonly found: string | null;
-  /** What a write or a cas put there; null for a read. */
-  readonly made: string | null;
+  /** The value of a write, or the `to` of a cas. Null for a read. */
+  readonly written: string | null;
 }
 
-interface WrongAnswer {
-  readonly key: string;
-  readonly wrong: Done;
-}
-
-export type CasScope = "from-zero" | "to-itself" | "all";
-
-const CAS_SCOPES: { readonly [scope in CasScope]: string } = {
-  "from-zero": "from 0",
-  "to-itself": "from a value to itself",
-  all: "from any value",
-};
-
-interface RefusedYetDoneParams {
+export interface OperationSummary extends OperationEffect {
+  /** The node that executed the operation, or `process 3` for a history without a trace. */
   readonly node: string;
-  readonly wish: Phrase;
-  readonly isSeen: boolean;
 }
 
-export const REGISTER_CLAIMS = {
-  "no-order": ({ wrong, other, key }: WrongAnswer & { readonly other: Done }): string =>
-    wrong.f === "cas" && other.f === "cas" && other.found === wrong.found
-      ? `Two changes of key ${key} from the same ${wrong.found} were confirmed, to ${other.made} and ${wrong.made}.`
-      : `${did(wrong, key)} after ${wrong.f === "cas" ? asked(other).replace("a cas", "one") : asked(other)}.`,
-  "never-written": ({ wrong, key, isRefused }: WrongAnswer & { readonly isRefused: boolean }): string =>
-    `${did(wrong, key)}, ${isRefused ? `though each earlier ${wrong.found} was refused` : `but nobody had written ${wrong.found} there`}.`,
-  "no-order-at-all": ({ wrong, key }: WrongAnswer): string =>
-    `${did(wrong, key)}, which contradicts other answers about it.`,
-  "no-order-of-several": (p: { count: number; key: string }): string =>
+interface OperationOnKey {
+  readonly key: string;
+  readonly operation: OperationSummary;
+}
+
+interface ValueAtNode {
+  readonly node: string;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** A message between nodes that carried an update. */
+interface UpdateMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly type: string;
+}
+
+/** Each of these cites its operations in the order of completion. */
+const CONFLICT_CLAIMS = {
+  "register-stale-result": (p: OperationOnKey & { earlier: OperationEffect }): string =>
+    `${formatResult(p)} after ${formatEffect(p.earlier, p.operation.f === "cas" ? "one" : "a cas")}.`,
+  "register-double-cas": (p: { key: string; from: string; firstTo: string; secondTo: string }): string =>
+    `Two changes of key ${p.key} from the same ${p.from} were confirmed, to ${p.firstTo} and ${p.secondTo}.`,
+  "register-value-never-written": (p: OperationOnKey & { hasFailedUpdate: boolean }): string =>
+    p.hasFailedUpdate
+      ? `${formatResult(p)}, though each earlier ${p.operation.found} was refused.`
+      : `${formatResult(p)}, but nobody had written ${p.operation.found} there.`,
+  "register-result-fits-no-order": (p: OperationOnKey): string =>
+    `${formatResult(p)}, which contradicts other answers.`,
+  "register-results-conflict": (p: { count: number; key: string }): string =>
     `These ${p.count} answers about key ${p.key} cannot all be right.`,
-  "did-in-turn": ({ deeds }: { readonly deeds: readonly Done[] }): string =>
-    `Clients got ok for ${deeds.slice(0, -1).map(asked).join(", ")} and ${deeds.slice(-1).map(asked)}, but no order fits both their results and their times.`,
-  "nobody-wrote-it-again": (p: { content: string }): string =>
-    `No change to ${p.content} was confirmed in between.`,
-  "asked-before": (p: { node: string; content: string; service: string }): string =>
-    `${p.node} got ${p.content} from ${p.service}, but had asked for it before this read arrived.`,
-
-  "never-refused": (c: { count: number; scope: CasScope }): string =>
-    `${c.count} changes ${CAS_SCOPES[c.scope]} were confirmed, and not one got error 22.`,
-  "confirmed-meanwhile": (p: { before: string; node: string; other: string; content: string }): string =>
-    `While a cas from ${p.before} was pending at ${p.node}, ${nameOrIt(p.other, p.node)} confirmed a change to ${p.content}. Then ${p.node} confirmed the cas, too.`,
-
-  "answered-alone": (p: { text: string; node: string }): string =>
-    `While it handled the ${p.text}, ${p.node} made no round trip to another node.`,
-  "sent-nothing-since": (p: { from: string; to: string; key: string; content: string }): string =>
-    `${p.from} had not told ${p.to} that key ${p.key} was now ${p.content}.`,
-  "told-too-late-for-it": (p: { from: string; name: string; to: string }): string =>
-    `${p.from}'s "${p.name}" reached ${p.to} only after the client's request.`,
-  "lost-on-its-way-to-it": (p: { from: string; name: string; to: string }): string =>
-    `${p.from}'s "${p.name}" to ${p.to} was lost.`,
-  "two-owners": (p: { nodes: readonly string[]; key: string }): string =>
-    `Nodes pass requests on to each other, but ${listNodes(p.nodes)} each confirmed a change of key ${p.key} alone.`,
-
-  "sent-it-again": (p: { node: string; client: string; content: string; other: string }): string =>
-    `${p.node} sent ${p.client}'s change to ${p.content} to ${nameOrIt(p.other, p.node)} more than once.`,
-
-  "read-back": (p: { node: string; name: string; by: string }): string =>
-    `Before it answered, ${p.node} changed ${p.name} and read it back, but ${nameOrIt(p.by, p.node)} had changed it again.`,
-  "refused-yet-done": (c: RefusedYetDoneParams, renderer: Renderer): string =>
-    `${c.node} refused to ${renderer.phrase(c.wish)}, but ${c.isSeen ? "that value appeared" : "the change was accepted"}.`,
-  "another-did-it": (p: { number: number; node: string; other: string }): string =>
-    `Its error ${p.number} promises that nothing changed, but ${p.node} had already sent the change to ${nameOrIt(p.other, p.node)}.`,
-  "did-it-once": (p: { node: string; other: string }): string =>
-    `${p.node} asked ${nameOrIt(p.other, p.node)} more than once, and ${nameOrIt(p.other, p.node)} replied both with and without an error.`,
+  "register-value-not-rewritten": (p: { value: string }): string =>
+    `No change to ${p.value} was confirmed in between.`,
 } as const;
 
-/** Who confirms a change need not have made it. */
-function asked({ f, found, made }: Done): string {
+const CAUSE_CLAIMS = {
+  /** Cites the stale operation. */
+  "register-no-round-trip": (p: { node: string; f: string }): string =>
+    `While it handled the ${p.f}, ${p.node} made no round trip to another node.`,
+  /** Cites the update and the stale operation. */
+  "register-update-not-sent": (p: { from: string; to: string; key: string; value: string }): string =>
+    `${p.from} had not told ${p.to} that key ${p.key} was now ${p.value}.`,
+  /** Cites the update, the stale operation and the message. */
+  "register-update-late": (p: UpdateMessage): string =>
+    `${p.from}'s "${p.type}" reached ${p.to} only after the client's request.`,
+  /** Cites the update, the stale operation and the message. */
+  "register-update-lost": (p: UpdateMessage): string => `${p.from}'s "${p.type}" to ${p.to} was lost.`,
+  /** Cites the client's cas and the node's. */
+  "register-cas-created-key": (p: { node: string; service: string }): string =>
+    `${p.node} sent ${p.service} the cas with create_if_not_exists, and the key did not exist.`,
+  /** Cites the update, and the operation that found its value, if there is one. */
+  "register-failed-update-applied": ({
+    key,
+    operation,
+    isObserved,
+  }: OperationOnKey & { isObserved: boolean }): string => {
+    const { node, found, written } = operation;
+    const request =
+      found === null ? `write ${written} to key ${key}` : `change key ${key} from ${found} to ${written}`;
+    return `${node} refused to ${request}, but ${isObserved ? "that value appeared" : "the change was accepted"}.`;
+  },
+  /** Cites the update, the request that passed it on, and the reply to that. */
+  "register-update-passed-on": (p: { node: string; receiver: string; code: number }): string =>
+    `Error ${p.code} promises that nothing changed, but ${p.receiver} accepted the change from ${p.node}.`,
+} as const;
+
+const OBSERVATION_CLAIMS = {
+  /** Cites an operation that shows `value`, and the one that found no key. */
+  "register-key-reported-missing": (p: ValueAtNode & { isNull: boolean }): string =>
+    p.isNull
+      ? `${p.node} read null from key ${p.key}, although it had held ${p.value}.`
+      : `${p.node} said that key ${p.key} does not exist, although it had held ${p.value}.`,
+  /** Cites an operation that shows `value`, and the cas. */
+  "register-matching-cas-rejected": (p: ValueAtNode): string =>
+    `${p.node} rejected a cas of key ${p.key} from ${p.value}, although the key held ${p.value}.`,
+  /** Cites the operation that shows `value`, and the later request. */
+  "register-value-known-earlier": (p: { value: string; age: Nanoseconds; isRead: boolean }): string => {
+    const evidence = p.isRead ? `a client had read ${p.value}` : `a change to ${p.value} had been confirmed`;
+    return `${capitalize(formatTimeBefore(p.age))} the request began, ${evidence}.`;
+  },
+  /** Cites the operation. */
+  "register-reply-fits-no-order": (p: { node: string; f: string; key: string }): string =>
+    `No order of operations explains ${p.node}'s reply to a ${p.f} of key ${p.key}.`,
+  /** Cites the observation. */
+  "register-conflicting-observation": (p: { node: string; f: string }): string =>
+    `It conflicts with ${p.node}'s reply to an earlier ${p.f}.`,
+  /** Cites the read. */
+  "register-read-got-error-22": (p: { node: string; key: string }): string =>
+    `${p.node} answered a read of key ${p.key} with error 22.`,
+  "register-null-reads": (p: { count: number; readCount: number; node: string }): string => {
+    const reads =
+      p.count === p.readCount ? "Every successful read" : `${pluralize(p.count, "read")} of ${p.readCount}`;
+    return `${reads} got null, the first from ${p.node}.`;
+  },
+} as const;
+
+export type ConflictClaims = typeof CONFLICT_CLAIMS;
+export type CauseClaims = typeof CAUSE_CLAIMS;
+export type ObservationClaims = typeof OBSERVATION_CLAIMS;
+
+export const REGISTER_CLAIMS: ConflictClaims & CauseClaims & ObservationClaims = {
+  ...CONFLICT_CLAIMS,
+  ...CAUSE_CLAIMS,
+  ...OBSERVATION_CLAIMS,
+};
+
+/** @param cas the noun for a cas, which is "one" if the sentence has just mentioned another */
+function formatEffect({ f, found, written }: OperationEffect, cas: string): string {
   if (f === "read") return `a read of ${found}`;
-  return f === "write" ? `a write of ${made}` : `a cas from ${found} to ${made}`;
+  return f === "write" ? `a write of ${written}` : `${cas} from ${found} to ${written}`;
 }
 
-function did({ node, f, found, made }: Done, key: string): string {
+function formatResult({ key, operation: { node, f, found, written } }: OperationOnKey): string {
   if (f === "read") return `${node} read ${found} from key ${key}`;
-  if (f === "write") return `${node} wrote ${made} to key ${key}`;
-  return `${node} ${node.startsWith("n") ? "confirmed" : "made"} a cas of key ${key} from ${found}`;
+  if (f === "write") return `${node} wrote ${written} to key ${key}`;
+  return `${node} made a cas of key ${key} from ${found}`;
 }

@@ -1,9 +1,13 @@
 /**
- * Explains a register that is not linearizable only because of observations that Maelstrom ignores: "key does
- * not exist", "precondition failed" and reads of null.
+ * Explains a register that is not linearizable only because of *observations*: replies that Maelstrom ignores,
+ * although they report the register's state. These are error 20 (the key does not exist), error 22 (the
+ * precondition failed) and a read of null.
+ *
+ * This file works with the checker's own operations, whose positions are indices in the history.
  */
 import {
   type ClientRegisterOp,
+  exchangeOf,
   formatValue,
   isSameDatum,
   type RegisterResult,
@@ -11,14 +15,17 @@ import {
   searchLinearization,
 } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
+import { explainRestart } from "../causes/restart.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
+import { findInvocation } from "../evidence/operations.ts";
+import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
-import { describeReply, describeRequest } from "../steps/describe-operation.ts";
+import { describeReply } from "../steps/describe-operation.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
-import { ZERO_IS_FALSE } from "./explain.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** The number of recent observations that are tested for being part of a contradiction. */
 const MAX_TESTED_OBSERVATIONS = 10;
@@ -51,39 +58,53 @@ function explainMissingKey(
   blocked: ClientRegisterOp,
 ): FindingCase | null {
   if (blocked.expected !== null || !isObservation(blocked)) return null;
+  // Other databases allow a write of nil, after which the register is empty again.
   if (ops.some(({ written }) => written === null)) return null;
   const earlier = ops.filter((op) => op.completedAt < blocked.invokedAt && (valueAfter(op) ?? null) !== null);
   const witness = earlier.findLast(({ written }) => written !== undefined) ?? earlier.at(-1);
   if (witness === undefined) return null;
 
-  const wrong = keyedEnd(run, blocked);
-  const node = replierOf(run, wrong);
-  const value = valueAfter(witness) ?? null;
-  const crashes = faultSteps(run, witness.end.time, wrong.time).filter(
+  const node = nameReplier(run, blocked);
+  const restart = explainRestart(run, node, witness.end.time, blocked.end.time);
+  const zeroWrite = findZeroWrite(ops, witness, blocked);
+  const guess =
+    zeroWrite === undefined
+      ? explainReadWithoutServiceCall(run, blocked.end)?.advice
+      : phrase("advice-zero-treated-as-missing");
+  const crashes = faultSteps(run, witness.end.time, blocked.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
   );
-  const wasKilled = crashes.some((step) => step.role === "killed" && step.node === node);
-  let advice = listPhrases(explainReadWithoutServiceCall(run, wrong)?.advice);
-  // The last change may instead have been a concurrent one to 0, which a node may take for a missing value.
-  const zero = ops.findLast(
+  const evidence = listEvidence(run, [...new Set([witness, zeroWrite ?? witness])], blocked);
+  return buildCase({
+    headline: {
+      kind: "register-key-reported-missing",
+      node,
+      key: formatValue(key),
+      value: formatValue(valueAfter(witness) ?? null),
+      isNull: blocked.end.type === "ok",
+      messages: citeRequests(run, witness, blocked),
+    },
+    claims: [...(restart?.claims ?? []), describeWitness(run, witness, blocked)],
+    advice: restart?.advice ?? guess,
+    ...evidence,
+    steps: [...evidence.steps, ...(restart?.faultSteps ?? []), ...crashes],
+  });
+}
+
+/** Finds a reason to think that the key held 0: the witness itself, or a confirmed update since. */
+function findZeroWrite(
+  ops: readonly ClientRegisterOp[],
+  witness: ClientRegisterOp,
+  blocked: ClientRegisterOp,
+) {
+  if (valueAfter(witness) === 0) return witness;
+  return ops.findLast(
     ({ written, invokedAt, completedAt }) =>
       written === 0 &&
       completedAt >= witness.completedAt &&
-      completedAt < Number.POSITIVE_INFINITY &&
+      Number.isFinite(completedAt) &&
       invokedAt < blocked.completedAt,
   );
-  if (value === 0 || zero !== undefined) advice = [ZERO_IS_FALSE];
-  if (wasKilled) advice = [phrase("killed-in-between", { node }), phrase("advice-survive-crash")];
-
-  const params = { node, key: formatValue(key), content: formatValue(value) };
-  return {
-    ...evidence(run, [...new Set([witness, zero ?? witness])], blocked, crashes),
-    headline: phrase(
-      wrong.type === "ok" ? "null-read-of-written-key" : "written-key-reported-missing",
-      params,
-    ),
-    because: [describeWitness(run, witness, blocked), ...advice],
-  };
 }
 
 /** A cas was rejected although the key held its `from` throughout. */
@@ -107,24 +128,26 @@ function explainRejectedCas(
       invokedAt < blocked.completedAt,
   );
   if (mayHaveChanged) return null;
-  const node = replierOf(run, blocked.end);
-  return {
-    ...evidence(run, [witness], blocked),
-    headline: phrase("matching-cas-rejected", {
-      node,
+  return buildCase({
+    headline: {
+      kind: "register-matching-cas-rejected",
+      node: nameReplier(run, blocked),
       key: formatValue(key),
-      content: formatValue(excluded),
-    }),
-    because: [
-      describeWitness(run, witness, blocked),
-      phrase("no-change-in-between"),
-      phrase("advice-error-22-means-mismatch"),
-    ],
-  };
+      value: formatValue(excluded),
+      messages: citeRequests(run, witness, blocked),
+    },
+    claims: [describeWitness(run, witness, blocked)],
+    advice: phrase("advice-error-22-means-mismatch"),
+    ...listEvidence(run, [witness], blocked),
+  });
 }
 
 /** The general case shows the latest writes, and an observation without which there would be an order. */
-function explainContradiction(run: Run, { ops }: RegisterResult, blocked: ClientRegisterOp): FindingCase {
+function explainContradiction(
+  run: Run,
+  { key, ops }: RegisterResult,
+  blocked: ClientRegisterOp,
+): FindingCase {
   const prefix = ops
     .filter(({ invokedAt }) => invokedAt < blocked.completedAt)
     .map((op) =>
@@ -139,67 +162,61 @@ function explainContradiction(run: Run, { ops }: RegisterResult, blocked: Client
       const others = prefix.filter((op) => op !== observation);
       return searchLinearization(others, budget).valid === true;
     });
+
   const shown = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
-  const because = [phrase("errors-are-observations")];
+  const claims: Claim[] = [];
   if (conflicting !== undefined) {
     shown.push(conflicting);
-    because.unshift(phrase("conflicts-with-reply", nameReply(run, conflicting)));
+    claims.push({ kind: "register-conflicting-observation", ...nameReply(run, conflicting) });
   }
-  return {
-    ...evidence(run, shown, blocked),
-    headline: phrase("reply-fits-no-order", nameReply(run, blocked)),
-    because,
-  };
+  return buildCase({
+    headline: { kind: "register-reply-fits-no-order", key: formatValue(key), ...nameReply(run, blocked) },
+    claims,
+    advice: phrase("errors-are-observations"),
+    ...listEvidence(run, shown, blocked),
+  });
 }
 
-function evidence(
-  run: Run,
-  witnesses: readonly ClientRegisterOp[],
-  blocked: ClientRegisterOp,
-  faults: readonly Step[] = [],
-): Pick<FindingCase, "at" | "operations" | "steps"> {
-  const ends = [...witnesses, blocked].map((op) => keyedEnd(run, op));
-  const exchanges = ends.flatMap((end) => [
-    requestStep(run, end),
-    { ...observedReplyStep(run, end), isWrong: end.index === blocked.end.index },
-  ]);
+function listEvidence(run: Run, witnesses: readonly ClientRegisterOp[], blocked: ClientRegisterOp) {
+  const ops = [...witnesses, blocked];
   return {
     at: blocked.end.time,
-    operations: ends.map(({ index }) => index),
-    steps: [...exchanges, ...faults],
+    operations: ops.map(({ end }) => end.index),
+    steps: ops.flatMap((op) => listSteps(run, op, op === blocked)),
   };
 }
 
-/**
- * A read of null has the same value as its invocation, which `answerStep` would describe as a confirmation.
- */
-function observedReplyStep(run: Run, completion: Operation): Step {
-  if (completion.f !== "read" || completion.type !== "ok") return replyStep(run, completion);
-  const sentence = phrase("step-replies", {
-    node: replierOf(run, completion),
-    reply: describeReply(completion),
-  });
-  return replyStep(run, completion, { phrase: sentence });
+function listSteps(run: Run, op: ClientRegisterOp, isWrong: boolean): readonly Step[] {
+  const end = findKeyedEnd(run, op);
+  const reply = replyStep(run, end, { isWrong });
+  if (end.f !== "read" || end.type !== "ok") return [requestStep(run, end), reply];
+  // A read of null has the same value as its invocation, which `replyStep` describes as a confirmation.
+  const result = phrase("step-replies", { node: nameReplier(run, op), reply: describeReply(end) });
+  return [requestStep(run, end), { ...reply, phrase: result }];
 }
 
-function describeWitness(run: Run, witness: ClientRegisterOp, blocked: ClientRegisterOp): Phrase {
-  const time = operationAt(run, blocked.invokedAt, blocked.end).time - witness.end.time;
-  const content = formatValue(valueAfter(witness) ?? null);
-  return phrase("value-known-before-request", { time, content, isRead: witness.end.f === "read" });
+function describeWitness(run: Run, witness: ClientRegisterOp, blocked: ClientRegisterOp): Claim {
+  return {
+    kind: "register-value-known-earlier",
+    value: formatValue(valueAfter(witness) ?? null),
+    age: findInvocation(run, blocked.end).time - witness.end.time,
+    isRead: witness.end.f === "read",
+    messages: citeRequests(run, witness, blocked),
+  };
 }
 
-function nameReply(run: Run, op: ClientRegisterOp): { readonly node: string; readonly wish: Phrase } {
-  return { node: replierOf(run, op.end), wish: describeRequest(operationAt(run, op.invokedAt, op.end)) };
+function nameReply(run: Run, op: ClientRegisterOp) {
+  return { node: nameReplier(run, op), f: op.end.f, messages: citeRequests(run, op) };
 }
 
-/**
- * The node that replied to the client. A forwarder may have changed an error, so the one that did the work is
- * not named.
- */
-function replierOf(run: Run, completion: Operation): string {
-  const { node, reply } = run.operationEvents.get(completion.index) ?? {};
-  const sender = reply === undefined ? undefined : run.messages.get(reply)?.src;
-  return sender ?? node ?? `process ${completion.process}`;
+/** The node that replied to the client. A forwarder may have changed an error, so the handler is not named. */
+function nameReplier(run: Run, { end }: ClientRegisterOp): string {
+  const sender = exchangeOf(run, end.index).reply?.src;
+  return sender ?? run.operationEvents.get(end.index)?.node ?? `process ${end.process}`;
+}
+
+function citeRequests(run: Run, ...ops: readonly ClientRegisterOp[]): readonly number[] {
+  return ops.flatMap(({ end }) => exchangeOf(run, end.index).request?.id ?? []);
 }
 
 function isObservation({ end, expected }: ClientRegisterOp): boolean {
@@ -212,10 +229,6 @@ function valueAfter({ expected, written }: ClientRegisterOp): Datum | undefined 
 }
 
 /** The checker's operations are those of the original history, which may lack keys. */
-function keyedEnd(run: Run, { end }: ClientRegisterOp): Operation {
-  return operationAt(run, end.index, end);
-}
-
-function operationAt(run: Run, index: number, fallback: Operation): Operation {
-  return run.history.find((operation) => operation.index === index) ?? fallback;
+function findKeyedEnd(run: Run, { end }: ClientRegisterOp): Operation {
+  return run.history.find(({ index }) => index === end.index) ?? end;
 }

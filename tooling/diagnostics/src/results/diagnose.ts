@@ -20,7 +20,7 @@ import { addPreemption } from "../concurrency/preemption.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainOutage } from "../stats/outage.ts";
-import { describeUncheckable } from "../transactions/unchecked.ts";
+import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainStorm } from "../triage/storm.ts";
 import { triage } from "../triage/triage.ts";

@@ -14,7 +14,7 @@ import { explainNodeFaults } from "../node-faults/findings.ts";
 import { explainSet } from "../set-full/findings.ts";
 import { explainStats } from "../stats/findings.ts";
 import { explainTransactions } from "../transactions/findings.ts";
-import { explainUncheckable } from "../transactions/unchecked.ts";
+import { explainUncheckable } from "../transactions/uncheckable.ts";
 import { explainUniqueIds } from "../unique-ids/findings.ts";
 import { capitalize } from "../wording/english.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -1,185 +1,172 @@
 /**
- * What is claimed of transactions, and the words for it. See ../causes/claims.ts. `by` wrote a value or put it somewhere, `got` was read.
- * Services are nodes here, too.
+ * The statements that explanations make about transactions. Each has a proof in test/proofs/transactions/.
+ *
+ * `node` is the node that executed the transaction, which need not be the one that the client asked. A comment
+ * lists the messages that a claim cites; a transaction is cited by its client's request.
  */
-
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { formatTimes, listNodes, nameOrIt, possessiveOrIts } from "../wording/english.ts";
-import type { Operand, Renderer } from "../wording/phrase.ts";
+import { formatTimes, nameOrIt } from "../wording/english.ts";
+import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
-import { formatOperand } from "../wording/values.ts";
+import { formatBodyValue } from "../wording/values.ts";
+import { formatReadResult, type ReadResult } from "./read-result.ts";
 
-export const TRANSACTION_CLAIMS = {
-  "answered-otherwise": (p: { node: string; text: string; got: string }): string =>
-    `${p.node} answered ${p.text} with ${p.got}.`,
-  "found-nothing": (
-    p: { node: string; key: string; by: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed nothing in key ${p.key} after ${nameOrIt(p.by, p.node)} had confirmed ${formatOperand(p.value, renderer)} there.`,
-  "read-without": (
-    p: { node: string; key: string; value: number | Operand; by: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed key ${p.key} without ${formatOperand(p.value, renderer)}, which ${nameOrIt(p.by, p.node)} had confirmed.`,
-  "read-replaced": (
-    p: { node: string; got: string; key: string; by: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed ${p.got} in key ${p.key} after ${nameOrIt(p.by, p.node)} had confirmed a change to ${formatOperand(p.value, renderer)}.`,
-  half: (c: {
-    node: string;
-    key: string;
-    otherKey: string;
-    otherValue: number | string;
-    value: string;
-  }): string =>
-    c.key === c.otherKey
-      ? `${c.node} showed half a transaction: key ${c.key} with ${c.otherValue}, not ${c.value}.`
-      : `${c.node} showed half a transaction: key ${c.otherKey} with ${c.otherValue}, but key ${c.key} without ${c.value}.`,
-  "both-wrote-over": (p: { client: string; other: string; got: string; key: string }): string =>
-    `${p.client} and ${p.other} both read ${p.got} from key ${p.key}, and both changed it.`,
-  "each-missed": (p: { client: string; other: string; key: string; otherKey: string }): string =>
-    `${p.client} and ${p.other} missed each other's writes in keys ${p.key} and ${p.otherKey}.`,
-  "wrote-after": (
-    p: {
-      client: string;
-      other: string;
-      value: number | Operand;
-      key: string;
-      otherValue: number | string;
-      got: string;
-      otherKey: string;
-    },
-    renderer: Renderer,
-  ): string =>
-    `${p.client} missed ${p.other}'s ${formatOperand(p.value, renderer)} in key ${p.key}, yet its ${p.otherValue} follows ${p.got} in key ${p.otherKey}.`,
-  "each-built": (p: { client: string; other: string }): string =>
-    `The transactions of ${p.client} and ${p.other} each built on the other one.`,
-  "wrong-order": (
-    p: { key: string; value: number | Operand; otherValue: number | string },
-    renderer: Renderer,
-  ): string =>
-    `Key ${p.key} has ${formatOperand(p.value, renderer)} before ${p.otherValue}, which was there first.`,
-  circle: (p: { count: number }): string =>
-    `${p.count} transactions would each have to precede the next, and the last the first.`,
-  missed: (
-    p: { client: string; other: string; value: number | Operand; key: string },
-    renderer: Renderer,
-  ): string => `${p.client} missed ${p.other}'s ${formatOperand(p.value, renderer)} in key ${p.key}.`,
-  "shows-refused": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.node} showed ${formatOperand(p.value, renderer)} in key ${p.key}, which only a refused transaction wrote.`,
-  "shows-nobodys": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.node} showed ${formatOperand(p.value, renderer)} in key ${p.key}, which nobody had written there.`,
-  "shows-later": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.node} showed ${formatOperand(p.value, renderer)} in key ${p.key}, which the transaction writes only after that read.`,
-  "shows-early": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.node} showed ${formatOperand(p.value, renderer)} in key ${p.key} before any client had written it.`,
-  "shows-twice": (
-    p: { value: number | Operand; key: string; node: string; times: number },
-    renderer: Renderer,
-  ): string =>
-    `A client appended ${formatOperand(p.value, renderer)} to key ${p.key} once, but ${p.node} showed it ${formatTimes(p.times)}.`,
-  "own-write-unseen": (
-    p: { node: string; got: string; key: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed ${p.got} in key ${p.key}, though the transaction writes ${formatOperand(p.value, renderer)} before that read.`,
-  "came-between": (c: {
-    node: string;
-    got: string;
-    key: string;
-    read: string | null;
-    appended: readonly string[];
-  }): string =>
-    `${c.node} showed ${c.got} in key ${c.key}; the transaction ${c.read === null ? "" : `read ${c.read}, then `}appended ${listNodes(c.appended)}.`,
-  "two-states": (
-    p: { node: string; key: string; value: number | Operand; got: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed one transaction two states of key ${p.key}: ${formatOperand(p.value, renderer)} and ${p.got}.`,
-  "two-orders": (
-    p: { by: string; value: number | Operand; key: string; node: string; got: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.by} read ${formatOperand(p.value, renderer)} from key ${p.key}, but ${p.node} read ${p.got}.`,
+/** A micro-operation as a message has it: `["append", 8, 1]`. */
+export interface QuotedMicroOp {
+  readonly f: "r" | "w" | "append";
+  readonly key: string;
+  readonly value: ReadResult;
+}
 
-  accepted: (
-    p: { node: string; other: string; value: number | Operand; key: string; client: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} received ${possessiveOrIts(p.other, p.node)} write of ${formatOperand(p.value, renderer)} to key ${p.key} before ${p.client}'s write, which still succeeded.`,
-  "had-it-late": (
-    p: {
-      node: string;
-      text: string;
-      value: number | Operand;
-      by: string;
-      at: Nanoseconds;
-      other: string;
-      key: string;
-    },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} ${p.text} ${formatOperand(p.value, renderer)} from ${nameOrIt(p.by, p.node)} only at ${formatTime(p.at)}, after ${nameOrIt(p.other, p.node)} had asked for key ${p.key}.`,
-  "first-try": (p: { node: string; key: string; service: string; got: string }): string =>
-    `${p.node} answered with what it had read of key ${p.key} before ${p.service} refused its cas. The cas that succeeded expected ${p.got} there.`,
-  "added-again": (
-    p: { node: string; count: number; value: number | Operand; key: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} put ${p.count} copies of ${formatOperand(p.value, renderer)} into key ${p.key} with a single cas.`,
-  "not-stored": (p: { node: string; service: string; client: string }): string =>
-    `${p.node} sent ${p.service} no write or cas while it handled ${p.client}'s transaction.`,
-  "answered-unheard": (p: { node: string; other: string; time: Nanoseconds; client: string }): string =>
-    `${p.node} asked ${nameOrIt(p.other, p.node)}, had no answer after ${formatRoughDuration(p.time)}, and then answered ${p.client} by itself.`,
-  "stored-without": (
-    p: { by: string; key: string; node: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.by} stored key ${p.key} at ${p.node} without ${formatOperand(p.value, renderer)}, which the stored list had.`,
-  "answered-without": (
-    p: { node: string; value: number | Operand; at: Nanoseconds; other: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} received ${formatOperand(p.value, renderer)} at ${formatTime(p.at)}, but answered ${nameOrIt(p.other, p.node)} without it.`,
-  "arrived-last": (
-    p: { by: string; node: string; got: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.by} told ${p.node} of ${p.got}, and then of ${formatOperand(p.value, renderer)}, but ${p.got} arrived last.`,
-  "one-by-one": (
-    p: { node: string; otherValue: number | string; by: string; value: number | Operand; other: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} got value ${p.otherValue} from ${nameOrIt(p.by, p.node)} before value ${formatOperand(p.value, renderer)}, and ${nameOrIt(p.other, p.node)} read in between.`,
-  "half-undone": (
-    p: { client: string; value: number | Operand; got: string; key: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.client}'s refused transaction asked to write ${formatOperand(p.value, renderer)} and then ${p.got} to key ${p.key}. Afterwards the key held ${formatOperand(p.value, renderer)}.`,
-  "never-its-own": (p: { count: number }): string =>
-    `None of the ${p.count} reads that follow their transaction's own write to the key shows that write.`,
-  grown: (p: { count: number; size: number }): string =>
-    `${p.count} of the ${p.size} reads that precede their own transaction's append to the key already contain it.`,
-  "given-otherwise": (
-    p: { service: string; node: string; value: number | Operand; key: string; got: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.service} gave ${p.node} ${formatOperand(p.value, renderer)} for key ${p.key}, but ${p.node} answered with ${p.got}.`,
-  "name-taken": (p: { node: string; service: string; name: string; by: string }): string =>
-    `${p.node} put a list into ${p.service} as ${p.name}, where ${nameOrIt(p.by, p.node)} had put another one.`,
-  "never-found": (p: { count: number }): string =>
-    `All ${p.count} reads of keys that their transaction had not written found nothing.`,
-  "only-reads-unchecked": (_: { count: number }): string =>
-    "No two clients were shown the same value of a key that they then changed.",
-  "got-both-at-once": (p: { node: string }): string =>
-    `${p.node} received both transactions before it answered either.`,
-  "wrote-meanwhile": (
-    p: { node: string; client: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `Meanwhile ${p.node} carried out ${p.client}'s transaction, which wrote ${formatOperand(p.value, renderer)}.`,
-  "given-away": (p: { by: string; value: number | Operand; node: string }, renderer: Renderer): string =>
-    `${p.by} had already sent ${formatOperand(p.value, renderer)} to ${p.node}.`,
+interface KeyAtNode {
+  readonly node: string;
+  readonly key: string;
+}
+
+/** One value that a client wrote or appended. */
+interface ValueAtNode extends KeyAtNode {
+  readonly value: string;
+}
+
+interface ReadAtNode extends KeyAtNode {
+  readonly result: ReadResult;
+}
+
+interface TwoReads extends ReadAtNode {
+  readonly otherNode: string;
+  readonly otherResult: ReadResult;
+}
+
+interface TwoClients {
+  readonly client: string;
+  readonly otherClient: string;
+  readonly key: string;
+}
+
+/** The transactions at the ends of a dependency, by the indices of their completions. */
+interface Edge {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Headlines. Each cites the transaction with the wrong reply, and then any other that it mentions. */
+const ANOMALY_CLAIMS = {
+  "txn-aborted-read": (p: ValueAtNode): string =>
+    `Aborted read: ${p.node} showed ${p.value} in key ${p.key}, which only a failed transaction wrote.`,
+  "txn-intermediate-read": (p: ValueAtNode & { finalValue: string }): string =>
+    `Intermediate read: ${p.node} showed half a transaction: key ${p.key} with ${p.value}, not ${p.finalValue}.`,
+  "txn-garbage-read": (p: ValueAtNode): string =>
+    `Garbage read: ${p.node} showed ${p.value} in key ${p.key}, which nobody had written there.`,
+  "txn-future-read": (p: ValueAtNode): string =>
+    `Future read: ${p.node} showed ${p.value} in key ${p.key}, which that transaction writes only later.`,
+  "txn-stale-read": (p: ReadAtNode & { writer: string; value: string }): string => {
+    const writer = nameOrIt(p.writer, p.node);
+    if (Array.isArray(p.result)) {
+      return `Stale read: ${p.node} showed key ${p.key} without ${p.value}, which ${writer} had confirmed.`;
+    }
+    return `Stale read: ${p.node} showed ${formatReadResult(p.result)} in key ${p.key} after ${writer} had confirmed ${p.value}.`;
+  },
+  "txn-read-skew": (p: KeyAtNode & { missedKey: string }): string =>
+    `Read skew: ${p.node} showed half a transaction, in key ${p.key} but not key ${p.missedKey}.`,
+  "txn-lost-update": (p: TwoClients & { result: ReadResult }): string =>
+    `Lost update: ${p.client} and ${p.otherClient} each changed key ${p.key} after reading ${formatReadResult(p.result)}.`,
+  "txn-write-skew": (p: TwoClients & { otherKey: string }): string =>
+    `Write skew: ${p.client} and ${p.otherClient} missed each other's writes (keys ${p.key} and ${p.otherKey}).`,
+  "txn-cycle": (p: { count: number }): string =>
+    p.count === 2
+      ? "Two transactions would each have to precede the other."
+      : `${p.count} transactions would each have to precede the next, and the last the first.`,
+  "txn-non-repeatable-read": (p: ReadAtNode & { earlierResult: ReadResult }): string =>
+    `Non-repeatable read: ${p.node} showed one transaction ${formatReadResult(p.earlierResult)}, then ${formatReadResult(p.result)} in key ${p.key}.`,
+  "txn-own-write-missed": (p: ReadAtNode & { value: string }): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, though the transaction writes ${p.value} before that read.`,
+  "txn-read-contradicts-own-steps": (p: ReadAtNode): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, which contradicts that transaction's earlier steps.`,
+  "txn-duplicate-element": (p: ValueAtNode & { count: number }): string =>
+    `${p.value} was appended to key ${p.key} once, but ${p.node} showed it ${formatTimes(p.count)}.`,
+  "txn-incompatible-order": (p: TwoReads): string =>
+    `Incompatible order: ${p.otherNode} read ${formatReadResult(p.otherResult)} from key ${p.key}, but ${p.node} read ${formatReadResult(p.result)}.`,
+  "txn-reordered-appends": (p: KeyAtNode & { first: string; second: string }): string =>
+    `${p.node} showed a transaction's ${p.second} in key ${p.key} without its ${p.first} before it.`,
+  "txn-reply-alters-step": (p: {
+    node: string;
+    requested: QuotedMicroOp;
+    returned: QuotedMicroOp | null;
+  }): string => `${p.node} answered ${formatMicroOp(p.requested)} with ${formatMicroOp(p.returned)}.`,
+  "txn-replicas-diverge": (p: TwoReads): string =>
+    `Replicas diverge: ${p.otherNode} showed ${formatReadResult(p.otherResult)} in key ${p.key}, but ${p.node} still showed ${formatReadResult(p.result)}.`,
+  "txn-never-replicated": (): string => "The nodes never send each other anything.",
 } as const;
+
+const DEPENDENCY_CLAIMS = {
+  "txn-dependency-wr": (p: Edge & { key: string; value: string }): string =>
+    `T${p.from} -wr-> T${p.to}: T${p.to} read T${p.from}'s ${p.value} in key ${p.key}.`,
+  "txn-dependency-ww": (p: Edge & { key: string; older: string; newer: string }): string =>
+    `T${p.from} -ww-> T${p.to}: T${p.to}'s ${p.newer} follows T${p.from}'s ${p.older} in key ${p.key}.`,
+  "txn-dependency-rw": (p: Edge & { key: string; value: string }): string =>
+    `T${p.from} -rw-> T${p.to}: T${p.from}'s read of key ${p.key} missed T${p.to}'s ${p.value}.`,
+  "txn-dependency-process": (p: Edge & { client: string }): string =>
+    `T${p.from} -process-> T${p.to}: ${p.client} ran T${p.from} before T${p.to}.`,
+  "txn-dependency-realtime": (p: Edge): string =>
+    `T${p.from} -realtime-> T${p.to}: T${p.from} completed before T${p.to} began.`,
+} as const;
+
+const CAUSE_CLAIMS = {
+  "txn-all-external-reads-empty": (p: { count: number }): string =>
+    `All ${p.count} reads of keys that their transaction had not written found nothing.`,
+  "txn-own-writes-never-read": (p: { count: number }): string =>
+    `None of the ${p.count} reads that follow their transaction's own write to the key shows that write.`,
+  /** Cites both transactions. */
+  "txn-interleaved": (p: { node: string }): string =>
+    `${p.node} received both transactions before it answered either.`,
+  /** Cites the reader. */
+  "txn-read-was-settled": (p: { node: string; quietTime: Nanoseconds }): string =>
+    `${p.node}'s read followed ${formatRoughDuration(p.quietTime)} without a fault, in which those writes could have spread.`,
+
+  /** Cites the lost message. */
+  "txn-write-lost": (p: ValueAtNode & { to: string }): string =>
+    `${p.node} sent ${p.value} to ${p.to}, but the message was lost.`,
+  /** Cites the request that `node` handled, and the message with `value`. */
+  "txn-write-arrived-late": (p: ValueAtNode & { sender: string; at: Nanoseconds }): string =>
+    `${p.node} got ${p.value} from ${p.sender} only at ${formatTime(p.at)}, after the read of key ${p.key} had arrived.`,
+  /** Cites the request that `node` handled, and the messages with `seenValue` and `value`. */
+  "txn-writes-arrived-separately": (
+    p: ValueAtNode & { sender: string; seenKey: string; seenValue: string },
+  ): string =>
+    `${p.node} got ${p.seenValue} in key ${p.seenKey} from ${p.sender}, then the read, and only then ${p.value} in key ${p.key}.`,
+  /** Cites the messages with `value` and `olderValue`. */
+  "txn-writes-arrived-reordered": (p: ValueAtNode & { sender: string; olderValue: string }): string =>
+    `${p.sender} told ${p.node} of ${p.olderValue}, and then of ${p.value}, but ${p.olderValue} arrived last.`,
+  /** Cites the reader, and the message with `value`. */
+  "txn-write-received-but-missed": (p: ValueAtNode & { at: Nanoseconds }): string =>
+    `${p.node} received ${p.value} at ${formatTime(p.at)}, but answered without it.`,
+
+  /** Cites the request that `node` handled, and the reply to its last cas, if there was one. */
+  "txn-confirmed-without-cas": (p: { node: string }): string =>
+    `${p.node} confirmed the write, although no cas succeeded while it handled that transaction.`,
+  /** Cites the update with `value`, and the next one. */
+  "txn-append-overwritten": (p: ValueAtNode & { service: string }): string =>
+    `${p.node} stored key ${p.key} at ${p.service} without ${p.value}, which the stored list had.`,
+  /** Cites the update. */
+  "txn-duplicate-json-key": (p: { node: string; service: string; jsonKey: string }): string =>
+    `${p.node} sent ${p.service} a JSON object that has the key "${p.jsonKey}" twice.`,
+  /** Cites the reply to the read, the reply to the cas, and the cas. */
+  "txn-cas-ignores-read": (p: { node: string; service: string; read: BodyValue }): string =>
+    `${p.node} read ${formatBodyValue(p.read)} from ${p.service}, but then sent a cas from {}.`,
+} as const;
+
+export type AnomalyClaims = typeof ANOMALY_CLAIMS;
+export type DependencyClaims = typeof DEPENDENCY_CLAIMS;
+export type CauseClaims = typeof CAUSE_CLAIMS;
+
+export const TRANSACTION_CLAIMS: AnomalyClaims & DependencyClaims & CauseClaims = {
+  ...ANOMALY_CLAIMS,
+  ...DEPENDENCY_CLAIMS,
+  ...CAUSE_CLAIMS,
+};
+
+function formatMicroOp(microOp: QuotedMicroOp | null): string {
+  if (microOp === null) return "nothing";
+  const { f, key, value } = microOp;
+  return `["${f}", ${key}, ${value === null ? "null" : formatReadResult(value)}]`;
+}

@@ -1,14 +1,17 @@
 /**
- * What is told of a history's anomalies: one finding for each cause, which begins with the earliest anomaly.
+ * Explains the verdict on a history of transactions.
  *
- * One fault breaks a model in many ways. A node that nobody tells anything reads old values, overwrites what it has not
- * seen, and has lists in an order of its own; Elle has a name for each. So what is found is sorted by why it happened.
+ * The checker supplies *witnesses*: the few operations that demonstrate an anomaly. Each takes three steps:
+ *
+ * 1. `read-anomalies.ts` and `cycle-anomalies.ts` classify it, under the names of Adya (1999) and Jepsen.
+ * 2. `causes/` searches the trace for what led to it.
+ * 3. `explain-anomaly.ts` combines both with the steps of the diagram.
+ *
+ * One bug usually produces several kinds of anomaly. A replica that misses a write serves stale reads, loses
+ * updates and orders its lists differently. So all witnesses form one finding, led by the best explained one.
  */
 import {
-  type Anomalies,
   type ClientOrder,
-  type ElleAnalysis,
-  getOrAdd,
   lazily,
   type Run,
   type Transaction,
@@ -19,27 +22,34 @@ import {
 } from "@gossip-glomers/checkers";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
-import { Scene } from "./scene.ts";
-import { silentFindings } from "./silent.ts";
-import { type Told, tell } from "./story.ts";
-import { explainUncheckedModels } from "./unchecked.ts";
-import { explainUndecided, explainViolation } from "./violations.ts";
+import { phrase } from "../wording/phrase.ts";
+import { TransactionContext } from "./context.ts";
+import { type ExplainedAnomaly, explainWitness } from "./explain-anomaly.ts";
+import { explainUncheckedModels, explainUndecidedModels } from "./uncheckable.ts";
+import { explainViolation } from "./violations.ts";
+import { findUnwrittenValues, findWarnings } from "./warnings.ts";
 
-/** So many cases of a cause are told. */
-const MOST_TOLD = 4;
+/** The search for a cause is slow, so only the earliest witnesses of each kind of anomaly are explained. */
+const MAX_WITNESSES_PER_GROUP = 4;
 
-/** What is told of a transaction by itself; all else may come of the same mistake. */
-const BY_ITSELF: ReadonlySet<Witness["kind"]> = new Set(["internal", "aborted-read", "duplicate-element"]);
+/** The number of cases that the finding shows after its first. */
+const MAX_FURTHER_CASES = 3;
 
-/** What one mistake led to. Stories are told when they are asked for, as it takes time to find out the cause. */
-interface Group {
-  readonly names: Set<string>;
-  /** By whose answer they tell of, as one wrong answer may be an anomaly of several kinds. */
-  readonly told: Map<Transaction, () => Told>;
-  /** Everybody who was answered wrongly, as far as it is known. */
-  readonly readers: Set<Transaction>;
-  untold: number;
+/** These anomalies point at their bug even without a cause, and other anomalies may follow from them. */
+const SELF_EXPLANATORY: ReadonlySet<Witness["kind"]> = new Set([
+  "internal",
+  "aborted-read",
+  "duplicate-element",
+]);
+
+/** Elle's names for cycles, such as G0, G1c, G-single-item, G2-item and PL-1-cycle-exists. */
+const CYCLE_NAME = /^G(0|1c|-|2)|-cycle-exists$/;
+
+interface Candidate {
+  readonly witness: Witness;
+  /** Elle's names for the anomalies of the witness's group. */
+  readonly names: readonly string[];
+  readonly explain: () => ExplainedAnomaly;
 }
 
 export function explainTransactions(
@@ -47,104 +57,97 @@ export function explainTransactions(
   analysis: TransactionAnalysis,
   valid: Validity,
 ): readonly Finding[] {
-  const { found, reported, prohibited, uncheckedModels, violated, undecided } = analysis;
-  const scene = new Scene(run, found, violated?.guarantee.order ?? orderRequiredByElle(prohibited));
-  if (violated !== null) return explainViolation(scene, violated);
+  const { found, prohibited, violated } = analysis;
+  const context = new TransactionContext(run, found, violated?.guarantee.order ?? inferOrder(prohibited));
+  if (violated !== null) return explainViolation(context, violated);
   return [
-    ...explainUncheckedModels(run, uncheckedModels),
-    ...explainUndecided(scene, undecided),
-    ...findingsOf(scene, found, reported, prohibited, valid),
+    ...explainUncheckedModels(run, analysis.uncheckedModels),
+    ...explainUndecidedModels(run, analysis.undecided),
+    ...explainReportedAnomalies(context, analysis, valid),
+    ...(valid === true ? findWarnings(context, analysis) : findUnwrittenValues(context)),
   ];
 }
 
 /** The client order in which the requested models oblige a read to see earlier writes. */
-function orderRequiredByElle(prohibited: ReadonlySet<string>): ClientOrder {
+function inferOrder(prohibited: ReadonlySet<string>): ClientOrder {
   if (prohibited.has("G-single-item-realtime")) return "realtime";
   return prohibited.has("G-single-item-process") ? "process" : "none";
 }
 
-function findingsOf(
-  scene: Scene,
-  analysis: ElleAnalysis,
-  reported: Anomalies,
-  prohibited: ReadonlySet<string>,
+function explainReportedAnomalies(
+  context: TransactionContext,
+  analysis: TransactionAnalysis,
   valid: Validity,
 ): readonly Finding[] {
-  const { run } = scene;
-  const all = offencesIn(analysis, reported, prohibited).map(({ witnesses, ...alike }) => {
-    const stories = witnesses
-      .slice(0, MOST_TOLD)
-      .map((anomaly) => ({ reader: anomaly.reader, story: lazily(() => tell(scene, anomaly)) }));
-    const kind = witnesses.find((anomaly) => BY_ITSELF.has(anomaly.kind))?.kind ?? null;
-    const explained = stories.find(({ story }) => story().mistake !== null);
-    return { ...alike, witnesses, stories, mistake: explained?.story().mistake ?? kind };
-  });
-  // What is explained comes first, and gives a group its name. What is not may come of the first mistake.
-  const explained = all.filter(({ mistake }) => mistake !== null);
-  const groups = new Map<string | null, Group>();
-  for (const { names, stories, witnesses, count, mistake } of new Set([...explained, ...all])) {
-    const none = (): Group => ({ names: new Set(), told: new Map(), readers: new Set(), untold: 0 });
-    const group = getOrAdd(groups, mistake ?? explained[0]?.mistake ?? null, none);
-    for (const name of names) group.names.add(name);
-    for (const { reader, story } of stories) getOrAdd(group.told, reader, () => story);
-    for (const { reader } of witnesses) group.readers.add(reader);
-    group.untold += count - witnesses.length;
+  const groups = listWitnessGroups(analysis);
+  const candidates = groups.flatMap((group) => listCandidates(context, group));
+  const lead =
+    candidates.find(({ witness, explain }) => SELF_EXPLANATORY.has(witness.kind) || explain().hasCause) ??
+    candidates.find(({ explain }) => explain().hasCommonName) ??
+    candidates[0];
+  if (lead === undefined) return explainWithoutWitness(context.run, analysis, valid);
+
+  // One wrong reply may be a witness of several anomalies, but it counts once.
+  const byReader = new Map<Transaction, Candidate>([[lead.witness.reader, lead]]);
+  for (const candidate of candidates) {
+    if (!byReader.has(candidate.witness.reader)) byReader.set(candidate.witness.reader, candidate);
   }
-  // Names of which there is no story of their own are for what the first one tells.
-  const [first] = groups.values();
-  for (const name of reported.keys())
-    if (!all.some(({ names }) => names.includes(name))) first?.names.add(name);
-  const findings = [...groups.values()].flatMap((group) => findingOf(run, group));
-  const silent = silentFindings(scene, analysis, reported, valid);
-  return [...(findings.length === 0 ? untold(run, reported, valid) : findings), ...silent];
+  const furtherCases = [...byReader.values()].slice(1, 1 + MAX_FURTHER_CASES).map(({ explain }) => explain);
+
+  const names = [...new Set([...lead.names, ...analysis.reported.keys()])];
+  const leadCase = { ...lead.explain(), details: [phrase("detail-elle-names", { names })] };
+  const omittedCount = countWrongReplies(groups) - 1 - furtherCases.length;
+  return buildFindings(context.run, names[0] ?? "", "error", [leadCase, ...furtherCases], [], omittedCount);
 }
 
-function findingOf(run: Run, { names, told, readers, untold }: Group): readonly Finding[] {
-  const [kind = ""] = names;
-  const stories = [...told.values()];
-  const first = stories.find((story) => story().mistake !== null) ?? stories[0];
-  const others = stories.filter((story) => story !== first).slice(0, MOST_TOLD - 1);
-  if (first === undefined) return [];
-  const opening = { ...first(), details: [phrase("detail-elle-names", { names: [...names] })], quotes: [] };
-  return buildFindings(
-    run,
-    kind,
-    "error",
-    [opening, ...others],
-    [],
-    readers.size + untold - 1 - others.length,
-  );
+function listCandidates(context: TransactionContext, { names, witnesses }: WitnessGroup): Candidate[] {
+  return witnesses
+    .slice(0, MAX_WITNESSES_PER_GROUP)
+    .map((witness) => ({ witness, names, explain: lazily(() => explainWitness(context, witness)) }));
 }
 
-/** What is to be told, the earliest first. Cycles are told by pairs of transactions where there are any. */
-function offencesIn(
-  { findTwoCycles }: ElleAnalysis,
-  reported: Anomalies,
-  prohibited: ReadonlySet<string>,
-): readonly WitnessGroup[] {
-  const found = [...reported].flatMap(([name, cases]): readonly WitnessGroup[] => {
+/** Elle's own cycles are often long. They are used only if no cycle of two and no other anomaly exists. */
+function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis): readonly WitnessGroup[] {
+  const longCycles: WitnessGroup[] = [];
+  const groups: WitnessGroup[] = [];
+  for (const [name, cases] of reported) {
     const witnesses = cases.flatMap(({ witness }) => witness ?? []);
-    witnesses.sort((one, other) => one.reader.completion.index - other.reader.completion.index);
-    return witnesses.length === 0 ? [] : [{ names: [name], witnesses, count: witnesses.length }];
-  });
-  const isCycle = (name: string): boolean => /^G(0|1c|-|2)|-cycle-exists$/.test(name);
-  const others = found.filter(({ names }) => !names.some(isCycle));
-  const simple = [...reported.keys()].some(isCycle) ? [findTwoCycles(prohibited)] : [];
-  const told = [...others, ...simple.filter(({ witnesses }) => witnesses.length > 0)];
-  return told.length > 0 ? told : found;
+    if (witnesses.length === 0) continue;
+    witnesses.sort((a, b) => a.reader.completion.index - b.reader.completion.index);
+    const group = { names: [name], witnesses, count: witnesses.length };
+    if (CYCLE_NAME.test(name)) longCycles.push(group);
+    else groups.push(group);
+  }
+  if ([...reported.keys()].some((name) => CYCLE_NAME.test(name))) {
+    const twoCycles = found.findTwoCycles(prohibited);
+    if (twoCycles.witnesses.length > 0) groups.push(twoCycles);
+  }
+  return groups.length > 0 ? groups : longCycles;
 }
 
-/** What there is to say if no transactions can be shown that contradict each other. */
-function untold(run: Run, reported: Anomalies, valid: Validity): readonly Finding[] {
+function countWrongReplies(groups: readonly WitnessGroup[]): number {
+  const readers = new Set<Transaction>();
+  let countWithoutWitness = 0;
+  for (const { witnesses, count } of groups) {
+    for (const { reader } of witnesses) readers.add(reader);
+    countWithoutWitness += count - witnesses.length;
+  }
+  return readers.size + countWithoutWitness;
+}
+
+function explainWithoutWitness(run: Run, { reported }: TransactionAnalysis, valid: Validity) {
   const [kind] = reported.keys();
   if (kind === undefined) return [];
-  const [sentence, because] = UNTOLD[kind] ?? [phrase("long-cycle"), phrase("long-cycle-has-no-order")];
-  return buildFindings(run, kind, valid === false ? "error" : "warning", [
-    { headline: sentence, because: [because] },
-  ]);
+  return buildFindings(run, kind, valid === false ? "error" : "warning", [describeWithoutWitness(kind)]);
 }
 
-const UNTOLD: { readonly [kind: string]: readonly [sentence: Phrase, because: Phrase] | undefined } = {
-  "empty-transaction-graph": [phrase("empty-transaction-graph"), phrase("maelstrom-on-empty-graph")],
-  "cycle-search-timeout": [phrase("cycle-search-timeout"), phrase("advice-shorter-run")],
-};
+function describeWithoutWitness(kind: string) {
+  switch (kind) {
+    case "empty-transaction-graph":
+      return { headline: phrase("no-dependencies-to-check"), because: [phrase("maelstrom-on-empty-graph")] };
+    case "cycle-search-timeout":
+      return { headline: phrase("cycle-search-timeout"), because: [phrase("advice-shorter-run")] };
+    default:
+      return { headline: phrase("cycle-too-long-to-show"), because: [phrase("cycle-has-no-order")] };
+  }
+}

@@ -6,6 +6,7 @@
  */
 import { ANSWER_CLAIMS } from "../answers/claims.ts";
 import { MISSING_VALUE_CLAIMS } from "../causes/claims.ts";
+import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
 import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
 import { COUNTER_CLAIMS } from "../counter/claims.ts";
@@ -30,6 +31,7 @@ export type ClaimWording = typeof MISSING_VALUE_CLAIMS &
   typeof ID_CLAIMS &
   typeof ECHO_CLAIMS &
   typeof KAFKA_CLAIMS &
+  typeof RESTART_CLAIMS &
   typeof REGISTER_CLAIMS &
   typeof TRANSACTION_CLAIMS;
 
@@ -45,6 +47,7 @@ export const CLAIM_WORDING: ClaimWording = {
   ...ID_CLAIMS,
   ...ECHO_CLAIMS,
   ...KAFKA_CLAIMS,
+  ...RESTART_CLAIMS,
   ...REGISTER_CLAIMS,
   ...TRANSACTION_CLAIMS,
 };

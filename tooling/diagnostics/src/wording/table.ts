@@ -17,7 +17,6 @@ import { SET_WORDING } from "../set-full/wording.ts";
 import { STATS_WORDING } from "../stats/wording.ts";
 import { STEP_WORDING } from "../steps/wording.ts";
 import { STORED_RUN_WORDING } from "../stored/wording.ts";
-import { VIOLATION_WORDING } from "../transactions/violation-wording.ts";
 import { TRANSACTION_WORDING } from "../transactions/wording.ts";
 import { TRIAGE_WORDING } from "../triage/wording.ts";
 import { ID_WORDING } from "../unique-ids/wording.ts";
@@ -43,7 +42,6 @@ export type Wording = ClaimWording &
   typeof STATS_WORDING &
   typeof STORED_RUN_WORDING &
   typeof TRANSACTION_WORDING &
-  typeof VIOLATION_WORDING &
   typeof ID_WORDING;
 
 export const WORDING: Wording = {
@@ -67,6 +65,5 @@ export const WORDING: Wording = {
   ...STATS_WORDING,
   ...STORED_RUN_WORDING,
   ...TRANSACTION_WORDING,
-  ...VIOLATION_WORDING,
   ...ID_WORDING,
 };

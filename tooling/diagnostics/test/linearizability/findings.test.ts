@@ -33,7 +33,7 @@ describe("a register", () => {
       "[3 2]",
       "process 1 made a cas of key 7 from 3, but nobody had written 3 there.",
     ],
-  ])("%s is refuted and told", (_, reply, changed, headline) => {
+  ])("%s is invalid, and explained", (_, reply, changed, headline) => {
     const verdict = checkLinearizableByKey(
       runOfHistory(historyOf(VALID_REGISTER.replaceAll(reply, changed))),
     );
@@ -42,7 +42,7 @@ describe("a register", () => {
     expect(verdict.findings[0]?.story.headline).toBe(headline);
   });
 
-  test("a change that nobody confirmed is not what went wrong", () => {
+  test("an indeterminate cas is not blamed for a stale read", () => {
     const history = historyOf(`
       0 invoke write [0 1]
       0 ok     write [0 1]
@@ -59,8 +59,8 @@ describe("a register", () => {
   test("a read that is answered with error 22 passes, with a warning", () => {
     const history = historyOf(`
       0 invoke read [0 nil]
-      0 fail   read [0 nil]`).map((one) =>
-      one.type === "fail" ? { ...one, error: [keyword("precondition-failed"), "no"] } : one,
+      0 fail   read [0 nil]`).map((op) =>
+      op.type === "fail" ? { ...op, error: [keyword("precondition-failed"), "no"] } : op,
     );
     const { valid, findings } = checkLinearizableByKey(runOfHistory(history));
     expect(valid).toBe(true);
@@ -99,7 +99,7 @@ describe("keys", () => {
     ]);
   });
 
-  test("may be missing everywhere, as of a single register", () => {
+  test("are optional in the history of a single register", () => {
     const history = `
       0 invoke write 1
       0 ok     write 1
@@ -114,7 +114,7 @@ describe("keys", () => {
 });
 
 describe("the budget", () => {
-  test("ends a search with an honest unknown", () => {
+  test("ends a hopeless search with an unknown verdict that says what was not ruled out", () => {
     const verdict = checkLinearizableByKey(runOfHistory(HOPELESS_SEARCH), { configurations: 1000 });
     expect(verdict.valid).toBe("unknown");
     expect(verdict.findings[0]).toMatchObject({ kind: "undecided", severity: "warning" });

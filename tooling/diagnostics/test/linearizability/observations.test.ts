@@ -92,9 +92,7 @@ test("a rejected cas that is wrong only in the light of a later read is shown wi
   const [violation] = findingsOf(withError(history, "precondition-failed"));
   expect(violation?.operations).toEqual([2, 3, 5, 7]);
   expect(violation?.story.headline).toBe(
-    "No order of operations explains process 1's reply when asked to read key 0.",
+    "No order of operations explains process 1's reply to a read of key 0.",
   );
-  expect(violation?.story.because).toContain(
-    "It conflicts with process 0's reply when asked to change key 0 from 1 to 4.",
-  );
+  expect(violation?.story.because).toContain("It conflicts with process 0's reply to an earlier cas.");
 });

@@ -12,14 +12,15 @@ import { COUNTER_PROOFS } from "./counter.ts";
 import { ECHO_PROOFS } from "./echo.ts";
 import { falsify } from "./falsify.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
-import { REGISTER_PROOFS } from "./linearizability.ts";
+import { REGISTER_PROOFS } from "./linearizability/index.ts";
 import { MISSING_VALUE_PROOFS } from "./missing-value.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
 import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
+import { RESTART_PROOFS } from "./restart.ts";
 import { SERVICE_PROOFS } from "./service.ts";
 import { SET_PROOFS } from "./set-full.ts";
-import { TRANSACTION_PROOFS } from "./transactions.ts";
+import { TRANSACTION_PROOFS } from "./transactions/index.ts";
 import { TRIAGE_PROOFS } from "./triage.ts";
 import { ID_PROOFS } from "./unique-ids.ts";
 
@@ -35,6 +36,7 @@ const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...ID_PROOFS,
   ...ECHO_PROOFS,
   ...KAFKA_PROOFS,
+  ...RESTART_PROOFS,
   ...REGISTER_PROOFS,
   ...TRANSACTION_PROOFS,
 };

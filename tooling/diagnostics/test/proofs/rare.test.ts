@@ -1,7 +1,6 @@
 /** Exercises the proofs of claims that no recorded run makes. */
 
 import { Script } from "@gossip-glomers/checkers/testing";
-import { type Datum, keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Claim } from "../../src/wording/claim.ts";
 import { entriesIn } from "./log-trace.ts";
@@ -59,25 +58,6 @@ test("proves claims about a lost add", () => {
     { kind: "read-too-late", value: "3", given: 0, until: 9e6 },
     { kind: "killed-with-adds", node, at: 9e6, sum: 3 },
   );
-});
-
-test("proves a claim about a read that cannot be linearized", () => {
-  const script = new Script();
-  script.operation(0, 0, node, "read", [0, null], { at: 5, type: "ok", value: [0, 4] });
-  const wrong = { node, f: "read", found: "4", made: null } as const;
-  expectProven(script, { kind: "no-order-at-all", key: "0", wrong, messages: [0] });
-});
-
-test("proves claims about a read of a later write", () => {
-  const script = new Script();
-  const steps: readonly Datum[] = [
-    [keyword("r"), 1, 5],
-    [keyword("w"), 1, 5],
-    [keyword("r"), 1, 5],
-  ];
-  for (const [index, step] of steps.entries())
-    script.operation(10 * index, 0, node, "txn", [step], { at: 10 * index + 5, type: "ok" });
-  expectProven(script, { kind: "circle", count: 3 }, { kind: "shows-early", node, key: "1", value: "5" });
 });
 
 test("proves claims about logs and their replication", () => {

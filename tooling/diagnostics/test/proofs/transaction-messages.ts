@@ -1,34 +1,40 @@
-/** What nodes tell each other of keys. Whoever writes a test knows the fields of its nodes; explanations must find out. */
+/**
+ * Decodes the keyed values in the messages of the test nodes.
+ *
+ * A proof may know these nodes' field names. An explanation must infer them.
+ */
 import type { SendEvent } from "@gossip-glomers/history";
+import type { Body } from "./raw-trace.ts";
 
-/** A value in a key as one number, as a raw trace has it for all workloads. */
-export const pair = (key: unknown, value: unknown): number => (Number(key) + 1) * 100_000 + Number(value);
+/** Encodes a key and a value as one number, which is the form that a raw trace has for all workloads. */
+export function pair(key: unknown, value: unknown): number {
+  return (Number(key) + 1) * 100_000 + Number(value);
+}
 
-/** The pairs that a message tells: `{"txn":[["append",9,3]]}`, `{"writes":[[9,3]]}`, `{"lists":{"9":[1,2,3]}}`, `{"key":9,"list":[1,2]}`. */
-export function pairsIn({ body }: SendEvent): readonly number[] {
-  const {
-    in_reply_to: isAnswer,
-    txn = [],
-    writes = [],
-    lists = {},
-    data = {},
-    state = {},
-    key,
-    value,
-    list,
-  } = Object(body);
-  // An answer repeats what was asked for.
-  if (isAnswer !== undefined) return [];
-  const asEntries = (part: unknown): readonly (readonly [unknown, unknown])[] =>
-    Array.isArray(part)
-      ? part.map((one) => (Array.isArray(one) ? [one[0], one[1]] : [one.key, one.value]))
-      : Object.entries(Object(part));
-  const entries = [
-    ...(Array.isArray(txn) ? txn : []).map(([, name, given]: readonly unknown[]) => [name, given] as const),
-    ...[writes, lists, data, state].flatMap(asEntries),
-    ...(key === undefined ? [] : [[key, value ?? list] as const]),
-  ];
-  return entries.flatMap(([name, given]) =>
-    [given].flat().flatMap((one) => (typeof one === "number" ? pair(name, one) : [])),
-  );
+/**
+ * Returns the encoded values of a message such as `{"txn":[["append",9,3]]}`, `{"writes":[[9,3]]}`,
+ * `{"lists":{"9":[1,2,3]}}` or `{"key":9,"list":[1,2]}`.
+ */
+export function pairsIn(message: SendEvent): readonly number[] {
+  const body: Body = Object(message.body);
+  // A reply only repeats its request.
+  if (body.in_reply_to !== undefined) return [];
+
+  const entries: Body[] = [body.writes, body.lists, body.data, body.state].flatMap(listEntries);
+  if (Array.isArray(body.txn)) entries.unshift(...body.txn.map(([, key, value]: Body) => [key, value]));
+  if (body.key !== undefined) entries.push([body.key, body.value ?? body.list]);
+
+  const pairs: number[] = [];
+  for (const [key, values] of entries) {
+    for (const value of [values].flat()) {
+      if (typeof value === "number") pairs.push(pair(key, value));
+    }
+  }
+  return pairs;
+}
+
+/** Accepts an object, a list of pairs, or a list of `{ key, value }`. */
+function listEntries(table: Body): Body[] {
+  if (!Array.isArray(table)) return Object.entries(Object(table));
+  return table.map((row) => (Array.isArray(row) ? row : [row.key, row.value]));
 }

@@ -16,13 +16,13 @@ import { describe, expect, test } from "vitest";
 import { checkListAppend, checkRwRegister, judgeAndDiagnose } from "../checkers-with-findings.ts";
 
 describe.each(listAppendMutations)("list-append: $kind", (mutation) =>
-  mutationTests(checkListAppend, "append", mutation),
+  testMutation(checkListAppend, "append", mutation),
 );
 describe.each(registerMutations)("rw-register: $kind", (mutation) =>
-  mutationTests(checkRwRegister, "w", mutation),
+  testMutation(checkRwRegister, "w", mutation),
 );
 
-function mutationTests(
+function testMutation(
   check: typeof checkListAppend,
   write: "append" | "w",
   { kind, model, ...histories }: Mutation,
@@ -31,11 +31,11 @@ function mutationTests(
   const valid = withRelatedPair(histories.valid, write);
   const broken = withRelatedPair(histories.broken, write);
 
-  test("is not there before the change", () => {
+  test("is not reported for the valid history", () => {
     expect(check(runOfHistory(valid), options)).toMatchObject({ valid: true, findings: [] });
   });
 
-  test(`is there after it, and ${model} is broken`, () => {
+  test(`is reported for the mutated history, under ${model}`, () => {
     const verdict = check(runOfHistory(broken), options);
     expect(verdict.valid).toBe(false);
     const names = verdict.findings.flatMap((finding) => [finding.kind, ...finding.details]);
@@ -77,8 +77,8 @@ describe("histories that Maelstrom cannot judge", () => {
   });
 });
 
-describe("what is not known is not an anomaly", () => {
-  test("nothing at all is unknown for list-append and invalid for rw-register, as with Maelstrom", () => {
+describe("a history without dependencies", () => {
+  test("has a finding under Maelstrom's verdict", () => {
     const nothing = serial(fail("[[:r 1 nil]]"));
     expect(checkRwRegister(runOfHistory(nothing), { maelstromCompat: true }).findings).toMatchObject([
       { kind: "empty-transaction-graph" },
@@ -87,35 +87,30 @@ describe("what is not known is not an anomaly", () => {
 });
 
 /**
- * By MAELSTROM.md 15.4 a first read of v and a last write of v' put v before v', also where they are the same version:
- * whoever else reads it is then before its writer, and reads from it. The writer reads from itself, which is a circle of
- * information flow of length one, in a component as 15.5 wants it.
+ * Elle orders the version that a transaction reads before the one that it writes, even if they are the same
+ * (MAELSTROM.md 15.4). The transaction then reads from itself, which is a cycle of length one.
  */
 describe("a register transaction that reads what it writes later", () => {
   const prophet = "[[:r 1 1] [:w 1 1]]";
   const withReader = withRelatedPair(concurrent(ok(prophet), ok("[[:r 1 1]]")), "w");
 
-  test("is told as what it is", () => {
+  test("is explained as a future read", () => {
     const { findings } = checkRwRegister(runOfHistory(withReader), { consistencyModels: ["read-committed"] });
     expect(findings.map(({ story }) => story.headline)).toStrictEqual([
-      "process 0 showed 1 in key 1, which the transaction writes only after that read.",
+      "Future read: process 0 showed 1 in key 1, which that transaction writes only later.",
     ]);
   });
 
-  // MAELSTROM.md 15.2 has "no dependency at all, e.g. no ok ops" invalid. A transaction may be before itself by 15.4: then
-  // Elle has it in its graph, though it is in no cycle.
-  test.each([prophet, "[[:r 1 nil] [:w 1 1]]"])(
-    "is no empty graph, nor is %s, even if that is all there is",
-    (steps) => {
-      expect(
-        checkRwRegister(runOfHistory(serial(ok(steps))), {
-          consistencyModels: ["serializable"],
-          maelstromCompat: true,
-        }),
-      ).toMatchObject({
-        valid: true,
-        findings: [],
-      });
-    },
-  );
+  // Elle rejects an empty dependency graph (MAELSTROM.md 15.2), but an edge from a transaction to itself counts.
+  test.each([prophet, "[[:r 1 nil] [:w 1 1]]"])("%s alone does not count as an empty graph", (steps) => {
+    expect(
+      checkRwRegister(runOfHistory(serial(ok(steps))), {
+        consistencyModels: ["serializable"],
+        maelstromCompat: true,
+      }),
+    ).toMatchObject({
+      valid: true,
+      findings: [],
+    });
+  });
 });

@@ -1,61 +1,87 @@
-/** What is said of single transactions, where another reason is easily taken for the right one. */
-
+/** Anomalies get the names that Adya and Jepsen give them. */
 import { runOfHistory } from "@gossip-glomers/checkers";
-import { concurrent, info, ok, serial, timed } from "@gossip-glomers/checkers/testing";
+import { concurrent, fail, info, ok, serial } from "@gossip-glomers/checkers/testing";
+import type { Operation } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
+import type { Phenomenon } from "../../src/transactions/phenomena.ts";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
 
-test("a read that shows a value does not lack it, whoever wrote that again", () => {
-  const again = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));
-  const { findings } = checkRwRegister(runOfHistory(again));
-  expect(findings.map(({ story }) => story.headline)).toStrictEqual([
-    "process 1 showed 4 in key 9, which the transaction writes only after that read.",
-  ]);
+function explainLists(history: readonly Operation[], model = "serializable") {
+  return checkListAppend(runOfHistory(history), { consistencyModels: [model] }).findings;
+}
+
+const WRITE_SKEW = serial(ok("[[:r 1 nil] [:append 2 1]]"), ok("[[:r 2 nil] [:append 1 1]]"));
+
+const EXAMPLES: Readonly<Record<Exclude<Phenomenon, "stale-read">, readonly Operation[]>> = {
+  "write-cycle": concurrent(
+    ok("[[:append 1 1] [:append 2 1]]"),
+    ok("[[:append 1 2] [:append 2 2]]"),
+    ok("[[:r 1 [1 2]] [:r 2 [2 1]]]"),
+  ),
+  "aborted-read": serial(fail("[[:append 1 1]]"), ok("[[:r 1 [1]]]")),
+  "intermediate-read": concurrent(ok("[[:append 1 1] [:append 1 2]]"), ok("[[:r 1 [1]]]")),
+  "circular-information-flow": concurrent(ok("[[:append 1 1] [:r 2 [1]]]"), ok("[[:append 2 1] [:r 1 [1]]]")),
+  "single-anti-dependency": concurrent(
+    ok("[[:append 1 1]]"),
+    ok("[[:r 1 [1]] [:append 2 1]]"),
+    ok("[[:r 2 [1]] [:r 1 nil]]"),
+  ),
+  "anti-dependency-cycle": concurrent(
+    ok("[[:r 2 nil] [:append 1 1]]"),
+    ok("[[:r 3 nil] [:append 2 1]]"),
+    ok("[[:r 1 nil] [:append 3 1]]"),
+  ),
+  "read-skew": concurrent(ok("[[:append 1 1] [:append 2 1]]"), ok("[[:r 1 [1]] [:r 2 nil]]")),
+  "lost-update": concurrent(ok("[[:r 1 nil] [:append 1 1]]"), ok("[[:r 1 nil] [:append 1 2]]")),
+  "write-skew": WRITE_SKEW,
+  "non-repeatable-read": concurrent(ok("[[:append 1 1]]"), ok("[[:r 1 nil] [:r 1 [1]]]")),
+  internal: serial(ok("[[:append 1 1] [:r 1 nil]]")),
+  "future-read": serial(ok("[[:r 1 [1]] [:append 1 1]]")),
+  "garbage-read": serial(ok("[[:r 1 [7]]]")),
+  "duplicate-element": serial(ok("[[:append 1 1]]"), ok("[[:r 1 [1 1]]]")),
+  "incompatible-order": concurrent(
+    ok("[[:append 1 1]]"),
+    ok("[[:append 1 2]]"),
+    ok("[[:r 1 [1 2]]]"),
+    ok("[[:r 1 [2 1]]]"),
+  ),
+};
+
+test.each(Object.entries(EXAMPLES))("%s is named, in a single finding", (phenomenon, history) => {
+  const definitions = explainLists(history).map(({ story }) => story.phrases.quotes[0]);
+  expect(definitions).toEqual([{ id: "detail-phenomenon", params: { phenomenon } }]);
 });
 
-test("lists that grow until they are sent explain what seems to come between steps, too", () => {
-  const grown = serial(
-    ok("[[:append 1 1] [:r 1 [1 2]]]"),
-    ok("[[:r 1 [1 2]] [:append 1 2]]"),
-    ok("[[:r 1 [1 2 3]] [:append 1 3]]"),
-    ok("[[:r 1 [1 2 3 4]] [:append 1 4]]"),
+test("write skew is shown as a cycle, without a rule about real time", () => {
+  const story = explainLists(WRITE_SKEW)[0]?.story;
+  expect(story?.headline).toBe(
+    "Write skew: process 0 and process 1 missed each other's writes (keys 1 and 2).",
   );
-  const { findings } = checkListAppend(runOfHistory(grown));
-  expect(findings.map(({ story }) => story.because)).toStrictEqual([
-    expect.stringContaining("does the answer hold the list itself, which then grows?"),
+  expect(story?.because).not.toContain("later read");
+  expect(story?.quotes?.slice(1)).toEqual([
+    "T1 -rw-> T3: T1's read of key 1 missed T3's 1.",
+    "T3 -rw-> T1: T3's read of key 2 missed T1's 1.",
   ]);
 });
 
-test("of more than two transactions that missed each other, it matters whether updates were ever lost", () => {
-  const missing = ["[[:r 2 nil] [:append 1 1]]", "[[:r 3 nil] [:append 2 1]]", "[[:r 1 nil] [:append 3 1]]"];
-  const reasonAfter = (updates: number) => {
-    const numbers = Array.from({ length: updates }, (_, number) => number);
-    const history = timed(
-      ...missing.map((steps) => [0, 1, ok(steps)] as const),
-      [2, 3, ok("[[:r 1 [1]] [:r 2 [1]] [:r 3 [1]]]")],
-      ...numbers.map((number) => {
-        const steps = `[[:r 9 [${numbers.slice(0, number).join(" ")}]] [:append 9 ${number}]]`;
-        return [2 * number + 4, 2 * number + 5, ok(steps)] as const;
-      }),
-    );
-    return checkListAppend(runOfHistory(history)).findings.map(({ story }) => story.because);
-  };
-  expect(reasonAfter(0)).toStrictEqual(["No order of them explains that."]);
-  expect(reasonAfter(25)).toStrictEqual([
-    expect.stringMatching(/^No two clients were shown the same value .*\. This looks like write skew/),
+test("two transactions that read different versions of a key are not a lost update", () => {
+  const history = concurrent(ok("[[:r 9 nil] [:append 9 2]]"), ok("[[:append 9 1] [:r 9 [1]]]"));
+  expect(explainLists(history).map(({ story }) => story.phrases.headline.id)).toEqual(["txn-cycle"]);
+});
+
+test("a future read is named, and not the cycles that it causes", () => {
+  const history = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));
+  const { findings } = checkRwRegister(runOfHistory(history));
+  expect(findings.map(({ story }) => story.headline)).toEqual([
+    "Future read: process 1 showed 4 in key 9, which that transaction writes only later.",
   ]);
 });
 
-test("a transaction that timed out is not said to be confirmed", () => {
-  const half = serial(info("[[:w 9 1] [:w 9 2]]"), ok("[[:r 9 1]]"));
-  const [finding] = checkRwRegister(runOfHistory(half)).findings;
-  expect(finding?.story.steps.map(({ sentence }) => sentence)).toContain("process 0 gives no answer");
-});
-
-test("two transactions that read different values of a key did not both read one of them", () => {
-  const apart = concurrent(ok("[[:r 9 nil] [:append 9 2]]"), ok("[[:append 9 1] [:r 9 [1]]]"));
-  const { findings } = checkListAppend(runOfHistory(apart));
-  expect(findings.map(({ story }) => story.headline)).toStrictEqual([
-    "process 0 missed process 1's 1 in key 9.",
+test("an intermediate read shows both writes, and does not call an indeterminate writer confirmed", () => {
+  const history = serial(info("[[:w 9 1] [:w 9 2]]"), ok("[[:r 9 1]]"));
+  const [finding] = checkRwRegister(runOfHistory(history)).findings;
+  expect(finding?.story.steps.map(({ sentence }) => sentence).slice(0, 2)).toEqual([
+    "process 0 writes 1 to key 9, writes 2",
+    "process 0 gives no answer",
   ]);
 });

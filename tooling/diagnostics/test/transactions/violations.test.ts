@@ -51,8 +51,8 @@ test("write skew is blamed on real time only under a model that respects real ti
   const run = runOfHistory(serial(ok("[[:r 1 nil] [:append 2 1]]"), ok("[[:r 2 nil] [:append 1 1]]")));
   const headlineUnder = (model: string) =>
     checkListAppend(run, { consistencyModels: [model] }).findings[0]?.story.phrases.headline.id;
-  expect(headlineUnder("serializable")).toBe("each-missed");
-  expect(headlineUnder("strict-serializable")).toBe("found-nothing");
+  expect(headlineUnder("serializable")).toBe("txn-write-skew");
+  expect(headlineUnder("strict-serializable")).toBe("txn-stale-read");
 });
 
 test("an undecided model says what was and what was not ruled out", () => {

@@ -55,7 +55,6 @@ export function extractSeries(run: Run, workload: string, story: Story | StoryCa
 /** A transaction uses several keys. The one that matters is the first that the headline names. */
 function findKey(headline: Phrase | null): string | null {
   if (headline === null) return null;
-  if (headline.id === "half") return headline.params.otherKey;
   const { params } = headline;
   const hasKey = typeof params === "object" && params !== null && "key" in params;
   return hasKey && typeof params.key === "string" ? params.key : null;

@@ -1,0 +1,8 @@
+/** The statements of restart.ts. Their proofs are in test/proofs/restart.ts. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { formatTime } from "../wording/time.ts";
+
+export const RESTART_CLAIMS = {
+  "killed-in-between": (p: { node: string; at: Nanoseconds }): string =>
+    `${p.node} went down in between, at ${formatTime(p.at)}.`,
+} as const;

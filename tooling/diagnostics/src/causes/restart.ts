@@ -1,0 +1,32 @@
+/** Explains a write that a node no longer had because it was killed. */
+import type { Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Cause } from "../finding/cause.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+import type { Step } from "../story.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** A cause that also rests on steps which are not messages. */
+export interface CauseWithFaults extends Cause {
+  readonly faultSteps?: readonly Step[];
+}
+
+/** Returns undefined unless `node` was killed between a confirmed write and a reply that lacks it. */
+export function explainRestart(
+  run: Run,
+  node: string,
+  confirmedAt: Nanoseconds,
+  repliedAt: Nanoseconds,
+): CauseWithFaults | undefined {
+  const steps = allFaultSteps(run).filter(
+    (step) => step.node === node && step.at >= confirmedAt && step.at <= repliedAt,
+  );
+  const kill = steps.find(({ role }) => role === "killed");
+  if (kill === undefined) return undefined;
+  const restart = steps.find(({ role, at }) => role === "restarted" && at >= kill.at);
+  return {
+    claims: [{ kind: "killed-in-between", node, at: kill.at }],
+    advice: phrase("advice-survive-crash"),
+    faultSteps: restart === undefined ? [kill] : [kill, restart],
+  };
+}

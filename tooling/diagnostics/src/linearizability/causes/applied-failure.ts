@@ -1,0 +1,156 @@
+/**
+ * Finds updates that a node reported as failed, although another node or a service had applied them for it.
+ *
+ * A definite error promises that nothing changed. Nodes break that promise when they report a timeout as a
+ * failure, or retry a cas and pass on the error that the second attempt gets.
+ */
+import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { isClient, type SendEvent } from "@gossip-glomers/history";
+import { isService, Journal } from "../../evidence/journal.ts";
+import { containsError, fingerprintMessage } from "../../evidence/message-body.ts";
+import { buildCase } from "../../finding/build-case.ts";
+import type { FindingCase } from "../../finding/build-findings.ts";
+import { quotedStep } from "../../steps/quoted-steps.ts";
+import type { Claim } from "../../wording/claim.ts";
+import { phrase } from "../../wording/phrase.ts";
+import { hasLinearization } from "../minimal-conflict.ts";
+import { citeRequests, listRegisterCalls, type RegisterCall, summarizeCall } from "../operations.ts";
+import { listCallSteps } from "../steps.ts";
+import { carriesUpdate, mayCarryUpdate, storesUpdate } from "./update-messages.ts";
+
+/** Errors that report the register's state: key-does-not-exist, key-already-exists and precondition-failed. */
+const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
+
+/** A request by which the node passed the update on, and the reply to it. */
+interface Attempt {
+  readonly request: SendEvent;
+  readonly reply: SendEvent;
+}
+
+export interface AppliedFailure {
+  readonly update: RegisterCall;
+  /** The code of the error that the client got. */
+  readonly code: number;
+  readonly accepted: Attempt;
+  /** An identical request that got an error. */
+  readonly rejected: Attempt | undefined;
+  /** An operation that found the update's value. */
+  readonly observer?: RegisterCall;
+}
+
+/** Whether an operation failed with an error that reports the register's state. */
+export function reportsState({ reply }: RegisterCall): boolean {
+  return reply !== undefined && STATE_ERROR_CODES.includes(Number(bodyField(reply, "code")));
+}
+
+/** Returns undefined unless the messages show that the failed update was accepted elsewhere. */
+export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailure | undefined {
+  const { f, outcome, request, reply } = update;
+  if (outcome !== "fail" || f === "read" || request === undefined || reply === undefined) return undefined;
+  const attempts = listAttempts(run, update, request, reply);
+  const accepted = attempts.find(
+    (attempt) => !containsError(attempt.reply.body) && !mayServeAnotherClient(run, update, attempt.request),
+  );
+  if (accepted === undefined) return undefined;
+  const rejected = attempts.find(
+    (attempt) =>
+      containsError(attempt.reply.body) &&
+      fingerprintMessage(attempt.request) === fingerprintMessage(accepted.request),
+  );
+  const failure = { update, code: Number(bodyField(reply, "code")), accepted, rejected };
+  // A service's reply has one meaning. A node's may be a vote, after which a comparison can still fail.
+  const isCertain = rejected !== undefined || isService(accepted.request.dest) || !reportsState(update);
+  return isCertain ? failure : undefined;
+}
+
+function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, clientReply: SendEvent) {
+  const journal = Journal.of(run);
+  const node = clientRequest.dest;
+  const sent = journal.sentBetween(
+    node,
+    journal.arrivalPosition(clientRequest),
+    journal.sendPosition(clientReply),
+  );
+  const attempts: Attempt[] = [];
+  for (const request of sent) {
+    if (isClient(request.dest) || request.dest === node) continue;
+    const isAttempt = isService(request.dest)
+      ? storesUpdate(request, update)
+      : mayCarryUpdate(request, update) && carriesUpdate(run, request, update);
+    const reply = isAttempt ? journal.replyTo(request) : undefined;
+    if (reply !== undefined) attempts.push({ request, reply });
+  }
+  return attempts;
+}
+
+/** Whether the node was handling the same update for another client when it sent `message`. */
+function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEvent): boolean {
+  const journal = Journal.of(run);
+  const sentAt = journal.sendPosition(message);
+  return listRegisterCalls(run).some(
+    (other) =>
+      other !== update &&
+      other.f !== "read" &&
+      isSameDatum(other.key, update.key) &&
+      isSameDatum(other.newValue, update.newValue) &&
+      other.invokedAt < sentAt &&
+      (other.reply === undefined || journal.sendPosition(other.reply) > sentAt) &&
+      (other.request?.dest === message.src || other.findHandling()?.node === message.src),
+  );
+}
+
+/**
+ * Finds an applied failure that would resolve a conflict if it counted as a write.
+ *
+ * @param history all operations on the conflict's key
+ */
+export function findFailureThatResolves(
+  run: Run,
+  history: readonly RegisterCall[],
+  conflict: readonly RegisterCall[],
+): AppliedFailure | undefined {
+  const possible = history.filter(({ outcome }) => outcome !== "fail");
+  if (hasLinearization(conflict, possible)) return undefined;
+  for (const update of history.toReversed()) {
+    const observer = conflict.findLast(
+      ({ expected, completedAt }) => update.invokedAt < completedAt && isSameDatum(expected, update.newValue),
+    );
+    const failure = observer && findAppliedFailure(run, update);
+    if (observer === undefined || failure === undefined) continue;
+    const asWrite = {
+      expected: undefined,
+      written: update.newValue,
+      invokedAt: Journal.of(run).arrivalPosition(failure.accepted.request),
+      completedAt: Number.POSITIVE_INFINITY,
+    };
+    if (hasLinearization(conflict, [...possible, asWrite])) return { ...failure, observer };
+  }
+  return undefined;
+}
+
+export function explainAppliedFailure(run: Run, failure: AppliedFailure): FindingCase {
+  const { update, code, accepted, rejected, observer } = failure;
+  const { src: node, dest: receiver } = accepted.request;
+  const headline: Claim = {
+    kind: "register-failed-update-applied",
+    key: formatValue(update.key),
+    operation: { ...summarizeCall(run, update), node },
+    isObserved: observer !== undefined,
+    messages: citeRequests(update, ...(observer === undefined ? [] : [observer])),
+  };
+  const messages = [...citeRequests(update), accepted.request.id, accepted.reply.id];
+  const attempts = rejected === undefined ? [accepted] : [accepted, rejected];
+  return buildCase({
+    headline,
+    claims: [{ kind: "register-update-passed-on", node, receiver, code, messages }],
+    advice: phrase(
+      rejected === undefined ? "advice-unknown-outcome-is-error-0" : "advice-deduplicate-retries",
+    ),
+    steps: [
+      ...listCallSteps(run, update, { isWrong: true }),
+      ...attempts.flatMap(({ request, reply }) => [quotedStep(run, request), quotedStep(run, reply)]),
+      ...(observer === undefined ? [] : listCallSteps(run, observer)),
+    ],
+    at: (observer ?? update).end.time,
+  });
+}

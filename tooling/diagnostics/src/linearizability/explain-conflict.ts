@@ -1,0 +1,147 @@
+/**
+ * Explains a register on which successful operations contradict each other.
+ *
+ * To add a cause, write a function in causes/ that returns a `Cause`, declare its claim in claims.ts, prove the
+ * claim in test/proofs/linearizability/, and call the function in `diagnoseConflict`.
+ */
+import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
+import { nameHandler } from "../evidence/handling.ts";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { phrase } from "../wording/phrase.ts";
+import { explainAppliedFailure, findFailureThatResolves } from "./causes/applied-failure.ts";
+import { explainLocalAnswer } from "./causes/local-answer.ts";
+import { explainAtService } from "./causes/service.ts";
+import {
+  type Conflict,
+  citeBrokenRule,
+  describeConflict,
+  isNeverWritten,
+  listSuppliers,
+  stateNoRewrite,
+} from "./describe-conflict.ts";
+import { findMinimalConflict } from "./minimal-conflict.ts";
+import { findMissedUpdate } from "./missed-update.ts";
+import { listRegisterCalls, type RegisterCall } from "./operations.ts";
+import { listCauseSteps, listConflictSteps } from "./steps.ts";
+
+export interface ExplainedConflict extends FindingCase {
+  readonly hasCause: boolean;
+}
+
+interface Diagnosis {
+  /** The operations to show. */
+  readonly conflict: Conflict;
+  /** The operation whose reply is wrong. A cause can show that this is not the blocked one. */
+  readonly wrong: RegisterCall;
+  readonly cause?: CauseWithFaults;
+  /** An update that the cause rests on, to be shown beside the conflict. */
+  readonly update?: RegisterCall;
+}
+
+/** @param blockedIndex the index in the history of the first operation that cannot be linearized */
+export function explainConflict(run: Run, key: Datum, blockedIndex: number): ExplainedConflict {
+  const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, key));
+  const possible = history.filter(({ outcome }) => outcome !== "fail");
+  const blocked = possible.find(({ end }) => end.index === blockedIndex);
+  if (blocked === undefined) {
+    return { headline: phrase("key-not-linearizable", { key: formatValue(key) }), hasCause: false };
+  }
+  const calls = findMinimalConflict(possible, blocked) ?? [blocked];
+  const failure = findFailureThatResolves(run, history, calls);
+  if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
+
+  const conflict = { history, partners: calls.slice(0, -1), blocked };
+  return presentConflict(run, diagnoseConflict(run, conflict) ?? { conflict, wrong: blocked });
+}
+
+function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ExplainedConflict {
+  const calls = [...conflict.partners, conflict.blocked];
+  // If the headline says that every update to the value failed, the diagram shows the last of them.
+  const extra = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;
+  const shown = extra === undefined || calls.includes(extra) ? calls : [extra, ...calls];
+  const explained = buildCase({
+    headline: describeConflict(run, conflict),
+    claims: cause?.claims ?? stateNoRewrite(conflict),
+    advice: cause?.advice ?? citeBrokenRule(conflict),
+    steps: [
+      ...(cause?.faultSteps ?? []),
+      ...listConflictSteps(run, shown, wrong),
+      ...(cause === undefined ? [] : listCauseSteps(run, cause)),
+    ],
+    at: wrong.end.time,
+    operations: calls.map(({ end }) => end.index),
+  });
+  return { ...explained, hasCause: cause !== undefined };
+}
+
+function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
+  const { history, partners, blocked } = conflict;
+  const latestFirst = [blocked, ...partners.toReversed()];
+  for (const call of latestFirst) {
+    const cause = explainAtService(run, call);
+    if (cause !== undefined) return { conflict, cause, wrong: blocked };
+  }
+
+  // If the trace proves one result stale, that and the missed update are clearer than the whole conflict.
+  for (const stale of latestFirst) {
+    const update = findMissedUpdate(history, stale);
+    const cause = update && explainStaleResult(run, stale, update);
+    if (update === undefined || cause === undefined) continue;
+    return { conflict: { history, partners: [update], blocked: stale }, cause, wrong: stale };
+  }
+
+  const [partner] = partners;
+  if (partner === undefined) return diagnoseLargeConflict(run, conflict);
+  if (partners.length > 1) return undefined;
+  // Of two results that contradict each other, either may be the stale one.
+  return diagnosePair(run, conflict, blocked, partner) ?? diagnosePair(run, conflict, partner, blocked);
+}
+
+/** If a conflict has too many operations to be found, the last confirmed update stands for them. */
+function diagnoseLargeConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
+  const { history, blocked } = conflict;
+  const update = history.findLast(({ f, completedAt }) => f !== "read" && completedAt < blocked.invokedAt);
+  if (update === undefined || isNeverWritten(conflict) || isSameDatum(update.newValue, blocked.expected))
+    return undefined;
+  return diagnosePair(run, { history, partners: [update], blocked }, blocked, update);
+}
+
+function diagnosePair(
+  run: Run,
+  conflict: Conflict,
+  stale: RegisterCall,
+  fresh: RegisterCall,
+): Diagnosis | undefined {
+  const update = findUpdateBehind(conflict.history, fresh);
+  if (update === undefined || update === stale || stale.expected === undefined) return undefined;
+  // A node that executed both may have got the old value back from another update, which is a different bug.
+  if (nameHandler(run, update.end) === nameHandler(run, stale.end)) return undefined;
+  const cause = explainStaleResult(run, stale, update);
+  return cause && { conflict, cause, wrong: stale, update };
+}
+
+function explainStaleResult(
+  run: Run,
+  stale: RegisterCall,
+  update: RegisterCall,
+): CauseWithFaults | undefined {
+  return (
+    explainRestart(run, nameHandler(run, stale.end), update.end.time, stale.end.time) ??
+    explainLocalAnswer(run, stale, update)
+  );
+}
+
+/** Returns the operation itself if it is an update, or else the last update that may have written its result. */
+function findUpdateBehind(history: readonly RegisterCall[], call: RegisterCall): RegisterCall | undefined {
+  if (call.written !== undefined) return call;
+  return history.findLast(
+    ({ outcome, written, invokedAt }) =>
+      outcome !== "fail" &&
+      invokedAt < call.completedAt &&
+      written !== undefined &&
+      isSameDatum(written, call.expected),
+  );
+}

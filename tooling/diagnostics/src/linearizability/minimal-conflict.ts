@@ -1,0 +1,143 @@
+/**
+ * Finds a few operations on a register that contradict each other: 3 was written, then 5, and then 3 was read.
+ *
+ * The checker proves that the whole history has no linearization, but its proof would fill pages. A *conflict*
+ * is a small set of operations that has no linearization even if any other operation may *supply* a value that
+ * one of them found. The search tries all small sets of recent operations, smallest first.
+ */
+import { getOrAdd, type Identity, identityOf, isSameDatum, type RegisterOp } from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+
+/**
+ * At index n, the number of recent operations from which n are chosen to join the blocked one. The windows
+ * shrink to bound the number of combinations. A conflict of more than five operations is too hard to follow.
+ */
+const WINDOW_SIZES: readonly number[] = [0, 60, 40, 14, 10];
+
+/** A conflict has at most this many operations, so it cannot use more suppliers of one value. */
+const MAX_CONFLICT_SIZE = WINDOW_SIZES.length;
+
+/** The operations that may have written each value. */
+type Suppliers = ReadonlyMap<Identity, readonly RegisterOp[]>;
+
+/**
+ * Returns the conflict in the order of completion, with `blocked` last, or null if there is no small one.
+ *
+ * @param ops the operations on one register, without those that definitely failed
+ * @param blocked the first operation that the checker could not linearize
+ */
+export function findMinimalConflict<Op extends RegisterOp>(
+  ops: readonly Op[],
+  blocked: Op,
+): readonly Op[] | null {
+  const earlier = ops.filter((op) => op !== blocked && op.invokedAt < blocked.completedAt);
+  const recent = earlier
+    .filter(({ completedAt }) => Number.isFinite(completedAt))
+    .sort((a, b) => b.invokedAt - a.invokedAt)
+    .slice(0, Math.max(...WINDOW_SIZES));
+  const suppliers = indexSuppliers([...earlier, blocked], findFirstInvocation([...recent, blocked]));
+
+  for (const [count, windowSize] of WINDOW_SIZES.entries()) {
+    const candidates = recent.slice(0, windowSize);
+    if (count === 1) candidates.sort((a, b) => rankPartner(a, blocked) - rankPartner(b, blocked));
+    for (const partners of combinations(candidates, count)) {
+      const conflict = [...partners.toSorted((a, b) => a.completedAt - b.completedAt), blocked];
+      if (!canLinearize(conflict, suppliers)) return conflict;
+    }
+  }
+  return null;
+}
+
+/** Whether `subset` has a linearization if any of `ops` may supply the values that it found. */
+export function hasLinearization(subset: readonly RegisterOp[], ops: readonly RegisterOp[]): boolean {
+  return canLinearize(subset, indexSuppliers(ops, findFirstInvocation(subset)));
+}
+
+/** The clearest partner is one that completed before `blocked` began, and an update rather than a read. */
+function rankPartner({ completedAt, written }: RegisterOp, blocked: RegisterOp): number {
+  const overlapPenalty = completedAt > blocked.invokedAt ? 2 : 0;
+  const readPenalty = written === undefined ? 1 : 0;
+  return overlapPenalty + readPenalty;
+}
+
+function findFirstInvocation(ops: readonly RegisterOp[]): number {
+  return Math.min(...ops.map(({ invokedAt }) => invokedAt));
+}
+
+/** Yields the subsets of a size in lexicographic order. */
+function* combinations<Item>(items: readonly Item[], size: number): Generator<readonly Item[]> {
+  if (size === 0) {
+    yield [];
+    return;
+  }
+  for (const [index, item] of items.entries()) {
+    for (const rest of combinations(items.slice(index + 1), size - 1)) yield [item, ...rest];
+  }
+}
+
+/** @param since suppliers that completed before this position are interchangeable, so only a few are kept */
+function indexSuppliers(ops: readonly RegisterOp[], since: number): Suppliers {
+  const writtenValues = new Set(ops.map(({ written }) => identityOf(written ?? null)));
+  const suppliers = new Map<Identity, RegisterOp[]>();
+  for (const op of ops) {
+    // A cas from a value that nobody wrote cannot have succeeded, even if its outcome is unknown.
+    const isPossible = op.expected === undefined || writtenValues.has(identityOf(op.expected));
+    if (op.written !== undefined && isPossible)
+      getOrAdd(suppliers, identityOf(op.written), () => []).push(op);
+  }
+  for (const [value, ofValue] of suppliers) {
+    const old = ofValue.filter(({ completedAt }) => completedAt < since);
+    const current = ofValue.filter(({ completedAt }) => completedAt >= since);
+    suppliers.set(value, [...old.slice(-MAX_CONFLICT_SIZE), ...current]);
+  }
+  return suppliers;
+}
+
+/** A prefix of a linearization. */
+interface SearchState {
+  readonly remaining: readonly RegisterOp[];
+  /** The register's value. Undefined before the first operation. */
+  readonly value: Datum | undefined;
+  /** The position of the latest linearization point. */
+  readonly position: number;
+  /** The operations that cannot serve as a supplier, because they are in the subset or have served already. */
+  readonly used: readonly RegisterOp[];
+}
+
+/** Tries every order by depth-first search, and linearizes each operation as early as possible. */
+function canLinearize(subset: readonly RegisterOp[], suppliers: Suppliers): boolean {
+  function canComplete(state: SearchState): boolean {
+    if (state.remaining.length === 0) return true;
+    return state.remaining.some((op) =>
+      listStatesBefore(op, state, suppliers).some((before) => {
+        const after = linearize(op, before);
+        return after !== null && canComplete(after);
+      }),
+    );
+  }
+  return canComplete({ remaining: subset, value: undefined, position: 0, used: subset });
+}
+
+/** The states in which `op` finds what it expects: the current one, or one after each possible supplier. */
+function listStatesBefore({ expected }: RegisterOp, state: SearchState, suppliers: Suppliers): SearchState[] {
+  if (expected === undefined || (state.value !== undefined && isSameDatum(expected, state.value)))
+    return [state];
+  const states: SearchState[] = [];
+  for (const supplier of suppliers.get(identityOf(expected)) ?? []) {
+    const after = state.used.includes(supplier) ? null : linearize(supplier, state);
+    if (after !== null) states.push({ ...after, used: [...state.used, supplier] });
+  }
+  return states;
+}
+
+/** Returns null if `op` completed before the latest linearization point. */
+function linearize(op: RegisterOp, state: SearchState): SearchState | null {
+  const position = Math.max(state.position, op.invokedAt);
+  if (position >= op.completedAt) return null;
+  return {
+    remaining: state.remaining.filter((other) => other !== op),
+    value: op.written ?? op.expected ?? state.value,
+    position,
+    used: state.used,
+  };
+}

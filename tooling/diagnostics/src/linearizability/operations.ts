@@ -1,0 +1,95 @@
+/** Clients' operations on registers, joined with what the trace shows of them. */
+import {
+  type Call,
+  effectOf,
+  exchangeOf,
+  formatValue,
+  lazily,
+  pairCalls,
+  perRun,
+  type RegisterOp,
+  type Run,
+} from "@gossip-glomers/checkers";
+import { type Datum, isVector, type Operation, type SendEvent } from "@gossip-glomers/history";
+import { findHandling, type Handling, nameHandler } from "../evidence/handling.ts";
+import type { TracePosition } from "../evidence/journal.ts";
+import type { OperationSummary } from "./claims.ts";
+
+/**
+ * `invokedAt` and `completedAt` are positions in the trace, or indices in the history if there is no trace.
+ * `completedAt` is infinite unless the operation succeeded.
+ */
+export interface RegisterCall extends RegisterOp {
+  readonly f: string;
+  readonly key: Datum;
+  /** The value that a write or a cas asked for, even if it failed or changed nothing. Null for a read. */
+  readonly newValue: Datum;
+  readonly outcome: Operation["type"];
+  readonly invocation: Operation;
+  /** The completion, or the invocation if the history has no completion. */
+  readonly end: Operation;
+  readonly request: SendEvent | undefined;
+  readonly reply: SendEvent | undefined;
+  /** Null without a trace. It is lazy, because following forwards is slow and few operations need it. */
+  readonly findHandling: () => Handling | null;
+}
+
+/** The operations of a run whose values have keys, in the order of their invocations. */
+export const listRegisterCalls: (run: Run) => readonly RegisterCall[] = perRun((run) => {
+  const positions = new Map<number, TracePosition>();
+  for (const [position, event] of run.events.entries()) {
+    if (event.kind === "op") positions.set(event.op.index, position);
+  }
+  return pairCalls(run.history).map((call) => toRegisterCall(run, call, positions));
+});
+
+function toRegisterCall(
+  run: Run,
+  { invocation, completion }: Call,
+  positions: ReadonlyMap<number, TracePosition>,
+): RegisterCall {
+  const locate = ({ index }: Operation) => positions.get(index) ?? index;
+  const outcome = completion?.type ?? "info";
+  const end = completion ?? invocation;
+  const { f, value } = outcome === "ok" ? end : invocation;
+  const [key = null, argument = null] = isVector(value) ? value : [];
+  const effect = effectOf(f, argument);
+  const { request, reply } = exchangeOf(run, end.index);
+  return {
+    f,
+    key,
+    expected: effect?.expected,
+    written: effect?.written,
+    newValue: readNewValue(f, argument),
+    outcome,
+    invocation,
+    end,
+    invokedAt: locate(invocation),
+    completedAt: outcome === "ok" ? locate(end) : Number.POSITIVE_INFINITY,
+    request,
+    reply,
+    findHandling: lazily(() => findHandling(run, end)),
+  };
+}
+
+function readNewValue(f: string, argument: Datum): Datum {
+  if (f === "read") return null;
+  return f === "cas" && isVector(argument) ? (argument[1] ?? null) : argument;
+}
+
+export function summarizeCall(
+  run: Run,
+  { f, expected = null, newValue, end }: RegisterCall,
+): OperationSummary {
+  return {
+    node: nameHandler(run, end),
+    f,
+    found: f === "write" ? null : formatValue(expected),
+    written: f === "read" ? null : formatValue(newValue),
+  };
+}
+
+/** The ids of the clients' requests. A claim cites them, so that its proof can find the operations. */
+export function citeRequests(...calls: readonly RegisterCall[]): readonly number[] {
+  return calls.flatMap(({ request }) => request?.id ?? []);
+}

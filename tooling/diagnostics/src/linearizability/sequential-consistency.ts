@@ -1,0 +1,55 @@
+/**
+ * Decides whether a register's history is sequentially consistent (Lamport 1979): some order of all operations
+ * explains every result and keeps each client's own order, although it may contradict real time.
+ */
+import { type ClientRegisterOp, groupBy, identityOf, isSameDatum } from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+
+/** The search takes about 30 ms to visit this many states. */
+const MAX_STATES = 3_000;
+
+/** One client's operations, in its own order. */
+type Session = readonly ClientRegisterOp[];
+
+interface State {
+  readonly value: Datum;
+  /** For each session, the number of its operations that have been ordered. */
+  readonly progress: readonly number[];
+}
+
+/** Also returns false if the depth-first search runs out of budget. */
+export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): boolean {
+  const sessions = [...groupBy(ops, ({ end }) => end.process).values()];
+  const visited = new Set<string>();
+  const stack: State[] = [{ value: null, progress: sessions.map(() => 0) }];
+  while (visited.size < MAX_STATES) {
+    const state = stack.pop();
+    if (state === undefined) break;
+    const { value } = state;
+    const progress = sessions.map((session, index) => skipReads(session, state.progress[index] ?? 0, value));
+    const nextOps = sessions.map((session, index) => session[progress[index] ?? 0]);
+    // An indeterminate operation may never have happened, and is the last of its session.
+    if (nextOps.every((op) => op === undefined || !Number.isFinite(op.completedAt))) return true;
+
+    const fingerprint = `${identityOf(value)} ${progress.join()}`;
+    if (visited.has(fingerprint)) continue;
+    visited.add(fingerprint);
+    for (const [index, op] of nextOps.entries()) {
+      if (op?.written === undefined || !isEnabled(op, value)) continue;
+      stack.push({ value: op.written, progress: progress.with(index, (progress[index] ?? 0) + 1) });
+    }
+  }
+  return false;
+}
+
+/** Orders a session's next reads of `value` immediately. Postponing a read never helps. */
+function skipReads(session: Session, start: number, value: Datum): number {
+  for (let index = start; ; index++) {
+    const op = session[index];
+    if (op === undefined || op.written !== undefined || !isEnabled(op, value)) return index;
+  }
+}
+
+function isEnabled({ expected }: ClientRegisterOp, value: Datum): boolean {
+  return expected === undefined || isSameDatum(expected, value);
+}

@@ -1,0 +1,56 @@
+/** The steps of a diagram about a register. */
+import type { Run } from "@gossip-glomers/checkers";
+import { isClient } from "@gossip-glomers/history";
+import type { Cause } from "../finding/cause.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
+import type { Step } from "../story.ts";
+import { phrase } from "../wording/phrase.ts";
+import type { RegisterCall } from "./operations.ts";
+
+/** Returns an operation's request, its reply, and the messages that forwarded it. */
+export function listCallSteps(
+  run: Run,
+  call: RegisterCall,
+  replyOverrides: StepOverrides = {},
+): readonly Step[] {
+  const steps = [requestStep(run, call.end)];
+  if (call.outcome !== "info") steps.push(replyStep(run, call.end, replyOverrides));
+  for (const { firstAttempt } of call.findHandling()?.forwards ?? []) {
+    const forwarding = phrase("step-forwards", { from: firstAttempt.src, to: firstAttempt.dest });
+    steps.push(messageStep(run, firstAttempt, { phrase: forwarding }));
+  }
+  return steps;
+}
+
+/** Returns the steps of several operations, those of the last one first. */
+export function listConflictSteps(
+  run: Run,
+  calls: readonly RegisterCall[],
+  wrong: RegisterCall,
+): readonly Step[] {
+  return calls.toReversed().flatMap((call) => {
+    const overrides: StepOverrides = call === wrong ? { isWrong: true } : {};
+    const { f, outcome, request } = call;
+    const isOverlapped = calls.some((other) => other !== call && overlap(call, other));
+    if (f === "read" || outcome !== "ok" || request === undefined || !isOverlapped) {
+      return listCallSteps(run, call, overrides);
+    }
+    // While several operations are pending, "n0 confirms it" would not say which.
+    const confirmation = phrase("step-confirms-update", { node: request.dest, client: request.src });
+    return listCallSteps(run, call, { ...overrides, phrase: confirmation });
+  });
+}
+
+function overlap(a: RegisterCall, b: RegisterCall): boolean {
+  return a.invokedAt < b.completedAt && b.invokedAt < a.completedAt;
+}
+
+/** The messages that a cause cites. The last is marked as the mistake, unless that lies inside a node. */
+export function listCauseSteps(run: Run, { claims, isInternal }: Cause): readonly Step[] {
+  const cited = claims.flatMap(({ messages = [] }) => messages).flatMap((id) => run.messages.get(id) ?? []);
+  return cited.map((message) => {
+    const isMistake = message === cited.at(-1) && !isInternal && !isClient(message.src);
+    return isMistake ? { ...quotedStep(run, message), isGuilty: true } : quotedStep(run, message);
+  });
+}

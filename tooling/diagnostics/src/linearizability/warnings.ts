@@ -1,0 +1,155 @@
+/** Warns of replies that are wrong or suspicious, although the verdict accepts them. */
+import {
+  bodyField,
+  formatValue,
+  type Identity,
+  identityOf,
+  type Run,
+  readErrorName,
+} from "@gossip-glomers/checkers";
+import { isVector, type SendEvent } from "@gossip-glomers/history";
+import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
+import { nameHandler } from "../evidence/handling.ts";
+import { isService } from "../evidence/journal.ts";
+import { operationMessageIds } from "../evidence/operations.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { phrase } from "../wording/phrase.ts";
+import { explainAppliedFailure, findAppliedFailure, reportsState } from "./causes/applied-failure.ts";
+import { citeRequests, listRegisterCalls, type RegisterCall } from "./operations.ts";
+import { listCallSteps } from "./steps.ts";
+
+/** Knossos takes a read of null for one without a result, so a node that always answers null passes. */
+export function warnOfNullReads(run: Run): readonly Finding[] {
+  const reads = run.history.filter(({ type, f }) => type === "ok" && f === "read");
+  const nullReads = reads.filter(({ value }) => isVector(value) && value[1] === null);
+  const [first] = nullReads;
+  if (first === undefined) return [];
+  // A history without a trace may come from any database, to which Maelstrom's error codes mean nothing.
+  const advice = run.events.length === 0 ? [] : [phrase("advice-answer-with-error-20")];
+  const explained = buildCase({
+    headline: {
+      kind: "register-null-reads",
+      count: nullReads.length,
+      readCount: reads.length,
+      node: nameHandler(run, first),
+    },
+    advice: [phrase("null-reads-unchecked"), ...advice],
+    steps: [],
+    at: first.time,
+    operations: [first.index],
+    messages: operationMessageIds(run, first.index),
+  });
+  return buildFindings(run, "read-of-null", "warning", [explained]);
+}
+
+/** Knossos ignores a read that fails. But no operation deletes a key, so error 20 after a write is wrong. */
+export function warnOfMissingKeys(run: Run): readonly Finding[] {
+  const lastUpdates = new Map<Identity, RegisterCall>();
+  const cases: (() => FindingCase)[] = [];
+  for (const call of listRegisterCalls(run).toSorted((a, b) => a.end.index - b.end.index)) {
+    if (call.f !== "read" && call.outcome === "ok") lastUpdates.set(identityOf(call.key), call);
+    const update = lastUpdates.get(identityOf(call.key));
+    if (!isFailedRead(call, "key-does-not-exist") || update === undefined) continue;
+    if (update.completedAt < call.invokedAt) cases.push(() => explainMissingKey(run, call, update));
+  }
+  return buildFindings(run, "missing-key", "warning", cases, phrase("advice-maelstrom-ignores-failed-reads"));
+}
+
+function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): FindingCase {
+  const value = formatValue(update.newValue);
+  const messages = citeRequests(update, read);
+  const node = nameErrorSource(run, read);
+  const age = read.invocation.time - update.end.time;
+  return buildCase({
+    headline: {
+      kind: "register-key-reported-missing",
+      node,
+      key: formatValue(read.key),
+      value,
+      isNull: false,
+      messages,
+    },
+    claims: [{ kind: "register-value-known-earlier", value, age, isRead: false, messages }],
+    advice:
+      update.newValue === 0
+        ? phrase("advice-zero-treated-as-missing")
+        : explainReadWithoutServiceCall(run, read.end)?.advice,
+    steps: [...listCallSteps(run, read, { isWrong: true }), ...listCallSteps(run, update)],
+    at: read.end.time,
+    operations: [update.end.index, read.end.index],
+  });
+}
+
+/** Error 22 says that a cas found another value than it expected. A read expects none. */
+export function warnOfReadsWithError22(run: Run): readonly Finding[] {
+  const cases = listRegisterCalls(run)
+    .filter((call) => isFailedRead(call, "precondition-failed"))
+    .map((read) => () => explainReadWithError22(run, read));
+  return buildFindings(
+    run,
+    "impossible-read",
+    "warning",
+    cases,
+    phrase("advice-maelstrom-ignores-failed-reads"),
+  );
+}
+
+function explainReadWithError22(run: Run, read: RegisterCall): FindingCase {
+  return buildCase({
+    headline: {
+      kind: "register-read-got-error-22",
+      node: nameErrorSource(run, read),
+      key: formatValue(read.key),
+      messages: citeRequests(read),
+    },
+    advice: phrase("advice-only-cas-has-precondition"),
+    steps: listCallSteps(run, read, { isWrong: true }),
+    at: read.end.time,
+    operations: [read.end.index],
+  });
+}
+
+function isFailedRead({ f, outcome, end }: RegisterCall, errorName: string): boolean {
+  return f === "read" && outcome === "fail" && readErrorName(end) === errorName;
+}
+
+/** The node that handled the read, unless a forwarder replaced its error by another one. */
+function nameErrorSource(run: Run, read: RegisterCall): string {
+  const readCode = (reply: SendEvent | undefined) => Number(reply && bodyField(reply, "code"));
+  const forwards = read.findHandling()?.forwards ?? [];
+  const isReplaced = forwards.some(({ reply }) => reply !== null && readCode(reply) !== readCode(read.reply));
+  return isReplaced && read.reply !== undefined ? read.reply.src : nameHandler(run, read.end);
+}
+
+/** A store that is built step by step has reads and writes first. Its author wants to know that they work. */
+export function warnOfMissingCas(run: Run): readonly Finding[] {
+  const has = (type: string, f: string) => run.history.some((op) => op.type === type && op.f === f);
+  if (!has("invoke", "cas") || has("ok", "cas") || !has("ok", "read") || !has("ok", "write")) return [];
+  return buildFindings(run, "linearizable-without-cas", "warning", [
+    { headline: phrase("reads-and-writes-linearizable"), because: [phrase("no-cas-succeeded")] },
+  ]);
+}
+
+/** Finds updates that failed and were applied anyway, in a run where no client happened to see their values. */
+export function warnOfAppliedFailures(run: Run): readonly Finding[] {
+  const cases: (() => FindingCase)[] = [];
+  for (const call of listRegisterCalls(run)) {
+    // Most failures report the register's state, and only a read could show that one of those is wrong.
+    if (call.outcome !== "fail" || reportsState(call)) continue;
+    const failure = findAppliedFailure(run, call);
+    if (failure !== undefined && appliesWhatItAccepts(run, failure.accepted.request.dest)) {
+      cases.push(() => explainAppliedFailure(run, failure));
+    }
+  }
+  return buildFindings(run, "done-yet-refused", "warning", cases, phrase("no-client-noticed"));
+}
+
+/** An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests. */
+function appliesWhatItAccepts(run: Run, receiver: string): boolean {
+  if (isService(receiver)) return true;
+  return listRegisterCalls(run).some(
+    (call) => call.request?.dest !== receiver && call.findHandling()?.node === receiver,
+  );
+}

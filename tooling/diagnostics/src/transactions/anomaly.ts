@@ -1,0 +1,29 @@
+/** An anomaly as the history shows it, before anything is known about its cause. */
+import type { Cycle, MicroOperation, MissedWrite, Transaction } from "@gossip-glomers/checkers";
+import type { Claim } from "../wording/claim.ts";
+import type { Advice } from "../wording/phrase.ts";
+import type { Phenomenon } from "./phenomena.ts";
+
+export interface Anomaly {
+  /** Null if the literature has no name for it. */
+  readonly phenomenon: Phenomenon | null;
+  readonly headline: Claim;
+  /** The rule that was broken. It is shown unless a cause has more specific advice. */
+  readonly advice: Advice;
+  /** The transaction whose reply the diagram marks as wrong. */
+  readonly victim: Transaction;
+  /** The other transactions that the diagram shows. */
+  readonly others: readonly Transaction[];
+  /** The diagram shows only the keys of these micro-operations. */
+  readonly microOps: readonly MicroOperation[];
+  /** The writes that reads failed to see. The search for a cause starts from these, in this order. */
+  readonly missedWrites?: readonly Miss[];
+  /** The dependencies to list below the diagram. */
+  readonly cycle?: Cycle;
+}
+
+/** The read `fromStep` of the transaction `from` did not see the write `toStep` of `to`. */
+export interface Miss extends MissedWrite {
+  /** Another write of `to` that the reader did see, if it saw half of that transaction. */
+  readonly seenWrite?: MicroOperation;
+}

@@ -1,0 +1,74 @@
+/**
+ * Searches the trace for the cause of an anomaly. The first cause that fits wins.
+ *
+ * Many anomalies need none: the diagram already quotes the messages that the node exchanged for its wrong
+ * reply. To add a cause, write a function that returns a `Cause`, declare its claim in ../claims.ts, prove the
+ * claim in test/proofs/transactions/, and call the function here.
+ */
+import type { Transaction } from "@gossip-glomers/checkers";
+import { type CauseWithFaults, explainRestart } from "../../causes/restart.ts";
+import { findHandling, wereHandledConcurrently } from "../../evidence/handling.ts";
+import { Journal } from "../../evidence/journal.ts";
+import { listServiceCalls } from "../../evidence/service-calls.ts";
+import type { Cause } from "../../finding/cause.ts";
+import { phrase } from "../../wording/phrase.ts";
+import type { Anomaly, Miss } from "../anomaly.ts";
+import type { TransactionContext } from "../context.ts";
+import { findMisusedState } from "./misused-state.ts";
+import { explainMissAtReplica } from "./replication.ts";
+import { explainEmptyReads, explainIgnoredOwnWrites } from "./run-wide-patterns.ts";
+import { explainMissAtService } from "./service.ts";
+
+export function findCause(context: TransactionContext, anomaly: Anomaly): CauseWithFaults | undefined {
+  const { phenomenon, missedWrites = [] } = anomaly;
+  if (phenomenon === "internal" || phenomenon === "non-repeatable-read") {
+    return explainInternalAnomaly(context, anomaly);
+  }
+  if (missedWrites.length === 0) return undefined;
+
+  const runWide = findMisusedState(context.run) ?? explainEmptyReads(context);
+  if (runWide !== undefined) return runWide;
+  for (const miss of missedWrites) {
+    const cause = explainMiss(context, miss);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+}
+
+function explainInternalAnomaly(context: TransactionContext, anomaly: Anomaly): Cause | undefined {
+  if (anomaly.headline.kind === "txn-own-write-missed") {
+    const pattern = explainIgnoredOwnWrites(context);
+    if (pattern !== undefined) return pattern;
+  }
+  const [intruder] = anomaly.others;
+  return intruder === undefined ? undefined : explainInterleaving(context, anomaly.victim, intruder);
+}
+
+function explainMiss(context: TransactionContext, miss: Miss): CauseWithFaults | undefined {
+  const { run } = context;
+  const { from: reader, to: writer } = miss;
+  const reading = findHandling(run, reader.completion);
+  const writing = findHandling(run, writer.completion);
+  if (reading === null || writing === null) return undefined;
+  // A read cannot be blamed for missing a write that no node had received yet.
+  if (Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
+
+  if (listServiceCalls(run).length > 0) return explainMissAtService(context, miss, reading);
+  return (
+    explainInterleaving(context, reader, writer) ??
+    explainRestart(run, reading.node, writer.completion.time, reader.completion.time) ??
+    explainMissAtReplica(context, miss, reading)
+  );
+}
+
+/** One node executed both transactions at the same time. With a service, a cas may make that safe. */
+function explainInterleaving(context: TransactionContext, a: Transaction, b: Transaction): Cause | undefined {
+  const { run } = context;
+  const node = context.nameNode(a);
+  if (a === b || node !== context.nameNode(b) || listServiceCalls(run).length > 0) return undefined;
+  if (!wereHandledConcurrently(run, a.completion, b.completion)) return undefined;
+  return {
+    claims: [{ kind: "txn-interleaved", node, messages: context.citeRequests(a, b) }],
+    advice: phrase("advice-one-transaction-at-a-time"),
+  };
+}

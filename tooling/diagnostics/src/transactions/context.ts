@@ -1,0 +1,93 @@
+/** The inputs that all explanations of transactions share, and lookups in them. */
+import {
+  type ClientOrder,
+  type ElleAnalysis,
+  exchangeOf,
+  getOrAdd,
+  type Identity,
+  identityOf,
+  isWrite,
+  lastWrite,
+  lazily,
+  type MicroOperation,
+  precedes,
+  type Run,
+  type Transaction,
+  type TransactionAccess,
+} from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+import { nameHandler } from "../evidence/handling.ts";
+
+/** A read of a committed transaction. */
+export interface CommittedRead extends TransactionAccess {
+  /** The transaction's latest write to the key before this read. Without one, the read is *external*. */
+  readonly ownWrite: MicroOperation | undefined;
+}
+
+export class TransactionContext {
+  readonly run: Run;
+  readonly transactions: readonly Transaction[];
+  /** True for list-append, false for rw-register. */
+  readonly isList: boolean;
+  /** The client order that the requested models respect. */
+  readonly order: ClientOrder;
+  /** In the order in which the transactions were invoked. */
+  readonly listReads: () => readonly CommittedRead[] = lazily(() => listCommittedReads(this.transactions));
+  readonly #indexWrites = lazily(() => indexWrites(this.transactions));
+
+  constructor(run: Run, analysis: Pick<ElleAnalysis, "transactions" | "workload">, order: ClientOrder) {
+    this.run = run;
+    this.transactions = analysis.transactions;
+    this.isList = analysis.workload.write === "append";
+    this.order = order;
+  }
+
+  /** Whether the requested models oblige `reader` to see `writer` merely because that came earlier. */
+  mustSee(reader: Transaction, writer: Transaction): boolean {
+    return precedes(this.order, writer, reader);
+  }
+
+  /** The node that executed a transaction, or `process 3` for a history without a trace. */
+  nameNode({ completion }: Transaction): string {
+    return nameHandler(this.run, completion);
+  }
+
+  nameClient({ completion, process }: Transaction): string {
+    return this.run.operationEvents.get(completion.index)?.client ?? `process ${process}`;
+  }
+
+  /** The ids of the clients' requests. A claim cites them, so that its proof can find the transactions. */
+  citeRequests(...transactions: readonly Transaction[]): readonly number[] {
+    return transactions.flatMap(({ completion }) => exchangeOf(this.run, completion.index).request?.id ?? []);
+  }
+
+  /** Finds the write, committed or not, by which a client asked for `value` in the key of `step`. */
+  findWrite({ keyIdentity }: MicroOperation, value: Datum): TransactionAccess | undefined {
+    return this.#indexWrites().get(keyIdentity)?.get(identityOf(value));
+  }
+}
+
+function listCommittedReads(transactions: readonly Transaction[]): CommittedRead[] {
+  const reads: CommittedRead[] = [];
+  for (const transaction of transactions) {
+    if (transaction.status !== "ok") continue;
+    for (const [index, step] of transaction.steps.entries()) {
+      if (isWrite(step)) continue;
+      reads.push({ transaction, step, ownWrite: lastWrite(transaction.steps.slice(0, index), step) });
+    }
+  }
+  return reads;
+}
+
+/** Indexes the requested writes by key, then by value. */
+function indexWrites(transactions: readonly Transaction[]) {
+  const writesByKey = new Map<Identity, Map<Identity, TransactionAccess>>();
+  for (const transaction of transactions) {
+    for (const step of transaction.requestedSteps) {
+      if (!isWrite(step)) continue;
+      const writesByValue = getOrAdd(writesByKey, step.keyIdentity, () => new Map());
+      getOrAdd(writesByValue, identityOf(step.value), () => ({ transaction, step }));
+    }
+  }
+  return writesByKey;
+}

@@ -1,0 +1,176 @@
+/**
+ * Classifies a cycle of dependencies. Adya has three kinds of dependency of a transaction B on A:
+ *
+ *     A -wr-> B   B read what A wrote.
+ *     A -ww-> B   B overwrote what A wrote.
+ *     A -rw-> B   A's read missed what B wrote. This is an anti-dependency.
+ *
+ * A model may add `process` or `realtime`: A completed before B began. Most cycles of two transactions have a
+ * common name:
+ *
+ *     rw + process or realtime    stale read
+ *     rw + wr                     read skew; on one key, an intermediate or a non-repeatable read
+ *     rw + rw                     write skew; on one key, a lost update
+ */
+import {
+  type Cycle,
+  type CycleEdge,
+  type DataDependency,
+  type Dependency,
+  elementsOf,
+  formatValue,
+  isSameDatum,
+  lastWrite,
+  type MicroOperation,
+  REALTIME,
+  RW,
+  readsOfKey,
+  type Transaction,
+  WR,
+} from "@gossip-glomers/checkers";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { Anomaly } from "./anomaly.ts";
+import type { TransactionContext } from "./context.ts";
+import type { Phenomenon } from "./phenomena.ts";
+import { describeIntermediateRead, describeInternalAnomaly, describeStaleRead } from "./read-anomalies.ts";
+import { toReadResult } from "./read-result.ts";
+
+/** Converts an edge of Elle's graph to the form that the complete checks use. */
+export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {
+  if (fromStep === undefined || toStep === undefined) {
+    return { type: relation === REALTIME ? "realtime" : "process", from, to };
+  }
+  const ends = { from, to, fromStep, toStep };
+  if (relation === RW) return { type: "rw", ...ends };
+  return { type: relation === WR ? "wr" : "ww", ...ends };
+}
+
+/** @param suspect the transaction to mark as wrong if the cycle has no common name */
+export function describeCycle(context: TransactionContext, cycle: Cycle, suspect: Transaction): Anomaly {
+  const dataDependencies = cycle.filter((dependency) => "toStep" in dependency);
+  // The transaction that completed last had the best chance to see the others, so it is examined first.
+  const misses = dataDependencies
+    .filter(({ type }) => type === "rw")
+    .sort((a, b) => b.from.completion.index - a.from.completion.index);
+
+  const transactions = cycle.map(({ from }) => from);
+  const general: Anomaly = {
+    phenomenon: namePhenomenon(cycle, misses.length),
+    headline: { kind: "txn-cycle", count: cycle.length, messages: context.citeRequests(...transactions) },
+    advice: citeBrokenRule(misses.length),
+    victim: suspect,
+    others: transactions,
+    microOps: dataDependencies.map(({ toStep }) => toStep),
+    missedWrites: misses,
+    cycle,
+  };
+  const [miss] = misses;
+  if (cycle.length !== 2 || miss === undefined) return general;
+
+  const stale = misses.find(({ from, to }) => context.mustSee(from, to));
+  if (stale !== undefined) return describeStaleRead(context, stale);
+  for (const { from: reader, fromStep: step, to: writer } of misses) {
+    const value = elementsOf(step.value).at(-1) ?? null;
+    const isIntermediate =
+      context.findWrite(step, value)?.transaction === writer &&
+      !isSameDatum(lastWrite(writer.requestedSteps, step)?.value, value);
+    if (isIntermediate) return describeIntermediateRead(context, { reader, step, writer, value });
+  }
+
+  const back = dataDependencies.find((dependency) => dependency !== miss);
+  if (back?.type === "wr") return describePartialRead(context, miss, back);
+  if (isLostUpdate(miss)) return { ...general, ...describeLostUpdate(context, miss) };
+  if (back?.type === "rw" && back.toStep.keyIdentity !== miss.toStep.keyIdentity) {
+    return { ...general, ...describeWriteSkew(context, miss, back) };
+  }
+  return general;
+}
+
+function namePhenomenon(cycle: Cycle, antiDependencyCount: number): Phenomenon {
+  if (antiDependencyCount > 1) return "anti-dependency-cycle";
+  if (antiDependencyCount === 1) return "single-anti-dependency";
+  return cycle.some(({ type }) => type === "wr") ? "circular-information-flow" : "write-cycle";
+}
+
+function citeBrokenRule(antiDependencyCount: number): Phrase {
+  if (antiDependencyCount > 1) return phrase("advice-validate-reads-at-commit");
+  return phrase(antiDependencyCount === 1 ? "advice-see-all-predecessors" : "advice-one-order-for-all-keys");
+}
+
+/** The reader saw one write of a transaction (`seen`), and missed one (`miss`). */
+function describePartialRead(
+  context: TransactionContext,
+  miss: DataDependency,
+  seen: DataDependency,
+): Anomaly {
+  const { from: reader, to: writer } = miss;
+  const missedWrites = [{ ...miss, seenWrite: seen.fromStep }];
+  if (miss.fromStep.keyIdentity === seen.toStep.keyIdentity) {
+    const isMissFirst = reader.steps.indexOf(miss.fromStep) < reader.steps.indexOf(seen.toStep);
+    const laterRead = isMissFirst ? seen.toStep : miss.fromStep;
+    return { ...describeInternalAnomaly(context, reader, laterRead), others: [writer] };
+  }
+  return {
+    phenomenon: "read-skew",
+    headline: {
+      kind: "txn-read-skew",
+      node: context.nameNode(reader),
+      key: formatValue(seen.toStep.key),
+      missedKey: formatValue(miss.toStep.key),
+      messages: context.citeRequests(reader, writer),
+    },
+    advice: phrase("advice-apply-writes-together"),
+    victim: reader,
+    others: [writer],
+    microOps: [seen.toStep, miss.toStep],
+    missedWrites,
+  };
+}
+
+function isLostUpdate({ from, fromStep, to }: DataDependency): boolean {
+  return [from, to].every((txn) => hasUpdated(txn, fromStep));
+}
+
+/** Whether a transaction read the same version as `read`, and later wrote to that key. */
+function hasUpdated({ status, steps }: Transaction, read: MicroOperation): boolean {
+  const write = lastWrite(steps, read);
+  if (status !== "ok" || write === undefined) return false;
+  const earlierReads = readsOfKey(steps.slice(0, steps.indexOf(write)), read);
+  return earlierReads.some(({ value }) => isSameDatum(elementsOf(value), elementsOf(read.value)));
+}
+
+type NamedCycle = Pick<Anomaly, "phenomenon" | "headline" | "advice">;
+
+function describeLostUpdate(context: TransactionContext, { from, fromStep, to }: DataDependency): NamedCycle {
+  return {
+    phenomenon: "lost-update",
+    advice: phrase("advice-validate-reads-at-commit"),
+    headline: {
+      kind: "txn-lost-update",
+      client: context.nameClient(to),
+      otherClient: context.nameClient(from),
+      key: formatValue(fromStep.key),
+      result: toReadResult(fromStep.value),
+      messages: context.citeRequests(to, from),
+    },
+  };
+}
+
+function describeWriteSkew(
+  context: TransactionContext,
+  later: DataDependency,
+  earlier: DataDependency,
+): NamedCycle {
+  return {
+    phenomenon: "write-skew",
+    advice: phrase("advice-validate-reads-at-commit"),
+    headline: {
+      kind: "txn-write-skew",
+      client: context.nameClient(earlier.from),
+      otherClient: context.nameClient(later.from),
+      key: formatValue(earlier.fromStep.key),
+      otherKey: formatValue(later.fromStep.key),
+      messages: context.citeRequests(earlier.from, later.from),
+    },
+  };
+}

@@ -1,0 +1,106 @@
+/** Turns the witness of an anomaly into a case of a finding: headline, cause, advice and diagram. */
+import type { Transaction, Witness } from "@gossip-glomers/checkers";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { claimToPhrase } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import type { Anomaly } from "./anomaly.ts";
+import { findCause } from "./causes/find-cause.ts";
+import type { TransactionContext } from "./context.ts";
+import { describeCycle, toDependency } from "./cycle-anomalies.ts";
+import { describeDependency } from "./dependencies.ts";
+import {
+  describeAbortedRead,
+  describeDuplicateElement,
+  describeIncompatibleOrder,
+  describeIntermediateRead,
+  describeInternalAnomaly,
+  findAlteredReply,
+  findFutureRead,
+} from "./read-anomalies.ts";
+import { labelRequests, listCauseSteps, listTransactionSteps } from "./steps.ts";
+
+/** A longer cycle does not fit the diagram, so its dependencies would name transactions that are not shown. */
+const MAX_LISTED_DEPENDENCIES = 6;
+
+export interface ExplainedAnomaly extends FindingCase {
+  readonly hasCause: boolean;
+  /** False for a cycle that can only be described by its dependencies. */
+  readonly hasCommonName: boolean;
+}
+
+export function explainWitness(context: TransactionContext, witness: Witness): ExplainedAnomaly {
+  const anomaly = classifyWitness(context, witness);
+  const suspects = witness.kind === "internal" ? [witness.reader] : [anomaly.victim, ...anomaly.others];
+  const isDerived = witness.kind === "cycle" || witness.kind === "internal";
+  const underlying =
+    findAlteredReplyAmong(context, suspects) ??
+    (isDerived ? findFutureReadAmong(context, suspects) : undefined);
+  return explainAnomaly(context, underlying ?? anomaly);
+}
+
+function classifyWitness(context: TransactionContext, witness: Witness): Anomaly {
+  switch (witness.kind) {
+    case "aborted-read":
+      return describeAbortedRead(context, witness);
+    case "intermediate-read":
+      return describeIntermediateRead(context, witness);
+    case "internal":
+      return describeInternalAnomaly(context, witness.reader, witness.step);
+    case "duplicate-element":
+      return describeDuplicateElement(context, witness);
+    case "incompatible-order":
+      return describeIncompatibleOrder(context, witness);
+    case "cycle":
+      return describeCycle(context, witness.edges.map(toDependency), witness.reader);
+  }
+}
+
+/** The checker believes a reply even about writes, so any anomaly around an altered reply is an artefact. */
+export function findAlteredReplyAmong(
+  context: TransactionContext,
+  transactions: readonly Transaction[],
+): Anomaly | undefined {
+  return transactions.map((txn) => findAlteredReply(context, txn)).find((anomaly) => anomaly !== undefined);
+}
+
+/** A future read distorts the order of versions that Elle infers, and so appears as a cycle. */
+function findFutureReadAmong(context: TransactionContext, transactions: readonly Transaction[]) {
+  return transactions.map((txn) => findFutureRead(context, txn)).find((anomaly) => anomaly !== undefined);
+}
+
+export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): ExplainedAnomaly {
+  const { phenomenon, headline, victim, cycle = [] } = anomaly;
+  const cause = findCause(context, anomaly);
+  const others = [...new Set(anomaly.others)].filter((txn) => txn !== victim);
+  const keys = new Set(anomaly.microOps.map(({ keyIdentity }) => keyIdentity));
+  const listedCycle = cycle.length <= MAX_LISTED_DEPENDENCIES ? cycle : [];
+
+  // The diagram keeps the first steps if it has no room for all.
+  const steps = [
+    ...(cause === undefined ? [] : [...listCauseSteps(context, cause), ...(cause.faultSteps ?? [])]),
+    ...listTransactionSteps(context, victim, keys, true),
+    ...others.flatMap((txn) => listTransactionSteps(context, txn, keys, false)),
+  ];
+  const explained = buildCase({
+    headline,
+    claims: cause?.claims ?? [],
+    advice: cause?.advice ?? anomaly.advice,
+    steps: labelRequests(
+      steps,
+      listedCycle.map(({ from }) => from),
+    ),
+    at: victim.completion.time,
+    operations: [...others, victim].map(({ completion }) => completion.index),
+  });
+
+  const definition = phenomenon === null ? [] : [phrase("detail-phenomenon", { phenomenon })];
+  const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));
+  return {
+    ...explained,
+    claims: [...(explained.claims ?? []), ...dependencies],
+    quotes: [...definition, ...dependencies.map(claimToPhrase)],
+    hasCause: cause !== undefined,
+    hasCommonName: headline.kind !== "txn-cycle",
+  };
+}

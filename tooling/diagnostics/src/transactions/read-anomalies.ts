@@ -1,0 +1,296 @@
+/** Classifies the anomalies that one wrong reply demonstrates. Cycles are in cycle-anomalies.ts. */
+import {
+  completedBefore,
+  elementsOf,
+  formatValue,
+  hasValue,
+  isSameDatum,
+  isWrite,
+  lastWrite,
+  type MicroOperation,
+  type MissedWrite,
+  type Transaction,
+  type TransactionAccess,
+  type WitnessOfKind,
+} from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+import { phrase } from "../wording/phrase.ts";
+import type { Anomaly, Miss } from "./anomaly.ts";
+import type { QuotedMicroOp } from "./claims.ts";
+import type { TransactionContext } from "./context.ts";
+import { toReadResult } from "./read-result.ts";
+
+/** The params that most headlines share: the node that executed a read, and the key. */
+function locate(context: TransactionContext, reader: Transaction, step: MicroOperation) {
+  const messages = context.citeRequests(reader);
+  return { node: context.nameNode(reader), key: formatValue(step.key), messages };
+}
+
+export function describeAbortedRead(
+  context: TransactionContext,
+  { reader, step, writer, value }: WitnessOfKind<"aborted-read">,
+): Anomaly {
+  const isBeforeAbort = reader.completion.index < writer.completion.index;
+  return {
+    phenomenon: "aborted-read",
+    headline: { kind: "txn-aborted-read", ...locate(context, reader, step), value: formatValue(value) },
+    advice: phrase(isBeforeAbort ? "advice-hide-uncommitted-writes" : "advice-failed-txn-has-no-effect"),
+    victim: reader,
+    others: [writer],
+    microOps: [step],
+  };
+}
+
+export function describeIntermediateRead(
+  context: TransactionContext,
+  { reader, step, writer, value }: Omit<WitnessOfKind<"intermediate-read">, "kind">,
+): Anomaly {
+  const finalWrite = lastWrite(writer.requestedSteps, step) ?? step;
+  const seenWrite = { ...finalWrite, value };
+  // A list can end in an intermediate append and still contain the final one, if appends were reordered.
+  if (hasValue(step, finalWrite.value)) {
+    return describeReorderedAppends(context, { transaction: reader, step }, writer, value, finalWrite.value);
+  }
+  return {
+    phenomenon: "intermediate-read",
+    headline: {
+      kind: "txn-intermediate-read",
+      ...locate(context, reader, step),
+      value: formatValue(value),
+      finalValue: formatValue(finalWrite.value),
+    },
+    advice: phrase(context.isList ? "advice-apply-writes-together" : "advice-expose-only-final-write"),
+    victim: reader,
+    others: [writer],
+    microOps: [step],
+    missedWrites: [{ from: reader, fromStep: step, to: writer, toStep: finalWrite, seenWrite }],
+  };
+}
+
+/** `writer` appended `first` and then `second`, but the list has `second` without `first` before it. */
+export function describeReorderedAppends(
+  context: TransactionContext,
+  { transaction: reader, step }: TransactionAccess,
+  writer: Transaction,
+  first: Datum,
+  second: Datum,
+): Anomaly {
+  return {
+    phenomenon: null,
+    headline: {
+      kind: "txn-reordered-appends",
+      ...locate(context, reader, step),
+      first: formatValue(first),
+      second: formatValue(second),
+    },
+    advice: phrase("advice-append-at-end"),
+    victim: reader,
+    others: [writer],
+    microOps: [step],
+  };
+}
+
+export function describeGarbageRead(
+  context: TransactionContext,
+  { transaction: reader, step }: TransactionAccess,
+  value: Datum,
+): Anomaly {
+  const registerAdvice = value === 0 ? "advice-missing-key-is-not-zero" : "advice-read-returns-last-write";
+  return {
+    phenomenon: "garbage-read",
+    headline: { kind: "txn-garbage-read", ...locate(context, reader, step), value: formatValue(value) },
+    advice: phrase(context.isList ? "advice-read-returns-list" : registerAdvice),
+    victim: reader,
+    others: [],
+    microOps: [step],
+  };
+}
+
+export function describeDuplicateElement(
+  context: TransactionContext,
+  { reader, step, value }: WitnessOfKind<"duplicate-element">,
+): Anomaly {
+  const append = context.findWrite(step, value);
+  if (append === undefined) return describeGarbageRead(context, { transaction: reader, step }, value);
+  const count = elementsOf(step.value).filter((element) => isSameDatum(element, value)).length;
+  return {
+    phenomenon: "duplicate-element",
+    headline: {
+      kind: "txn-duplicate-element",
+      ...locate(context, reader, step),
+      value: formatValue(value),
+      count,
+    },
+    advice: phrase("advice-apply-append-once"),
+    victim: reader,
+    others: [append.transaction],
+    microOps: [step],
+  };
+}
+
+export function describeIncompatibleOrder(
+  context: TransactionContext,
+  { reader, step, other, otherStep }: WitnessOfKind<"incompatible-order">,
+): Anomaly {
+  const missedWrites: Miss[] = [];
+  const absent = elementsOf(otherStep.value).find((element) => !hasValue(step, element));
+  const append = absent === undefined ? undefined : context.findWrite(step, absent);
+  if (append?.transaction.status === "ok" && append.transaction !== reader) {
+    const miss = { from: reader, fromStep: step, to: append.transaction, toStep: append.step };
+    if (context.mustSee(reader, miss.to)) return describeStaleRead(context, miss);
+    if (completedBefore(miss.to, reader)) missedWrites.push(miss);
+  }
+  return {
+    phenomenon: "incompatible-order",
+    headline: {
+      kind: "txn-incompatible-order",
+      ...locate(context, reader, step),
+      result: toReadResult(step.value),
+      otherNode: context.nameNode(other),
+      otherResult: toReadResult(otherStep.value),
+      messages: context.citeRequests(reader, other),
+    },
+    advice: phrase("advice-same-append-order"),
+    victim: reader,
+    others: [other],
+    microOps: [step],
+    missedWrites,
+  };
+}
+
+/** Call this only if `context.mustSee` holds: under other models, a stale read is no anomaly. */
+export function describeStaleRead(context: TransactionContext, miss: MissedWrite): Anomaly {
+  const { from: reader, fromStep: read, to: writer, toStep: write } = miss;
+  const isSessionOrder = context.order === "process";
+  return {
+    phenomenon: "stale-read",
+    headline: {
+      kind: "txn-stale-read",
+      ...locate(context, reader, read),
+      result: toReadResult(read.value),
+      writer: context.nameNode(writer),
+      value: formatValue(write.value),
+      messages: context.citeRequests(reader, writer),
+    },
+    advice: phrase(isSessionOrder ? "advice-session-sees-own-writes" : "advice-later-reads-see-write"),
+    victim: reader,
+    others: [writer],
+    microOps: [read],
+    missedWrites: [miss],
+  };
+}
+
+/** Describes a read that contradicts the earlier steps of its own transaction. */
+export function describeInternalAnomaly(
+  context: TransactionContext,
+  reader: Transaction,
+  read: MicroOperation,
+): Anomaly {
+  const earlierSteps = reader.steps
+    .slice(0, reader.steps.indexOf(read))
+    .filter(({ keyIdentity }) => keyIdentity === read.keyIdentity);
+  const params = { ...locate(context, reader, read), result: toReadResult(read.value) };
+  const intruder = findIntruder(context, reader, read, earlierSteps);
+  const evidence = { victim: reader, others: intruder === undefined ? [] : [intruder], microOps: [read] };
+
+  // A list keeps all appends, but a register only the last write.
+  const ownWrites = earlierSteps.filter(isWrite).slice(context.isList ? 0 : -1);
+  const unseen = ownWrites.findLast(({ value }) => !hasValue(read, value));
+  const previous = earlierSteps.at(-1);
+  if (unseen !== undefined) {
+    return {
+      phenomenon: "internal",
+      headline: { kind: "txn-own-write-missed", ...params, value: formatValue(unseen.value) },
+      advice: phrase("advice-read-own-writes"),
+      ...evidence,
+    };
+  }
+  if (previous !== undefined && !isWrite(previous) && !isSameDatum(previous.value, read.value)) {
+    return {
+      phenomenon: "non-repeatable-read",
+      headline: { kind: "txn-non-repeatable-read", ...params, earlierResult: toReadResult(previous.value) },
+      advice: phrase("advice-isolate-transactions"),
+      ...evidence,
+    };
+  }
+  return {
+    phenomenon: "internal",
+    headline: { kind: "txn-read-contradicts-own-steps", ...params },
+    advice: phrase(context.isList ? "advice-list-is-read-plus-appends" : "advice-isolate-transactions"),
+    ...evidence,
+  };
+}
+
+/** Finds the other transaction that wrote the newest value of `read` which no earlier step accounts for. */
+function findIntruder(
+  context: TransactionContext,
+  reader: Transaction,
+  read: MicroOperation,
+  earlierSteps: readonly MicroOperation[],
+): Transaction | undefined {
+  const value = elementsOf(read.value).findLast(
+    (element) => !earlierSteps.some((step) => hasValue(step, element)),
+  );
+  const writer = value === undefined ? undefined : context.findWrite(read, value)?.transaction;
+  return writer === reader ? undefined : writer;
+}
+
+/** Finds a read that returned a value which its own transaction writes only later. */
+export function findFutureRead(context: TransactionContext, txn: Transaction): Anomaly | undefined {
+  if (txn.status !== "ok") return undefined;
+  for (const [index, read] of txn.steps.entries()) {
+    if (isWrite(read)) continue;
+    const isWriteInResult = (step: MicroOperation) =>
+      isWrite(step) && step.keyIdentity === read.keyIdentity && hasValue(read, step.value);
+    const write = txn.steps.slice(index).find(isWriteInResult);
+    if (write === undefined) continue;
+    return {
+      phenomenon: "future-read",
+      headline: { kind: "txn-future-read", ...locate(context, txn, read), value: formatValue(write.value) },
+      advice: phrase(context.isList ? "advice-reply-with-copy-of-list" : "advice-execute-steps-in-order"),
+      victim: txn,
+      others: [],
+      microOps: [read],
+    };
+  }
+  return undefined;
+}
+
+/** Finds a write that the reply changed, or a step that it left out. */
+export function findAlteredReply(context: TransactionContext, txn: Transaction): Anomaly | undefined {
+  if (txn.status !== "ok" || txn.steps === txn.requestedSteps) return undefined;
+  for (const [index, requested] of txn.requestedSteps.entries()) {
+    const returned = txn.steps[index];
+    if (returned !== undefined && (!isWrite(requested) || isSameWrite(requested, returned))) continue;
+    return {
+      phenomenon: null,
+      headline: {
+        kind: "txn-reply-alters-step",
+        node: context.nameNode(txn),
+        requested: quoteMicroOp(context, requested),
+        returned: returned === undefined ? null : quoteMicroOp(context, returned),
+        messages: context.citeRequests(txn),
+      },
+      advice: phrase("advice-repeat-every-step"),
+      victim: txn,
+      others: [],
+      microOps: txn.requestedSteps,
+    };
+  }
+  return undefined;
+}
+
+/** A key that comes back as "1" instead of 1 has a finding of its own, `mixed-keys`. */
+function isSameWrite(requested: MicroOperation, returned: MicroOperation): boolean {
+  const hasSameKey = String(requested.key) === String(returned.key);
+  return isWrite(returned) && hasSameKey && isSameDatum(requested.value, returned.value);
+}
+
+function quoteMicroOp({ isList }: TransactionContext, step: MicroOperation): QuotedMicroOp {
+  const writeFunction = isList ? "append" : "w";
+  return {
+    f: isWrite(step) ? writeFunction : "r",
+    key: formatValue(step.key),
+    value: toReadResult(step.value),
+  };
+}

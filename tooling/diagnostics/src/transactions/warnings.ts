@@ -1,0 +1,88 @@
+/** Warns of mistakes that the requested consistency model tolerates, or that Elle does not look for. */
+import type { TransactionAnalysis } from "@gossip-glomers/checkers";
+import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { phrase } from "../wording/phrase.ts";
+import { findMisusedState } from "./causes/misused-state.ts";
+import type { TransactionContext } from "./context.ts";
+import { warnOfDivergence } from "./divergence.ts";
+import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";
+import { describeGarbageRead, findAlteredReply } from "./read-anomalies.ts";
+import { listCauseSteps } from "./steps.ts";
+
+/** Anomalies that no author intends, even under a model that allows them. */
+const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"];
+
+/** Returns the findings of the first check that has any, because the later ones may follow from it. */
+export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
+  const checks = [
+    () => findUnwrittenValues(context),
+    () => warnOfAlteredReplies(context),
+    () => warnOfMisusedState(context),
+    () => warnOfMissingReplication(context),
+    () => warnOfUnintendedAnomalies(context, analysis),
+    () => warnOfDivergence(context),
+  ];
+  for (const check of checks) {
+    const findings = check();
+    if (findings.length > 0) return findings;
+  }
+  return [];
+}
+
+/** Elle ignores a register's value if no transaction wrote it. */
+export function findUnwrittenValues(context: TransactionContext): readonly Finding[] {
+  if (context.isList) return [];
+  const cases = context
+    .listReads()
+    .filter(({ step }) => step.value !== null && context.findWrite(step, step.value) === undefined)
+    .map((read) => () => explainAnomaly(context, describeGarbageRead(context, read, read.step.value)));
+  return buildFindings(context.run, "unwritten-value", "warning", cases);
+}
+
+function warnOfAlteredReplies(context: TransactionContext): readonly Finding[] {
+  const cases = context.transactions
+    .flatMap((txn) => findAlteredReply(context, txn) ?? [])
+    .map((anomaly) => () => explainAnomaly(context, anomaly));
+  const advice = phrase("advice-maelstrom-does-not-notice");
+  return buildFindings(context.run, "changed-answer", "warning", cases, advice);
+}
+
+function warnOfMisusedState(context: TransactionContext): readonly Finding[] {
+  const cause = findMisusedState(context.run);
+  const [headline] = cause?.claims ?? [];
+  if (cause === undefined || headline === undefined) return [];
+  const explained = buildCase({ headline, advice: cause.advice, steps: listCauseSteps(context, cause) });
+  return buildFindings(context.run, "misused-state", "warning", [explained]);
+}
+
+function warnOfMissingReplication({ run }: TransactionContext): readonly Finding[] {
+  if (ValueFlow.of(run).nodes.length < 2 || explainIsolatedNodes(run, "") === undefined) return [];
+  const explained = buildCase({
+    headline: { kind: "txn-never-replicated" },
+    advice: phrase("each-node-has-only-own-writes"),
+    details: [phrase("detail-allowed-by-model")],
+    steps: [],
+  });
+  return buildFindings(run, "not-replicated", "warning", [explained]);
+}
+
+function warnOfUnintendedAnomalies(
+  context: TransactionContext,
+  { found, reported }: TransactionAnalysis,
+): readonly Finding[] {
+  const findings: Finding[] = [];
+  for (const kind of UNINTENDED_ANOMALIES) {
+    const cases = found.anomalies.get(kind) ?? [];
+    const witness = cases[0]?.witness ?? null;
+    if (witness === null || reported.has(kind)) continue;
+    const explained = explainWitness(context, witness);
+    const details = [phrase("detail-allowed-by-model")];
+    const warning = { ...explained, details, quotes: [...(explained.quotes ?? []), ...details] };
+    findings.push(...buildFindings(context.run, kind, "warning", [warning], [], cases.length - 1));
+  }
+  return findings;
+}

@@ -1,0 +1,65 @@
+/** The warnings about replies that Maelstrom's verdict accepts. */
+import { checkLinearizableByKey } from "@gossip-glomers/checkers";
+import { keyword } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder, summarize } from "../run-builder.ts";
+
+/** Key 7 gets a write and a cas. The returned function reads a key. */
+function startRun() {
+  const run = new RunBuilder();
+  run.reply(run.call("n0", { type: "write", key: 7, value: 1 }, [7, 1]), { type: "write_ok" });
+  run.reply(run.call("n0", { type: "cas", key: 7, from: 1, to: 2 }, [7, [1, 2]]), { type: "cas_ok" });
+  const read = (key: number) => run.call("n0", { type: "read", key }, [key, null]);
+  run.reply(read(7), { type: "read_ok", value: 2 }, { type: "ok", value: [7, 2] });
+  return { run, read };
+}
+
+function diagnoseAsMaelstrom(run: RunBuilder): readonly string[] {
+  const findings = run.diagnose(checkLinearizableByKey, 0, true);
+  return summarize(findings.filter(({ kind }) => kind !== "verdicts-differ"));
+}
+
+test.each([
+  [
+    7,
+    [
+      expect.stringMatching(
+        /^warning missing-key: n0 said that key 7 does not exist, although it had held 2/,
+      ),
+    ],
+  ],
+  [8, []],
+])("error 20 for key %i gets a warning only if the key was written", (key, expected) => {
+  const { run, read } = startRun();
+  run.reply(
+    read(key),
+    { type: "error", code: 20 },
+    { type: "fail", error: [keyword("key-does-not-exist"), null] },
+  );
+  expect(diagnoseAsMaelstrom(run)).toEqual(expected);
+});
+
+test("reads of null are counted", () => {
+  const { run, read } = startRun();
+  run.reply(read(7), { type: "read_ok", value: null });
+  expect(diagnoseAsMaelstrom(run)).toEqual([
+    expect.stringMatching(/^warning read-of-null: 1 read of 2 got null, the first from n0\./),
+  ]);
+});
+
+test("an update that a service applied and the node reported as failed gets a warning", () => {
+  const { run } = startRun();
+  const write = run.call("n0", { type: "write", key: 7, value: 3 }, [7, 3]);
+  run.send("n0", "lin-kv", { type: "write", key: 7, value: 3, msg_id: 1 });
+  run.reply(
+    write,
+    { type: "error", code: 11 },
+    { type: "fail", error: [keyword("temporarily-unavailable"), null] },
+  );
+  run.send("lin-kv", "n0", { type: "write_ok", in_reply_to: 1 });
+  expect(diagnoseAsMaelstrom(run)).toEqual([
+    expect.stringMatching(
+      /^warning done-yet-refused: n0 refused to write 3 to key 7, but the change was accepted/,
+    ),
+  ]);
+});

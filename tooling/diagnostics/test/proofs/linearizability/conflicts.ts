@@ -1,0 +1,72 @@
+/** Proofs of the headlines about successful operations that contradict each other. */
+import type { ConflictClaims } from "../../../src/linearizability/claims.ts";
+import type { ProofsOf } from "../proof.ts";
+import {
+  citedCall,
+  hasEffect,
+  listUpdatesBefore,
+  matchesSummary,
+  type RawCall,
+  valueAfter,
+} from "./raw-registers.ts";
+
+/** Whether the calls by themselves have an order that respects real time and explains their results. */
+function hasOrder(calls: readonly RawCall[], value: string | null): boolean {
+  if (calls.length === 0) return true;
+  return calls.some((next) => {
+    const rest = calls.filter((call) => call !== next);
+    const canBeFirst = rest.every(({ completed }) => completed > next.invoked);
+    return canBeFirst && (next.found === null || next.found === value) && hasOrder(rest, valueAfter(next));
+  });
+}
+
+export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
+  "register-stale-result": (claim, raw) => {
+    const earlier = citedCall(raw, claim, 0);
+    const stale = citedCall(raw, claim, 1);
+    return (
+      matchesSummary(raw, stale, claim.key, claim.operation) &&
+      earlier.key === claim.key &&
+      hasEffect(earlier, claim.earlier) &&
+      earlier.isOk &&
+      earlier.completed < stale.invoked
+    );
+  },
+
+  "register-double-cas": (claim, raw) =>
+    [claim.firstTo, claim.secondTo].every((written, index) => {
+      const cas = citedCall(raw, claim, index);
+      return cas.isOk && cas.key === claim.key && hasEffect(cas, { f: "cas", found: claim.from, written });
+    }),
+
+  "register-value-never-written": (claim, raw) => {
+    const call = citedCall(raw, claim, 0);
+    const updates = listUpdatesBefore(raw, call, call.found);
+    const hasUpdate = updates.length > 0;
+    return (
+      matchesSummary(raw, call, claim.key, claim.operation) &&
+      updates.every(({ end }) => end.type === "fail") &&
+      hasUpdate === claim.hasFailedUpdate
+    );
+  },
+
+  // That no order exists is the checker's verdict. The claim only identifies the operation.
+  "register-result-fits-no-order": (claim, raw) =>
+    matchesSummary(raw, citedCall(raw, claim, 0), claim.key, claim.operation),
+
+  // minimal-conflict.test.ts checks that other operations cannot resolve such a conflict either.
+  "register-results-conflict": (claim, raw) => {
+    const calls = (claim.messages ?? []).map((_, index) => citedCall(raw, claim, index));
+    const areOnKey = calls.every(({ key, isOk }) => isOk && key === claim.key);
+    return calls.length === claim.count && areOnKey && !hasOrder(calls, null);
+  },
+
+  "register-value-not-rewritten": (claim, raw) => {
+    const earlier = citedCall(raw, claim, 0);
+    const stale = citedCall(raw, claim, 1);
+    const isRewritten = listUpdatesBefore(raw, stale, claim.value).some(
+      ({ isOk, completed }) => isOk && completed > earlier.invoked,
+    );
+    return stale.found === claim.value && !isRewritten;
+  },
+};

@@ -1,0 +1,89 @@
+/** Proofs of the claims about errors and reads of null. */
+import type { ObservationClaims } from "../../../src/linearizability/claims.ts";
+import type { ProofsOf } from "../proof.ts";
+import { mayHaveExecuted } from "../raw-operations.ts";
+import { citedCall, hasErrorName, listCalls, type RawCall, valueAfter } from "./raw-registers.ts";
+
+/** Whether `witness` succeeded and left `value` in the key, before `later` began. */
+function establishes(witness: RawCall, value: string, later: RawCall): boolean {
+  return (
+    witness.isOk &&
+    witness.key === later.key &&
+    valueAfter(witness) === value &&
+    witness.completed < later.invoked
+  );
+}
+
+function isNullRead({ f, isOk, found }: RawCall): boolean {
+  return f === "read" && isOk && found === "nothing";
+}
+
+function hasReplier({ request, reply }: RawCall, node: string): boolean {
+  return (reply?.src ?? request.dest) === node;
+}
+
+export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
+  "register-key-reported-missing": (claim, raw) => {
+    const call = citedCall(raw, claim, 1);
+    return (
+      call.key === claim.key &&
+      (claim.isNull ? isNullRead(call) : hasErrorName(call, "key-does-not-exist")) &&
+      mayHaveExecuted(raw, call, claim.node) &&
+      establishes(citedCall(raw, claim, 0), claim.value, call)
+    );
+  },
+
+  "register-matching-cas-rejected": (claim, raw) => {
+    const witness = citedCall(raw, claim, 0);
+    const cas = citedCall(raw, claim, 1);
+    const mayHaveChanged = listCalls(raw).some((other) => {
+      const changesKey = other.key === claim.key && other.written !== null && other.written !== other.found;
+      const tookEffectEarlier = other.isOk && other.completed < witness.invoked;
+      const mayBeBetween = other.end.type !== "fail" && !tookEffectEarlier && other.invoked < cas.completed;
+      return changesKey && other.written !== claim.value && mayBeBetween;
+    });
+    return (
+      cas.key === claim.key &&
+      cas.found === claim.value &&
+      hasErrorName(cas, "precondition-failed") &&
+      hasReplier(cas, claim.node) &&
+      establishes(witness, claim.value, cas) &&
+      !mayHaveChanged
+    );
+  },
+
+  "register-value-known-earlier": (claim, raw) => {
+    const witness = citedCall(raw, claim, 0);
+    const later = citedCall(raw, claim, 1);
+    const isRead = witness.f === "read";
+    const age = later.invocation.time - witness.end.time;
+    return establishes(witness, claim.value, later) && isRead === claim.isRead && age === claim.age;
+  },
+
+  // That no order exists is the checker's verdict. The next two claims only identify the replies.
+  "register-reply-fits-no-order": (claim, raw) => {
+    const call = citedCall(raw, claim, 0);
+    return call.f === claim.f && call.key === claim.key && hasReplier(call, claim.node);
+  },
+
+  "register-conflicting-observation": (claim, raw) => {
+    const call = citedCall(raw, claim, 0);
+    return (
+      call.f === claim.f && hasReplier(call, claim.node) && (call.end.type === "fail" || isNullRead(call))
+    );
+  },
+
+  "register-read-got-error-22": (claim, raw) => {
+    const call = citedCall(raw, claim, 0);
+    const isReadOfKey = call.f === "read" && call.key === claim.key;
+    return isReadOfKey && hasErrorName(call, "precondition-failed") && mayHaveExecuted(raw, call, claim.node);
+  },
+
+  "register-null-reads": (claim, raw) => {
+    const reads = listCalls(raw).filter(({ f, isOk }) => f === "read" && isOk);
+    const nullReads = reads.filter(isNullRead).sort((a, b) => a.completed - b.completed);
+    const [first] = nullReads;
+    const areCounted = reads.length === claim.readCount && nullReads.length === claim.count;
+    return areCounted && first !== undefined && mayHaveExecuted(raw, first, claim.node);
+  },
+};

@@ -1,0 +1,74 @@
+/** Clients' operations in a raw trace, for the proofs of claims that cite them by their requests. */
+import type { Operation } from "@gossip-glomers/history";
+import { cachePerTrace, isClient, isNode, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
+
+export interface RawOperation {
+  readonly invocation: Operation;
+  /** The completion, or the invocation if there is none. */
+  readonly end: Operation;
+  /** The positions of the invocation and the completion. */
+  readonly invoked: number;
+  readonly completed: number;
+  readonly request: RawMessage;
+  readonly reply: RawMessage | undefined;
+}
+
+/** In the order of their invocations. */
+export const listOperations: (raw: RawTrace) => readonly RawOperation[] = cachePerTrace((raw) => {
+  const operations: RawOperation[] = [];
+  for (const [invoked, event] of raw.events.entries()) {
+    if (event.kind !== "op" || event.op.type !== "invoke" || event.op.process === "nemesis") continue;
+    const completed = findCompletion(raw, invoked, event.op.process);
+    const completion = raw.events[completed];
+    const end = completion?.kind === "op" ? completion : event;
+    // Only a completion names its request. Otherwise it is the first that a client sent after the invocation.
+    const request = raw.messages.find(({ id, src, sent }) =>
+      end.request === undefined ? isClient(src) && sent > invoked : id === end.request,
+    );
+    const reply = raw.messages.find(({ id }) => id === end.reply);
+    if (request === undefined) continue;
+    operations.push({ invocation: event.op, end: end.op, invoked, completed, request, reply });
+  }
+  return operations;
+});
+
+function findCompletion({ events }: RawTrace, invoked: number, process: Operation["process"]): number {
+  for (let position = invoked + 1; position < events.length; position++) {
+    const event = events[position];
+    if (event?.kind === "op" && event.op.process === process) return position;
+  }
+  return NEVER;
+}
+
+/** Returns the operation whose request is the claim's message at `index`. */
+export function citedOperation(
+  raw: RawTrace,
+  claim: { readonly messages?: readonly number[] },
+  index: number,
+): RawOperation {
+  const message = raw.message(claim, index);
+  const operation = listOperations(raw).find(({ request }) => request === message);
+  if (operation === undefined) throw new Error(`message ${message.id} is not a client's request`);
+  return operation;
+}
+
+/** Whether `node` was asked by the client, or received a message from another node before the reply. */
+export function mayHaveExecuted(raw: RawTrace, { request, reply }: RawOperation, node: string): boolean {
+  if (request.dest === node) return true;
+  return raw
+    .to(node)
+    .some(
+      ({ src, sent, arrived }) => isNode(src) && sent > request.arrived && arrived < (reply?.sent ?? NEVER),
+    );
+}
+
+export function wasDropped(raw: RawTrace, message: RawMessage): boolean {
+  return (
+    message.arrived === NEVER && raw.events.some((event) => event.kind === "drop" && event.id === message.id)
+  );
+}
+
+/** The value that a write or a cas asks for, be it a client's or a node's. */
+export function readNewValue({ body }: RawMessage): unknown {
+  return body.type === "cas" ? body.to : body.value;
+}

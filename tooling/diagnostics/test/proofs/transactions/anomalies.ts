@@ -1,0 +1,212 @@
+/** Proofs of the headlines about transactions. */
+import type { AnomalyClaims } from "../../../src/transactions/claims.ts";
+import type { ProofsOf } from "../proof.ts";
+import { mayHaveExecuted } from "../raw-operations.ts";
+import { isClient, type RawTrace, toJson } from "../raw-trace.ts";
+import {
+  citedTransaction,
+  isSameResult,
+  listElements,
+  listReads,
+  listWriters,
+  listWrites,
+  missesWriteOf,
+  type RawRead,
+  type RawTransaction,
+  returns,
+  sees,
+  writes,
+} from "./raw-transactions.ts";
+
+interface ReadClaim {
+  readonly node: string;
+  readonly key: string;
+  readonly messages?: readonly number[];
+}
+
+/** The reads of the claim's key in its first transaction. None if the claim names the wrong node. */
+function listCitedReads(raw: RawTrace, claim: ReadClaim): readonly RawRead[] {
+  const reader = citedTransaction(raw, claim, 0);
+  return mayHaveExecuted(raw, reader, claim.node) ? listReads(reader, claim.key) : [];
+}
+
+function showsValue(raw: RawTrace, claim: ReadClaim & { readonly value: string }): boolean {
+  return listCitedReads(raw, claim).some(({ result }) => listElements(result).includes(claim.value));
+}
+
+/** Whether a read differs from what the earlier steps of its transaction imply. */
+function contradictsOwnSteps({ result, before }: RawRead): boolean {
+  let expected: readonly string[] = [];
+  // After appends alone, only the end of the list is known.
+  let isComplete = false;
+  for (const { f, value } of before) {
+    expected = f === "append" ? [...expected, String(value)] : listElements(value);
+    isComplete ||= f !== "append";
+  }
+  const elements = listElements(result);
+  const compared = isComplete ? elements : elements.slice(-expected.length);
+  return before.length > 0 && toJson(compared) !== toJson(expected);
+}
+
+function isPrefix(prefix: readonly string[], list: readonly string[]): boolean {
+  return prefix.every((element, index) => element === list[index]);
+}
+
+/** Whether there can be a dependency: `from` came first, or both use one key and one of them writes it. */
+function mayPrecede(from: RawTransaction, to: RawTransaction): boolean {
+  if (from.completed < to.invoked) return true;
+  return from.requested.some((a) =>
+    to.requested.some((b) => a.key === b.key && (a.f !== "r" || b.f !== "r")),
+  );
+}
+
+export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
+  "txn-aborted-read": (claim, raw) => {
+    const writers = listWriters(raw, claim.key, claim.value);
+    return showsValue(raw, claim) && writers.length > 0 && writers.every(({ end }) => end.type === "fail");
+  },
+
+  "txn-intermediate-read": (claim, raw) => {
+    const { key, value, finalValue } = claim;
+    const hasOnlyFirst = listCitedReads(raw, claim)
+      .map(({ result }) => listElements(result))
+      .some((elements) => elements.includes(value) && !elements.includes(finalValue));
+    const writers = listWriters(raw, key, value);
+    return hasOnlyFirst && writers.some(({ requested }) => listWrites(requested, key).at(-1) === finalValue);
+  },
+
+  "txn-garbage-read": (claim, raw) =>
+    showsValue(raw, claim) && listWriters(raw, claim.key, claim.value).length === 0,
+
+  "txn-future-read": (claim, raw) =>
+    listCitedReads(raw, claim).some(
+      ({ result, after }) =>
+        listElements(result).includes(claim.value) && listWrites(after, claim.key).includes(claim.value),
+    ),
+
+  "txn-stale-read": (claim, raw) => {
+    const reader = citedTransaction(raw, claim, 0);
+    const writer = citedTransaction(raw, claim, 1);
+    const wasConfirmedBefore = writer.end.type === "ok" && writer.completed < reader.invoked;
+    return (
+      listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result)) &&
+      !listElements(claim.result).includes(claim.value) &&
+      writes(writer, claim.key, claim.value) &&
+      mayHaveExecuted(raw, writer, claim.writer) &&
+      wasConfirmedBefore
+    );
+  },
+
+  "txn-read-skew": (claim, raw) => {
+    const reader = citedTransaction(raw, claim, 0);
+    const writer = citedTransaction(raw, claim, 1);
+    return (
+      mayHaveExecuted(raw, reader, claim.node) &&
+      listWrites(writer.requested, claim.key).some((value) => sees(reader, claim.key, value)) &&
+      missesWriteOf(reader, writer, claim.missedKey)
+    );
+  },
+
+  "txn-lost-update": (claim, raw) =>
+    [claim.client, claim.otherClient].every((client, index) => {
+      const txn = citedTransaction(raw, claim, index);
+      const isUpdated = ({ result, after }: RawRead) =>
+        isSameResult(result, claim.result) && listWrites(after, claim.key).length > 0;
+      return txn.request.src === client && listReads(txn, claim.key).some(isUpdated);
+    }),
+
+  "txn-write-skew": (claim, raw) => {
+    const first = citedTransaction(raw, claim, 0);
+    const second = citedTransaction(raw, claim, 1);
+    return (
+      first.request.src === claim.client &&
+      second.request.src === claim.otherClient &&
+      missesWriteOf(first, second, claim.key) &&
+      missesWriteOf(second, first, claim.otherKey)
+    );
+  },
+
+  // The edges of a short cycle are claims of their own. See dependencies.ts.
+  "txn-cycle": (claim, raw) => {
+    const cycle = (claim.messages ?? []).map((_, index) => citedTransaction(raw, claim, index));
+    const isClosed = cycle.every((txn, index) => mayPrecede(cycle.at(index - 1) ?? txn, txn));
+    return cycle.length === claim.count && isClosed;
+  },
+
+  "txn-non-repeatable-read": (claim, raw) =>
+    !isSameResult(claim.result, claim.earlierResult) &&
+    listCitedReads(raw, claim).some(({ result, before }) => {
+      const previous = before.at(-1);
+      const followsRead = previous?.f === "r" && isSameResult(previous.value, claim.earlierResult);
+      return followsRead && isSameResult(result, claim.result);
+    }),
+
+  "txn-own-write-missed": (claim, raw) =>
+    !listElements(claim.result).includes(claim.value) &&
+    listCitedReads(raw, claim).some(
+      ({ result, before }) =>
+        isSameResult(result, claim.result) && listWrites(before, claim.key).includes(claim.value),
+    ),
+
+  "txn-read-contradicts-own-steps": (claim, raw) =>
+    listCitedReads(raw, claim).some(
+      (read) => isSameResult(read.result, claim.result) && contradictsOwnSteps(read),
+    ),
+
+  "txn-duplicate-element": (claim, raw) => {
+    const countCopies = ({ result }: RawRead) =>
+      listElements(result).filter((element) => element === claim.value).length;
+    const isAppendedOnce = listWriters(raw, claim.key, claim.value).length === 1;
+    return isAppendedOnce && listCitedReads(raw, claim).some((read) => countCopies(read) === claim.count);
+  },
+
+  "txn-incompatible-order": (claim, raw) => {
+    const other = citedTransaction(raw, claim, 1);
+    const list = listElements(claim.result);
+    const otherList = listElements(claim.otherResult);
+    return (
+      listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result)) &&
+      mayHaveExecuted(raw, other, claim.otherNode) &&
+      returns(other, claim.key, claim.otherResult) &&
+      !isPrefix(list, otherList) &&
+      !isPrefix(otherList, list)
+    );
+  },
+
+  "txn-reordered-appends": (claim, raw) => {
+    const { key, first, second } = claim;
+    const hasFirstBeforeSecond = (list: readonly string[]) =>
+      list.slice(0, list.indexOf(second)).includes(first);
+    const isReordered = listCitedReads(raw, claim)
+      .map(({ result }) => listElements(result))
+      .some((list) => list.includes(second) && !hasFirstBeforeSecond(list));
+    const writers = listWriters(raw, key, second);
+    return isReordered && writers.some(({ requested }) => hasFirstBeforeSecond(listWrites(requested, key)));
+  },
+
+  "txn-reply-alters-step": (claim, raw) => {
+    const txn = citedTransaction(raw, claim, 0);
+    const isQuoted = txn.requested.some(
+      (step, index) =>
+        toJson(step) === toJson(claim.requested) &&
+        toJson(txn.returned[index] ?? null) === toJson(claim.returned),
+    );
+    return (
+      mayHaveExecuted(raw, txn, claim.node) && isQuoted && toJson(claim.requested) !== toJson(claim.returned)
+    );
+  },
+
+  "txn-replicas-diverge": (claim, raw) => {
+    const first = citedTransaction(raw, claim, 0);
+    const second = citedTransaction(raw, claim, 1);
+    return (
+      first.request.dest === claim.node &&
+      second.request.dest === claim.otherNode &&
+      returns(first, claim.key, claim.result) &&
+      returns(second, claim.key, claim.otherResult) &&
+      !isSameResult(claim.result, claim.otherResult)
+    );
+  },
+
+  "txn-never-replicated": (_, raw) => raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
+};
