@@ -3,7 +3,7 @@ import { checkCounter, checkLinearizableByKey, checkSetFull } from "@gossip-glom
 import { expect, test } from "vitest";
 import { RunBuilder } from "./run-builder.ts";
 
-/** n0 gets a value every 200 ms, and sends all it has to n1 after every second one. The last is left over. */
+/** n0 gets a value every 200 ms, and sends its set to n1 after every second one. The last is left over. */
 function gossipInBatches(delayMs: number): RunBuilder {
   const run = new RunBuilder();
   const values: number[] = [];
@@ -23,14 +23,14 @@ function gossipInBatches(delayMs: number): RunBuilder {
   return run;
 }
 
-test("a timer that is checked only on input is named", () => {
+test("names a timer that is checked only on input", () => {
   expect(gossipInBatches(1).diagnose(checkSetFull)[0]?.story.because).toBe(
     "n0 had the value, but sent nothing during 2.0 s without input. n0 only ever sends right after it " +
       "receives a message. Does it check the clock only then? Use a real timer.",
   );
 });
 
-test("a node that also sends without input is not told to use a real timer", () => {
+test("does not advise a real timer to a node that also sends without input", () => {
   expect(gossipInBatches(150).diagnose(checkSetFull)[0]?.story.because).not.toContain("real timer");
 });
 

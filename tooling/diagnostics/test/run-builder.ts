@@ -41,12 +41,24 @@ export class RunBuilder {
   }
 
   send(src: string, dest: string, body: ExactRecord): number {
-    const id = this.#messageCount++;
-    this.events.push(
-      { kind: "send", at: this.#now, id, src, dest, body },
-      { kind: "recv", at: this.#now, id },
-    );
+    const id = this.sendInFlight(src, dest, body);
+    this.deliver(id);
     return id;
+  }
+
+  /** Sends a message that stays in the network until `deliver` or `drop`. */
+  sendInFlight(src: string, dest: string, body: ExactRecord): number {
+    const id = this.#messageCount++;
+    this.events.push({ kind: "send", at: this.#now, id, src, dest, body });
+    return id;
+  }
+
+  deliver(id: number): void {
+    this.events.push({ kind: "recv", at: this.#now, id });
+  }
+
+  drop(id: number): void {
+    this.events.push({ kind: "drop", at: this.#now, id, reason: "partition" });
   }
 
   log(node: string, ...lines: readonly string[]): void {

@@ -12,7 +12,6 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { type Operation, printExactJson } from "@gossip-glomers/history";
-import { carrierStep } from "../causes/missing-value-steps.ts";
 import { listHandlerPeerCalls } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
@@ -22,8 +21,8 @@ import type { WrittenValue } from "../evidence/written-values.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
-import { quotedStep } from "../steps/quoted-steps.ts";
-import { replyStep, requestStep } from "../steps/steps.ts";
+import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
+import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 
 import { hasShortBody } from "../wording/body-excerpt.ts";
@@ -219,10 +218,9 @@ export class Logs {
     if (message === undefined) return [];
     const mark = isGuilty ? { isGuilty } : {};
     if (fact === undefined || hasShortBody(message)) return [{ ...quotedStep(run, message), ...mark }];
-    const messages = knowledge.carriedBy(message).includes(fact) ? [message] : [];
-    const spreadOf = () => ({ value: fact, messages, isCertain: true, isCompleteFor: () => false });
-    // Other messages may have told other nodes.
-    const { gives: _, ...step } = carrierStep({ flow: knowledge, fact, spreadOf }, message);
+    if (!knowledge.carriedBy(message).includes(fact)) return [{ ...quotedStep(run, message), ...mark }];
+    const carries = phrase("step-carries-value", { from: message.src, to: message.dest });
+    const step = messageStep(run, message, { phrase: appendDeliveryOutcome(run, id, carries) });
     return [{ ...step, ...mark }];
   }
 }

@@ -1,44 +1,211 @@
-/** What is claimed of sets, and the words for it. See ../causes/claims.ts. */
-
-import { isVector, readEdn } from "@gossip-glomers/history";
-import { pluralize } from "../wording/english.ts";
+/** The claims about sets. Their proofs are in test/proofs/set-full.ts and test/proofs/set-causes.ts. */
+import { type DropReason, isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
+import { DROP_CLAUSES } from "../wording/drops.ts";
+import { formatTimes, listNodes, pluralize } from "../wording/english.ts";
 import { type HistoryValue, historyValue, type Renderer } from "../wording/phrase.ts";
-import { formatTime } from "../wording/time.ts";
-import { formatKeyedValue, formatOperand } from "../wording/values.ts";
-import { MEANINGS, type Position } from "./meanings.ts";
+import { formatRoughDuration, formatTime } from "../wording/time.ts";
+import { formatOperand } from "../wording/values.ts";
+import { formatMessageType, MAX_ELEMENT_CHARS } from "./wording.ts";
 
-/** Why a value should not be in a read. */
-const ODDITIES = {
-  "duplicate-in-read": " more than once",
+/** The history of a value at the nodes whose last read lacks it. */
+export type Absence =
+  /** No message delivered it to any of them. */
+  | "never-received"
+  /** None of them ever returned it. */
+  | "never-read"
+  /** Each of them had returned it earlier. */
+  | "forgotten"
+  /** Some of them had returned it earlier. */
+  | "partly-forgotten";
+
+/** Why a value should not be in a read. Each is also the kind of a finding. */
+export type UnexpectedValueKind =
+  "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-in-read";
+
+interface AbsentValue {
+  readonly nodes: readonly string[];
+  /** The number of nodes that answered reads. */
+  readonly nodeCount: number;
+  readonly value: string;
+  readonly absence: Absence;
+  readonly isAcknowledged: boolean;
+}
+
+interface UnexpectedValue {
+  /** Null in a history without a trace. */
+  readonly node: string | null;
+  readonly value: HistoryValue;
+  readonly reason: UnexpectedValueKind;
+}
+
+interface ReceivedValue {
+  readonly node: string;
+  /** The peer that sent the value, or null if a client did. */
+  readonly from: string | null;
+  readonly value: number;
+}
+
+interface ReplacedSet extends ReceivedValue {
+  /** The peer whose list replaced the node's own. */
+  readonly by: string;
+  /** Whether the read also has values that clients added after that list arrived. */
+  readonly hasNewerValues: boolean;
+}
+
+interface ValueOnLink {
+  readonly from: string;
+  readonly to: string;
+  readonly value: number;
+}
+
+interface LostMessages extends ValueOnLink {
+  readonly attemptCount: number;
+  /** If false, the messages contain the number, but it may mean something else there. */
+  readonly isCertain: boolean;
+  /** Why the messages were dropped, or null if the reasons differ. */
+  readonly reason: DropReason | null;
+  /** Whether to add that the sender never tried again. */
+  readonly isFinal: boolean;
+}
+
+/** What clients observed. These are the headlines. */
+export const SET_CLAIMS = {
+  "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
+  "more-values-missing": (p: { count: number }): string =>
+    `${pluralize(p.count, "more value")} ${p.count === 1 ? "is" : "are"} missing on some nodes.`,
+  "value-missing-from-history": (p: { value: string; isAcknowledged: boolean }): string =>
+    `Some last reads lack ${p.value}, although it ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
+  "later-read-lacks-value": (p: { value: string; addedAt: Nanoseconds; readEndedAt: Nanoseconds }): string =>
+    `${p.value} was given at ${formatTime(p.addedAt)}, and the read that ended at ${formatTime(p.readEndedAt)} lacks it.`,
+  "number-returned-as-string": (p: { node: string; value: number }): string =>
+    `${p.node} answers the string "${p.value}" where a client gave the number ${p.value}.`,
+  "collection-returned-as-value": (p: { node: string; value: HistoryValue }, renderer: Renderer): string =>
+    `${p.node} shows ${formatCollection(p.value, renderer)} as if it were one value.`,
+  "unexpected-value": (p: UnexpectedValue, renderer: Renderer): string => {
+    const value = formatOperand(p.value, renderer, MAX_ELEMENT_CHARS);
+    return `${p.node ?? "A node"}'s answer to a read has ${value}${UNEXPECTED_VALUE_CLAUSES[p.reason]}.`;
+  },
+} as const;
+
+/** What the recognisers in causes/ find in the trace. */
+export const SET_CAUSE_CLAIMS = {
+  // A node received the value, and dropped it.
+  "value-not-in-next-read": (p: ReceivedValue): string =>
+    `${formatReceipt(p)}, but even ${p.node}'s next read lacks it.`,
+  "value-read-then-lost": (p: { node: string; value: number; at: Nanoseconds }): string =>
+    `${p.node} still showed ${p.value} at ${formatTime(p.at)}, and its next read lacks it.`,
+  "number-delivered": (p: { node: string; from: string; type: string; value: number }): string =>
+    `${p.node} received ${formatMessageType(p.type)} from ${p.from} with ${p.value} in it.`,
+  "returns-all-but-zero": (p: { node: string }): string => `${p.node} shows every value it got except 0.`,
+  "returns-only-own-values": (p: { node: string }): string =>
+    `${p.node}'s last read contains only values from its own clients.`,
+  "set-replaced-by-list": (p: ReplacedSet): string => {
+    const newer = p.hasNewerValues ? ", plus newer values from clients" : "";
+    return `${formatReceipt(p)}. Then ${p.by}'s list came without it, and ${p.node} answered a read with just that list${newer}.`;
+  },
+  "holder-killed": (p: { node: string; at: Nanoseconds }): string =>
+    `${p.node} went down at ${formatTime(p.at)}.`,
+
+  // The network dropped the value.
+  "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),
+  "stopped-sending-to-peer": (p: { from: string; to: string }): string =>
+    `After that, ${p.from} sent messages to other nodes but none to ${p.to}.`,
+
+  // A node sent other values to a peer, but not this one.
+  "value-not-sent-to-peer": (p: ValueOnLink): string =>
+    `${p.from} knew of ${p.value} and told ${p.to} of other values, but never of this one.`,
+  "forwards-only-own-values": (p: ReceivedValue & { to: string }): string =>
+    `${formatReceipt(p)}, but ${p.node} tells ${p.to} only what its own clients gave it.`,
+  "ack-before-value-was-sent": (p: { node: string; to: string; value: number; ackType: string }): string =>
+    `${p.node} got ${p.value}, and then ${formatMessageType(p.ackType)} from ${p.to} before it had passed ${p.value} on. It later told ${p.to} only of other values.`,
+
+  // A node sent no values at all.
+  "value-sent-to-no-node": (p: { node: string; value: number }): string =>
+    `${p.node} had ${p.value}, but told no other node.`,
+  "value-not-sent-by-holders": (p: {
+    value: number;
+    holders: readonly string[];
+    lackingNodes: readonly string[];
+  }): string =>
+    `${p.value} reached ${listNodes(p.holders)}, but none of them told ${listNodes(p.lackingNodes)}.`,
+  "field-always-empty": (p: { type: string; field: string; json: string; count: number }): string =>
+    `All ${p.count} "${p.type}" messages between nodes have "${p.field}": ${p.json}.`,
+  "all-nodes-stopped-sending": (p: { at: Nanoseconds }): string =>
+    `No node sent another node anything after ${formatTime(p.at)}.`,
+  "node-logged": (p: { node: string; text: string }): string => `${p.node} logged: ${p.text}.`,
+  "silent-without-input": (p: { node: string; duration: Nanoseconds }): string =>
+    `${p.node} had the value, but sent nothing during ${formatRoughDuration(p.duration)} without input.`,
+  "sends-only-on-input": (p: { node: string }): string =>
+    `${p.node} only ever sends right after it receives a message.`,
+
+  // A node invented values.
+  "read-has-indexes-of-list": (p: { node: string; from: string; type: string; length: number }): string =>
+    `${p.from} had sent ${p.node} ${formatMessageType(p.type)} with a list of ${p.length}, and the read has every number from 0 to ${p.length - 1}.`,
+} as const;
+
+const UNEXPECTED_VALUE_CLAUSES: { readonly [Kind in UnexpectedValueKind]: string } = {
   "value-nobody-sent": ", which no client ever gave",
   "read-before-sent": " before a client gave it",
   "failed-but-read": ", although that had been refused",
-} as const;
-export type Oddity = keyof typeof ODDITIES;
+  "duplicate-in-read": " more than once",
+};
 
-export const SET_CLAIMS = {
-  "shows-a-text": (p: { node: string; value: number; key?: string }): string =>
-    `${p.node} answers the string "${formatKeyedValue(p)}" where a client gave the number ${formatKeyedValue(p)}.`,
-  "shows-as-one": (c: { node: string; value: HistoryValue }, renderer: Renderer): string =>
-    `${c.node} shows ${printCollection(c.value, renderer)} as if it were one value.`,
-  "asked-by-number": (c: Position & { from: string; to: string; number: number; value: number }): string =>
-    `${c.from} sent ${c.to} "${c.type}" with "${c.field}" ${c.number}, ${MEANINGS[c.meaning].says}. It lacked ${c.value}, which ${c.to} knew of when that arrived.`,
+function formatAbsentValue({ nodes, nodeCount, value, absence, isAcknowledged }: AbsentValue): string {
+  const although = `although it was ${isAcknowledged ? "acknowledged" : "once there"}.`;
+  if (nodes.length === nodeCount && nodeCount > 1) {
+    const wasRead = absence === "forgotten" || absence === "partly-forgotten";
+    return wasRead
+      ? `No read shows ${value} any more, ${although}`
+      : `No client ever read ${value}, ${although}`;
+  }
+  const verbs: { readonly [Each in Absence]: string } = {
+    "never-received": "never heard of",
+    "never-read": "never showed",
+    forgotten: "forgot",
+    "partly-forgotten": nodes.length === 1 ? "does not show" : "do not show",
+  };
+  return `${listNodes(nodes, nodeCount)} ${verbs[absence]} ${value}, ${although}`;
+}
 
-  "more-values-missing": ({ others }: { others: number }): string =>
-    `${pluralize(others, "more value")} ${others === 1 ? "is" : "are"} missing on some nodes.`,
-  "missing-in-a-history": (c: { readonly value: string; readonly isAcknowledged: boolean }): string =>
-    `Some last reads lack ${c.value}, although it ${c.isAcknowledged ? "was acknowledged" : "had been read"}.`,
-  "read-too-late": (c: { readonly value: string; readonly given: number; readonly until: number }): string =>
-    `${c.value} was given at ${formatTime(c.given)}, and the read that ended at ${formatTime(c.until)} is without it.`,
+function formatLostMessages({
+  from,
+  to,
+  value,
+  attemptCount,
+  reason,
+  isCertain,
+  isFinal,
+}: LostMessages): string {
+  if (!isCertain) {
+    // Other messages may contain the same number with another meaning, so the count is not given.
+    const clause = reason === null ? ", but it was lost" : DROP_CLAUSES[reason];
+    return `${from} sent ${to} a message with ${value} in it${clause}.`;
+  }
+  if (attemptCount === 1 && reason !== null && isFinal) {
+    return reason === "loss"
+      ? `${from} told ${to} of ${value} only once, and the network lost that message.`
+      : `${from} told ${to} of ${value} once,${DROP_CLAUSES[reason]}, and never again.`;
+  }
+  const clause =
+    reason === null || reason === "loss" ? ", but no such message arrived" : DROP_CLAUSES[reason];
+  const ending = isFinal ? " Then it stopped." : "";
+  return `${from} tried ${formatTimes(attemptCount)} to tell ${to} of ${value}${clause}.${ending}`;
+}
 
-  "shown-wrongly": (c: { node: string; value: HistoryValue; oddity: Oddity }, renderer: Renderer): string =>
-    `${c.node}'s answer to a read has ${formatOperand(c.value, renderer, 20)}${ODDITIES[c.oddity]}.`,
-} as const;
+function formatReceipt({ node, from, value }: ReceivedValue): string {
+  return from === null ? `${node} was given ${value}` : `${from} told ${node} of ${value}`;
+}
 
-/** Like the checkers' `formatValue`, but with the renderer's notation for the elements. */
-function printCollection(value: HistoryValue, renderer: Renderer): string {
-  const datum = readEdn(value.edn);
-  if (!isVector(datum)) return formatOperand(value, renderer, 30);
-  const last = datum.slice(-3).map((element) => formatOperand(historyValue(element), renderer, 12));
-  return `[${datum.length > last.length ? "…," : ""}${last.join()}]`;
+const MAX_COLLECTION_CHARS = 30;
+const MAX_LIST_ITEMS = 3;
+const MAX_LIST_ITEM_CHARS = 12;
+
+/** Prints the end of a list, where its newest values are, in the renderer's notation. */
+function formatCollection(collection: HistoryValue, renderer: Renderer): string {
+  const datum = readEdn(collection.edn);
+  if (!isVector(datum)) return formatOperand(collection, renderer, MAX_COLLECTION_CHARS);
+  const items = datum
+    .slice(-MAX_LIST_ITEMS)
+    .map((item) => formatOperand(historyValue(item), renderer, MAX_LIST_ITEM_CHARS));
+  return `[${datum.length > items.length ? "…," : ""}${items.join()}]`;
 }

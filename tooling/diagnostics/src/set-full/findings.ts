@@ -1,86 +1,91 @@
-/** What there is to say of a set: which values are missing in the end, and what set-full is blind to. */
-
-import {
-  type ElementOutcome,
-  type ElementTimeline,
-  identityOf,
-  type Run,
-  type SetHistory,
-} from "@gossip-glomers/checkers";
-import { buildFindings } from "../finding/build-findings.ts";
+/**
+ * Explains the runs of the broadcast and g-set workloads, which the set-full checker judges.
+ *
+ * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts), and
+ * a value that should not be in a read (unexpected-values.ts).
+ */
+import { type ElementOutcome, identityOf, type Run, type SetHistory } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
-import { storyteller } from "./missing.ts";
+import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
-import { oddReads } from "./odd-reads.ts";
+import { explainUnexpectedValues } from "./unexpected-values.ts";
 
-/** So many missing values have stories; of those after them only the number counts. */
-const MOST_STORIES = 100;
+/** Further missing values of a finding are only counted. */
+const MAX_EXPLAINED_VALUES = 100;
 
-/** How long after the last add a read must begin to be one of the end, in ns: Maelstrom waits for 10 s. */
-const QUIET = 1e9;
+/** A read that begins sooner after the last add may lack a value that is still on its way. */
+const MIN_SETTLING_TIME_NS: Nanoseconds = 1e9;
 
-/** @param outcomes of every element that was added */
+/** @param outcomes one for each element that a client added */
 export function explainSet(
   run: Run,
   history: SetHistory,
   outcomes: readonly ElementOutcome[],
 ): readonly Finding[] {
-  const byNode = new NodeReads(run, history.reads);
+  const reads = new NodeReads(run, history.reads);
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
-  const stale = overlooked(outcomes).filter(({ timeline }) => byNode.lacking(timeline).length > 0);
-  const missing = new Set([...lost, ...stale].map(({ timeline }) => identityOf(timeline.element)));
-  return [
-    ...missingValues(run, byNode, lost, stale),
-    ...(outcomes.every(({ outcome }) => outcome === "never-read") ? nothingToCheck(run) : []),
-    ...(history.hasUnexpectedValues ? oddReads(run, history, missing) : []),
-  ];
+  const stale = findStaleElements(outcomes, reads);
+
+  const findings = [...explainMissingValues(run, reads, lost, stale)];
+  if (outcomes.every(({ outcome }) => outcome === "never-read")) {
+    findings.push(
+      ...buildFindings(run, "nothing-to-check", "warning", [{ headline: phrase("nothing-to-check") }]),
+    );
+  }
+  if (history.hasUnexpectedValues) {
+    const missing = new Set([...lost, ...stale].map(({ timeline }) => identityOf(timeline.element)));
+    findings.push(...explainUnexpectedValues(run, history, missing));
+  }
+  return findings;
 }
 
 /**
- * Values that some nodes lack in the end though Maelstrom does not call them lost: it asks only whether the read that began
- * last lacks them, and chance decides which node that is of.
+ * Finds the elements that some node lacks in the end, but that set-full calls stable. It asks only whether the
+ * read that began last has an element, and chance decides which node answers that read.
  */
-function overlooked(outcomes: readonly ElementOutcome[]): readonly ElementOutcome[] {
-  const ends = outcomes.map(({ timeline: { add } }) => (add.completion ?? add.invocation).time);
-  const quiet = Math.max(...ends) + QUIET;
-  return outcomes.filter(
-    ({ outcome, timeline }) => outcome === "stable" && (timeline.lastAbsent?.invocation.time ?? 0) > quiet,
-  );
+function findStaleElements(outcomes: readonly ElementOutcome[], reads: NodeReads): readonly ElementOutcome[] {
+  let lastAddAt: Nanoseconds = 0;
+  for (const { timeline } of outcomes) {
+    lastAddAt = Math.max(lastAddAt, (timeline.add.completion ?? timeline.add.invocation).time);
+  }
+  return outcomes.filter(({ outcome, timeline }) => {
+    const lastAbsentAt = timeline.lastAbsent?.invocation.time ?? 0;
+    if (outcome !== "stable" || lastAbsentAt <= lastAddAt + MIN_SETTLING_TIME_NS) return false;
+    return reads.findLastReadsWithout(timeline).length > 0;
+  });
 }
 
-function missingValues(
+function explainMissingValues(
   run: Run,
-  byNode: NodeReads,
+  reads: NodeReads,
   lost: readonly ElementOutcome[],
   stale: readonly ElementOutcome[],
 ): readonly Finding[] {
-  if (lost.length + stale.length === 0) return [];
-  const chosen = (missing: readonly ElementOutcome[]): readonly ElementTimeline[] =>
-    missing.slice(0, MOST_STORIES).map(({ timeline }) => timeline);
-  const [lostOnes, staleOnes] = [chosen(lost), chosen(stale)];
-  const tell = storyteller(run, byNode, [...lostOnes, ...staleOnes]);
-  const more: Claim = { kind: "more-values-missing", others: stale.length };
-  const staleStories = staleOnes.map((timeline, place) => () => {
-    const story = tell(timeline);
-    if (place > 0) return story;
-    // Where there is much to say of the cause, that matters more.
-    return lost.length === 0
-      ? { ...story, because: fitWordLimit(story.because, STALE) }
-      : { ...story, headline: claimToPhrase(more), because: [STALE], claims: [more] };
+  if (lost.length === 0 && stale.length === 0) return [];
+  const lostTimelines = lost.slice(0, MAX_EXPLAINED_VALUES).map(({ timeline }) => timeline);
+  const staleTimelines = stale.slice(0, MAX_EXPLAINED_VALUES).map(({ timeline }) => timeline);
+  const explain = createMissingValueExplainer(run, reads, [...lostTimelines, ...staleTimelines]);
+
+  const lostCases = lostTimelines.map((timeline) => () => explain(timeline));
+  const staleCases = staleTimelines.map((timeline, index) => () => {
+    const explained = explain(timeline);
+    return index === 0 ? introduceStaleValues(explained, stale.length, lost.length > 0) : explained;
   });
-  const lostStories = lostOnes.map((one) => () => tell(one));
-  const [moreLost, moreStale] = [lost.length - lostOnes.length, stale.length - staleOnes.length];
   return [
-    ...buildFindings(run, "lost-element", "error", lostStories, [], moreLost),
-    ...buildFindings(run, "stale-element", "warning", staleStories, [], moreStale),
+    ...buildFindings(run, "lost-element", "error", lostCases, [], lost.length - lostCases.length),
+    ...buildFindings(run, "stale-element", "warning", staleCases, [], stale.length - staleCases.length),
   ];
 }
 
-const STALE = phrase("advice-maelstrom-misses-stale-reads");
-
-function nothingToCheck(run: Run): readonly Finding[] {
-  return buildFindings(run, "nothing-to-check", "warning", [{ headline: phrase("nothing-to-check") }]);
+/** Adds to the first stale value why it is only a warning. After a lost value, the cause is not repeated. */
+function introduceStaleValues(first: FindingCase, staleCount: number, hasLostValues: boolean): FindingCase {
+  const note = phrase("advice-maelstrom-misses-stale-reads");
+  if (!hasLostValues) return { ...first, because: fitWordLimit(first.because, note) };
+  const headline: Claim = { kind: "more-values-missing", count: staleCount };
+  return { ...first, headline: claimToPhrase(headline), because: [note], claims: [headline] };
 }

@@ -1,5 +1,4 @@
-/** The reads of each node: what it has shown, and what it lacks in the end. */
-
+/** Indexes the reads of a set by the node that answered them. */
 import {
   type ElementTimeline,
   groupBy,
@@ -10,47 +9,50 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, type Operation, printEdn } from "@gossip-glomers/history";
 
+interface LastRead {
+  readonly read: SetRead;
+  readonly elements: ReadonlySet<Identity>;
+}
+
 export class NodeReads {
   readonly #byNode: ReadonlyMap<string, readonly SetRead[]>;
-  /** What the last read of each node has. */
-  readonly #last: ReadonlyMap<SetRead | undefined, ReadonlySet<Identity>>;
+  /** One entry for each node. */
+  readonly #lastReads: LastRead[] = [];
 
-  /** Without a trace nobody knows which node a read was of, and each process stands for one. */
   constructor(run: Run, reads: readonly SetRead[]) {
-    const nodeOf = ({ index, process }: Operation) =>
+    // A history without a trace names no nodes, so each process stands for one.
+    const getNode = ({ index, process }: Operation) =>
       run.operationEvents.get(index)?.node ?? `process ${process}`;
-    this.#byNode = groupBy(reads, ({ completion }) => nodeOf(completion));
-    const last = [...this.#byNode.values()].map((ofNode) => ofNode.at(-1));
-    this.#last = new Map(last.map((read) => [read, new Set(read?.values.map(identityOf))]));
+    this.#byNode = groupBy(reads, ({ completion }) => getNode(completion));
+    for (const readsOfNode of this.#byNode.values()) {
+      const read = readsOfNode.at(-1);
+      if (read !== undefined) this.#lastReads.push({ read, elements: new Set(read.values.map(identityOf)) });
+    }
   }
 
-  /** Every node that a client has read from. */
+  /** The nodes that answered at least one read. */
   get nodes(): readonly string[] {
     return [...this.#byNode.keys()];
   }
 
-  /** In the order in which they ended. */
-  of(node: string): readonly SetRead[] {
+  /** In the order of completion. */
+  at(node: string): readonly SetRead[] {
     return this.#byNode.get(node) ?? [];
   }
 
-  /** The last reads of nodes that lack an element, though they began after it was known. */
-  lacking({ element, known }: ElementTimeline): readonly SetRead[] {
+  /** The nodes' last reads that lack an element, although they began after it was acknowledged or read. */
+  findLastReadsWithout({ element, known }: ElementTimeline): readonly SetRead[] {
+    if (known === null) return [];
     const identity = identityOf(element);
-    return [...this.#last].flatMap(([read, values]) =>
-      read && known !== null && read.invocation.index > known.index && !values.has(identity) ? [read] : [],
-    );
+    return this.#lastReads
+      .filter(({ read, elements }) => read.invocation.index > known.index && !elements.has(identity))
+      .map(({ read }) => read);
   }
 }
 
-export function hasElement({ values }: SetRead, element: Datum): boolean {
-  // Nearly all elements are numbers, and a story asks this of thousands of reads.
-  if (typeof element === "number") return values.includes(element);
-  return values.some((value) => identityOf(value) === identityOf(element));
-}
-
-/** The numbers that a shown value may stand for: 5 of the text "5", and all that are in a list or in an object. */
-export function numbersIn(shown: Datum): readonly number[] {
-  if (typeof shown === "string") return [Number(shown)];
-  return typeof shown === "object" ? (printEdn(shown).match(/-?\b\d+/g) ?? []).map(Number) : [];
+/** The numbers inside an element that should have been a number: 5 for `"5"`, and 1 and 2 for `[1, 2]`. */
+export function listEmbeddedNumbers(element: Datum): readonly number[] {
+  if (typeof element === "string") return [Number(element)];
+  if (typeof element !== "object") return [];
+  return (printEdn(element).match(/-?\b\d+/g) ?? []).map(Number);
 }

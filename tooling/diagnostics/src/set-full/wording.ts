@@ -1,43 +1,111 @@
 /** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
-
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { HistoryValue, Operand, Renderer } from "../wording/phrase.ts";
-import { formatTime } from "../wording/time.ts";
-import { formatOperand } from "../wording/values.ts";
+import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
+import { listNodes } from "../wording/english.ts";
+import type { BodyValue, HistoryValue, Renderer } from "../wording/phrase.ts";
+import { formatRoughDuration, formatTime } from "../wording/time.ts";
+import { formatBodyValue, formatOperand } from "../wording/values.ts";
 
-interface ValueStep {
+/** A longer element of a set is abbreviated in a sentence. */
+export const MAX_ELEMENT_CHARS = 20;
+
+interface ClientStep {
   readonly client: string;
   /** Null in a history without a trace. */
   readonly node: string | null;
   readonly value: HistoryValue;
 }
 
+interface ReadStep extends ClientStep {
+  readonly found: "present" | "missing" | "string";
+}
+
+interface PossibleCarrier {
+  readonly from: string;
+  readonly to: string;
+  readonly type: string;
+  readonly value: number;
+  /** Whether the message has the number as a string. */
+  readonly isString: boolean;
+  /** The piece of the message that contains the number, or null if that is the whole message. */
+  readonly part: BodyValue | null;
+}
+
 export const SET_WORDING = {
+  "nothing-to-check": "Nothing could be checked: no value was acknowledged and read afterwards.",
+  "label-given": (p: { value: HistoryValue; at: Nanoseconds }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)}, given at ${formatTime(p.at)}`,
+  "label-given-to": (p: { value: HistoryValue; node: string; at: Nanoseconds }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)}, given to ${p.node} at ${formatTime(p.at)}`,
+
+  // Steps between clients and nodes
+  "step-gives-value": (p: ClientStep, renderer: Renderer): string => {
+    const receiver = p.node === null ? "" : ` to ${p.node}`;
+    return `${p.client} gives ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)}${receiver}`;
+  },
+  "step-acknowledges": (p: { node: string | null }): string => `${p.node ?? "the node"} acknowledges it`,
+  "step-reads-value": (p: ReadStep, renderer: Renderer): string => {
+    const source = p.node === null ? "" : ` from ${p.node}`;
+    const found = { present: "there", missing: "missing", string: "only there as a string" }[p.found];
+    return `${p.client} reads${source}: ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)} is ${found}`;
+  },
+  "step-read-without": (p: { node: string; value: number }): string =>
+    `${p.node} answers a read without ${p.value}`,
   "step-read-with-string": (p: { node: string; value: number }): string =>
     `${p.node} answers a read with "${p.value}", a string`,
+
+  // Steps between nodes
+  "step-carries-value-in-body": (p: { from: string; to: string; body: BodyExcerpt }): string =>
+    `${p.from} tells ${p.to} in ${formatBodyExcerpt(p.body)}`,
+  "step-may-carry-value": (p: PossibleCarrier): string => {
+    const value = p.isString ? `"${p.value}"` : p.value;
+    const part = p.part === null ? "" : `: ${formatBodyValue(p.part)}`;
+    return `${p.from} sends ${p.to} ${formatMessageType(p.type)} with ${value} in it${part}`;
+  },
+  "step-sends-without": (p: { from: string; to: string; type: string; value: number }): string =>
+    `${p.from} sends ${p.to} ${formatMessageType(p.type)} without ${p.value}`,
+  "step-sends-only-to": (p: { from: string; nodes: readonly string[] }): string =>
+    `${p.from} tells ${p.nodes.length === 0 ? "no other node" : `only ${listNodes(p.nodes)}`}`,
+  "step-receives-other-values": (p: { to: string; value: number }): string =>
+    `${p.to} hears from peers again, but not of ${p.value}`,
+  "step-idle": (p: { node: string; duration: Nanoseconds }): string =>
+    `${p.node} receives nothing and sends nothing for ${formatRoughDuration(p.duration)}`,
+
+  // Advice on storing values
   "advice-object-keys-are-strings":
     "The keys of a JSON object are always strings: convert them back to numbers.",
   "advice-add-each-value": "Add each value in it.",
+  "advice-loop-over-indexes": "Does a loop store the list's indexes instead of its elements?",
+  "advice-keeps-received-values":
+    "Does it keep what other nodes send it? Check that it decodes their messages.",
+  "advice-merge-lists": "Does that list replace its own? Merge the two instead.",
+  "advice-zero-is-falsy": "Does a check mistake 0 for no value?",
+  "advice-restart-empties-memory":
+    "A restarted process has an empty memory: save values, or fetch them from peers.",
+
+  // Advice on sending values
+  "advice-tell-others": "A node that gets a value must tell the others.",
+  "advice-no-neighbours": "If it tries to, is its list of neighbours empty?",
+  "advice-init-names-nodes": '"init" names them: this workload sends no "topology".',
+  "advice-send-to-all-neighbours": "Does each send to all its neighbours?",
+  "advice-ignores-values-from-peers":
+    "Does it ignore values from other nodes, or assume that every neighbour has them already?",
+  "advice-send-set-as-list": "An empty object is what some sets and maps become in JSON: send a list.",
+  "advice-remove-only-acknowledged":
+    "Does that acknowledgement clear the whole queue? Remove only what was sent.",
+  "advice-gives-up-retrying": (p: { count: number }): string =>
+    `Does it give up after ${p.count} tries? Retry until it is acknowledged.`,
+  "advice-peer-considered-down": (p: { to: string }): string =>
+    `Is ${p.to} considered down for good, or does a call hang?`,
+  "advice-use-real-timer": "Does it check the clock only then? Use a real timer.",
+  "advice-timer-fires-once": "Does a timer fire only once, or does a loop end?",
+  "advice-error-stops-sending": "Does that stop it from sending?",
+
   "advice-maelstrom-misses-stale-reads":
     "Maelstrom misses this: it checks the last read overall, not that of each node.",
-  "nothing-to-check": "Nothing could be checked: no value was acknowledged and read afterwards.",
-  "advice-greatest-hides-gaps":
-    "Values come in any order, so the greatest does not say which ones are missing below it.",
-  "advice-count-hides-gaps":
-    "Each node gets values in its own order, so a count does not say which ones it has.",
-  "label-given-to": (p: { datum: Operand; node: string; at: Nanoseconds }, renderer: Renderer): string =>
-    `${formatOperand(p.datum, renderer)}, given to ${p.node} at ${formatTime(p.at)}`,
-  "label-given": (p: { datum: Operand; at: Nanoseconds }, renderer: Renderer): string =>
-    `${formatOperand(p.datum, renderer)}, given at ${formatTime(p.at)}`,
-  "step-gives-value": (p: ValueStep, renderer: Renderer): string =>
-    `${p.client} gives ${formatOperand(p.value, renderer, 20)}${p.node === null ? "" : ` to ${p.node}`}`,
-  "step-acknowledges": ({ node }: { readonly node: string | null }): string =>
-    `${node ?? "the node"} acknowledges it`,
-  "step-reads-value": (
-    p: ValueStep & { readonly found: "present" | "missing" | "string" },
-    renderer: Renderer,
-  ): string => {
-    const found = { present: "there", missing: "missing", string: "only there as a string" }[p.found];
-    return `${p.client} reads${p.node === null ? "" : ` from ${p.node}`}: ${formatOperand(p.value, renderer, 20)} is ${found}`;
-  },
 } as const;
+
+/** `"gossip"`. A message need not have a type. */
+export function formatMessageType(type: string): string {
+  return type === "" ? "a message" : `"${type}"`;
+}

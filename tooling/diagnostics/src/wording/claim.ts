@@ -5,8 +5,8 @@
  * without a proof in test/proofs does not compile there.
  */
 import { ANSWER_CLAIMS } from "../answers/claims.ts";
-import { MISSING_VALUE_CLAIMS } from "../causes/claims.ts";
 import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
+import { ISOLATION_CLAIMS } from "../causes/isolation-claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
 import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
 import { COUNTER_CLAIMS } from "../counter/claims.ts";
@@ -14,19 +14,20 @@ import { ECHO_CLAIMS } from "../echo/claims.ts";
 import { KAFKA_CLAIMS } from "../kafka/claims.ts";
 import { REGISTER_CLAIMS } from "../linearizability/claims.ts";
 import { FAULT_CLAIMS } from "../node-faults/claims.ts";
-import { SET_CLAIMS } from "../set-full/claims.ts";
+import { SET_CAUSE_CLAIMS, SET_CLAIMS } from "../set-full/claims.ts";
 import { TRANSACTION_CLAIMS } from "../transactions/claims.ts";
 import { TRIAGE_CLAIMS } from "../triage/claims.ts";
 import { ID_CLAIMS } from "../unique-ids/claims.ts";
 import type { Params, Phrase, PhraseId } from "./phrase.ts";
 
-export type ClaimWording = typeof MISSING_VALUE_CLAIMS &
+export type ClaimWording = typeof ISOLATION_CLAIMS &
   typeof SERVICE_CLAIMS &
   typeof ANSWER_CLAIMS &
   typeof FAULT_CLAIMS &
   typeof CONCURRENCY_CLAIMS &
   typeof TRIAGE_CLAIMS &
   typeof SET_CLAIMS &
+  typeof SET_CAUSE_CLAIMS &
   typeof COUNTER_CLAIMS &
   typeof ID_CLAIMS &
   typeof ECHO_CLAIMS &
@@ -36,13 +37,14 @@ export type ClaimWording = typeof MISSING_VALUE_CLAIMS &
   typeof TRANSACTION_CLAIMS;
 
 export const CLAIM_WORDING: ClaimWording = {
-  ...MISSING_VALUE_CLAIMS,
+  ...ISOLATION_CLAIMS,
   ...SERVICE_CLAIMS,
   ...ANSWER_CLAIMS,
   ...FAULT_CLAIMS,
   ...CONCURRENCY_CLAIMS,
   ...TRIAGE_CLAIMS,
   ...SET_CLAIMS,
+  ...SET_CAUSE_CLAIMS,
   ...COUNTER_CLAIMS,
   ...ID_CLAIMS,
   ...ECHO_CLAIMS,

@@ -7,14 +7,9 @@ import { verifyClaims } from "./proofs.ts";
 import { isQuotationOf, readRawTrace } from "./raw-trace.ts";
 
 test("falsifies every param of any type, but not the kind or the cited messages", () => {
-  const claim: Claim = {
-    kind: "value-not-in-peer-reply",
-    from: "n0",
-    to: "n1",
-    value: 5,
-    request: { type: "sync", fields: [{ name: "since", json: "3" }] },
-    messages: [0, 1],
-  };
+  const request = { type: "sync", fields: [{ name: "since", json: "3" }] };
+  const params = { from: "n0", to: "n1", value: 5, request, messages: [0, 1] };
+  const claim: Claim = { kind: "value-not-sent-to-peer", ...params };
   const mutations = falsify(claim);
   expect(mutations.map(({ path }) => path)).toEqual([
     "from",

@@ -11,27 +11,29 @@ import { CONCURRENCY_PROOFS } from "./concurrency.ts";
 import { COUNTER_PROOFS } from "./counter.ts";
 import { ECHO_PROOFS } from "./echo.ts";
 import { falsify } from "./falsify.ts";
+import { ISOLATION_PROOFS } from "./isolated-nodes.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
 import { REGISTER_PROOFS } from "./linearizability/index.ts";
-import { MISSING_VALUE_PROOFS } from "./missing-value.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
 import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
 import { RESTART_PROOFS } from "./restart.ts";
 import { SERVICE_PROOFS } from "./service.ts";
+import { SET_CAUSE_PROOFS } from "./set-causes.ts";
 import { SET_PROOFS } from "./set-full.ts";
 import { TRANSACTION_PROOFS } from "./transactions/index.ts";
 import { TRIAGE_PROOFS } from "./triage.ts";
 import { ID_PROOFS } from "./unique-ids.ts";
 
 const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
-  ...MISSING_VALUE_PROOFS,
+  ...ISOLATION_PROOFS,
   ...SERVICE_PROOFS,
   ...ANSWER_PROOFS,
   ...FAULT_PROOFS,
   ...CONCURRENCY_PROOFS,
   ...TRIAGE_PROOFS,
   ...SET_PROOFS,
+  ...SET_CAUSE_PROOFS,
   ...COUNTER_PROOFS,
   ...ID_PROOFS,
   ...ECHO_PROOFS,

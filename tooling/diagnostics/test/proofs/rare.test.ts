@@ -52,10 +52,11 @@ test("proves claims about a lost add", () => {
   const script = new Script();
   script.operation(0, 0, node, "add", 3, { at: 5, type: "ok", asked: { delta: 3 } });
   for (const at of [6, 7, 8, 9]) script.message(at, node, "n1", { type: "gossip" });
+  script.operation(10, 1, "n1", "read", null, { at: 12, type: "ok", value: [] });
   expectProven(
     script,
-    { kind: "missing-in-a-history", value: "3", isAcknowledged: true },
-    { kind: "read-too-late", value: "3", given: 0, until: 9e6 },
+    { kind: "value-missing-from-history", value: "3", isAcknowledged: true },
+    { kind: "later-read-lacks-value", value: "3", addedAt: 0, readEndedAt: 12e6 },
     { kind: "killed-with-adds", node, at: 9e6, sum: 3 },
   );
 });

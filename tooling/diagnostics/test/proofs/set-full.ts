@@ -1,77 +1,140 @@
-/** Checks of what is claimed of sets. */
+/** Proofs of the claims about what clients observed in a set (src/set-full/claims.ts). */
+import { type Operation, printEdn } from "@gossip-glomers/history";
 import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { ProofsOf } from "./proof.ts";
-import { carriersFrom, carriersTo, hadValue, lastRead, type RawTrace } from "./raw-trace.ts";
+import { hadValue, lastRead, NEVER, type RawRead, type RawTrace } from "./raw-trace.ts";
 
-const _END = Number.POSITIVE_INFINITY;
-const readsWith = (raw: RawTrace, node: string, value: string) =>
-  raw.reads.filter((read) => read.node === node && read.values.some((one) => asEdn(one) === value));
-const asEdn = (value: unknown): string =>
-  Array.isArray(value)
-    ? `[${value.map(asEdn).join(" ")}]`
-    : typeof value === "string"
-      ? JSON.stringify(value)
-      : String(value);
-const adds = (raw: RawTrace) =>
-  raw.events.flatMap((event) =>
-    event.kind === "op" && /^(add|broadcast)$/.test(event.op.f) ? event.op : [],
-  );
+/** A read that begins sooner after the last add does not count as stale. */
+const MIN_SETTLING_TIME_NS = 1e9;
+
+/** A successful read, as the history has it. */
+interface Read {
+  readonly node: string | undefined;
+  readonly invocation: Operation;
+  readonly completion: Operation;
+  /** In EDN. */
+  readonly elements: readonly string[];
+}
 
 export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
-  "shows-a-text": ({ node, value }, raw) =>
-    lastRead(raw, node)?.values.includes(String(value)) === true &&
-    !lastRead(raw, node)?.values.includes(value) &&
-    adds(raw).some((op) => op.value === value),
-  "shows-as-one": ({ node, value }, raw) =>
-    lastRead(raw, node)?.values.some((one) => Array.isArray(one) && asEdn(one) === value.edn) === true,
-  "asked-by-number": (claim, raw) => {
-    const { from, to, type, field, number, meaning, value } = claim;
-    const message = raw.message(claim, 0);
-    const known = [...new Set(carriersTo(raw, from, message.sent).flatMap(({ values }) => values))];
-    const told = carriersFrom(raw, to, from).flatMap(({ values, arrivals }) =>
-      arrivals.filter((place) => place < message.sent).flatMap(() => values),
-    );
-    const right = {
-      greatest: Math.max(...known),
-      count: known.length,
-      newest: known.at(-1),
-      received: told.length,
-    }[meaning];
-    return (
-      [message.src, message.dest, message.body.type].join() === [from, to, type].join() &&
-      message.body[field] === number &&
-      number === right &&
-      hadValue(raw, to, value, message.arrived) &&
-      !known.includes(value)
-    );
+  "value-missing": proveValueMissing,
+
+  "more-values-missing": ({ count }, raw) => countStaleValues(raw) === count,
+
+  "value-missing-from-history": ({ value, isAcknowledged }, raw) => {
+    const adds = listAddEvents(raw).filter((add) => printEdn(add.value) === value);
+    const isMissing = listReads(raw).some(({ elements }) => !elements.includes(value));
+    return adds.length > 0 && isMissing && adds.some(({ type }) => type === "ok") === isAcknowledged;
   },
-  "more-values-missing": ({ others }, raw) => {
-    const values = new Set(adds(raw).map(({ value }) => value));
-    const isMissing = (value: unknown) =>
-      raw.nodes.some((node) => lastRead(raw, node)?.values.includes(value) === false);
-    return others > 0 && [...values].filter(isMissing).length > others;
+
+  "later-read-lacks-value": ({ value, addedAt, readEndedAt }, raw) =>
+    addedAt < readEndedAt &&
+    listAddEvents(raw).some((add) => printEdn(add.value) === value && add.time === addedAt) &&
+    listReads(raw).some(
+      ({ completion, elements }) => completion.time === readEndedAt && !elements.includes(value),
+    ),
+
+  "number-returned-as-string": ({ node, value }, raw) => {
+    const values = lastRead(raw, node)?.values ?? [];
+    const wasAdded = listAddEvents(raw).some((add) => add.value === value);
+    return wasAdded && values.includes(String(value)) && !values.includes(value);
   },
-  "missing-in-a-history": ({ value, isAcknowledged }, raw) =>
-    adds(raw).some((op) => String(op.value) === value && op.type === "ok") === isAcknowledged,
-  "read-too-late": ({ value, given, until }, raw) =>
-    adds(raw).some((op) => String(op.value) === value && op.time === given) && until > given,
-  "shown-wrongly": ({ node, value: { edn: value }, oddity }, raw) => {
-    const read = readsWith(raw, node, value)[0];
-    const all = adds(raw).filter((op) => asEdn(op.value) === value);
-    const isGivenBefore = raw.events
-      .slice(0, read?.answered ?? 0)
-      .some(
-        (event) =>
-          event.kind === "op" && /^(add|broadcast)$/.test(event.op.f) && asEdn(event.op.value) === value,
-      );
-    return (
-      read !== undefined &&
-      {
-        "duplicate-in-read": read.values.filter((one) => asEdn(one) === value).length > 1,
-        "value-nobody-sent": all.length === 0,
-        "read-before-sent": all.length > 0 && !isGivenBefore,
-        "failed-but-read": all.some(({ type }) => type === "fail"),
-      }[oddity]
-    );
+
+  "collection-returned-as-value": ({ node, value: { edn } }, raw) => {
+    const read = listReads(raw).findLast((candidate) => candidate.node === node);
+    return /^[[{]/.test(edn) && read?.elements.includes(edn) === true;
   },
+
+  "unexpected-value": proveUnexpectedValue,
 };
+
+function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): boolean {
+  const { nodes, nodeCount, value, absence } = claim;
+  const hasValue = ({ values }: RawRead) => values.some((element) => String(element) === value);
+  const lacksItInTheEnd = (node: string) => {
+    const read = lastRead(raw, node);
+    return read !== undefined && !hasValue(read);
+  };
+  const isAcknowledged = listAddEvents(raw).some((add) => add.type === "ok" && String(add.value) === value);
+  const readerCount = nodes.filter((node) =>
+    raw.reads.some((read) => read.node === node && hasValue(read)),
+  ).length;
+  const neverReceivedIt = (node: string) =>
+    !hadValue(raw, node, Number(value), lastRead(raw, node)?.asked ?? NEVER);
+  const holdsByAbsence = {
+    "never-received": readerCount === 0 && nodes.every(neverReceivedIt),
+    "never-read": readerCount === 0,
+    forgotten: readerCount === nodes.length,
+    "partly-forgotten": readerCount > 0,
+  };
+  return (
+    nodes.every(lacksItInTheEnd) &&
+    new Set(raw.reads.map(({ node }) => node)).size === nodeCount &&
+    isAcknowledged === claim.isAcknowledged &&
+    holdsByAbsence[absence]
+  );
+}
+
+function proveUnexpectedValue({ node, value, reason }: ClaimOf<"unexpected-value">, raw: RawTrace): boolean {
+  const reads = listReads(raw).filter(
+    (read) => (read.node ?? null) === node && read.elements.includes(value.edn),
+  );
+  const adds = listAddEvents(raw).filter((add) => printEdn(add.value) === value.edn);
+  const holdsByReason = {
+    "duplicate-in-read": ({ elements }: Read) =>
+      elements.indexOf(value.edn) !== elements.lastIndexOf(value.edn),
+    "value-nobody-sent": () => adds.length === 0,
+    "read-before-sent": ({ completion }: Read) =>
+      adds.length > 0 && adds.every(({ index }) => index > completion.index),
+    "failed-but-read": () => adds.some(({ type }) => type === "fail"),
+  };
+  return reads.some(holdsByReason[reason]);
+}
+
+/** Counts the values that the last read overall has, but that some node still lacks after the adds have settled. */
+function countStaleValues(raw: RawTrace): number {
+  const adds = listAddEvents(raw);
+  const reads = listReads(raw);
+  const inOrderOfInvocation = reads.toSorted((a, b) => a.invocation.index - b.invocation.index);
+  const lastReadByNode = new Map(reads.map((read) => [read.node, read]));
+  const settledAt = (adds.at(-1)?.time ?? 0) + MIN_SETTLING_TIME_NS;
+
+  const isStale = (value: string) => {
+    const hasValue = ({ elements }: Read) => elements.includes(value);
+    const acknowledgement = adds.find((add) => add.type === "ok" && printEdn(add.value) === value);
+    const knownAt = Math.min(
+      acknowledgement?.index ?? NEVER,
+      reads.find(hasValue)?.completion.index ?? NEVER,
+    );
+    return (
+      inOrderOfInvocation.slice(-1).some(hasValue) &&
+      reads.some((read) => !hasValue(read) && read.invocation.time > settledAt) &&
+      [...lastReadByNode.values()].some((read) => !hasValue(read) && read.invocation.index > knownAt)
+    );
+  };
+  return [...new Set(adds.map(({ value }) => printEdn(value)))].filter(isStale).length;
+}
+
+/** The invocations and completions of all adds. */
+function listAddEvents(raw: RawTrace): readonly Operation[] {
+  return raw.events.flatMap((event) =>
+    event.kind === "op" && /^(add|broadcast)$/.test(event.op.f) ? event.op : [],
+  );
+}
+
+/** In the order of completion. */
+function listReads(raw: RawTrace): readonly Read[] {
+  const invocationByProcess = new Map<unknown, Operation>();
+  const reads: Read[] = [];
+  for (const event of raw.events) {
+    if (event.kind !== "op" || event.op.f !== "read") continue;
+    const { op, node } = event;
+    if (op.type === "invoke") invocationByProcess.set(op.process, op);
+    const invocation = invocationByProcess.get(op.process);
+    if (op.type !== "ok" || invocation === undefined) continue;
+    const elements = Array.isArray(op.value) ? op.value.map((element) => printEdn(element)) : [];
+    reads.push({ node, invocation, completion: op, elements });
+  }
+  return reads;
+}

@@ -16,8 +16,10 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
   const phrase = withoutDeliveryNotes(step.phrase);
   const message = raw.messages.find(({ id }) => id === step.message);
   if (phrase.id === "step-may-carry-value") {
-    const { value, isString } = phrase.params;
-    return message !== undefined && toJson(message.body).includes(`"${value}"`) === isString;
+    const { from, to, type, value, isString } = phrase.params;
+    if (message === undefined || !isOnLink(message, from, to) || (message.body.type ?? "") !== type)
+      return false;
+    return toJson(message.body).includes(`"${value}"`) === isString;
   }
   if (phrase.id === "step-sends-without") {
     const { from, to, type, value } = phrase.params;
@@ -27,7 +29,8 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
   return true;
 }
 
-function withoutDeliveryNotes(phrase: Phrase): Phrase {
+/** Unwraps a step such as "n0 tells n1, but the message is lost". */
+export function withoutDeliveryNotes(phrase: Phrase): Phrase {
   switch (phrase.id) {
     case "step-but-lost":
     case "step-but-late":

@@ -39,6 +39,7 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-resend": ({ hasSync }) =>
     `Send it again until a reply comes${hasSync ? ", or make sure that a later sync notices the gap" : ""}.`,
   "advice-send-to-all-neighbours": "Is there a loop that sends it to each one?",
+  "advice-no-neighbours": "",
   "advice-maelstrom-misses-stale-reads": "",
 
   // Key-value stores
@@ -63,7 +64,6 @@ const SLIPS: readonly Slip[] = [
     pattern: CODE_PATTERNS.emptiesListInPlace,
     overrides: {
       "advice-resend": RETRY_SENDS_EMPTIED_LIST,
-      "advice-retry-for-each-node": RETRY_SENDS_EMPTIED_LIST,
       "advice-gives-up-retrying": ({ count }) =>
         `Does it give up after ${count} tries? ${RETRY_SENDS_EMPTIED_LIST}`,
     },

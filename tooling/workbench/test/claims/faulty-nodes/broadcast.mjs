@@ -101,21 +101,6 @@ export const broadcastBugs = {
     everyAfterInit(node, 200, () => sendToPeers(node, GOSSIP, { values: {} }));
   },
 
-  "stores values in a 32-bit mask": (node) => {
-    const replica = new Replica();
-    const bitPositions = Array.from({ length: 32 }, (_, position) => position);
-    let mask = 0;
-    const receive = (value, sender) => {
-      mask |= 1 << value;
-      flood(node, replica, value, sender);
-    };
-    serveBroadcast(node, replica, {
-      onBroadcast: (value) => receive(value),
-      onGossip: ({ value }, sender) => receive(value, sender),
-      readValues: () => bitPositions.filter((position) => mask & (1 << position)),
-    });
-  },
-
   "serves reads from a snapshot that it takes only once": (node) => {
     const replica = new Replica();
     let snapshot = [];

@@ -1,0 +1,38 @@
+/**
+ * Finds out why a node's last read lacks a value. A value gets from one node to another in three steps: it is
+ * sent, it is delivered, and it is stored. The recognisers check these backwards, from the read to the client.
+ *
+ * To add a cause, write a recogniser in this folder and list it below. See "Explain a new mistake" in
+ * CONTRIBUTING.md.
+ */
+import type { MissingValue } from "../missing-value.ts";
+import { explainDroppedByNode } from "./dropped-by-node.ts";
+import { explainIgnoredPeers } from "./ignored-peers.ts";
+import { explainInputDrivenTimer } from "./input-driven-timer.ts";
+import { explainLostAtService } from "./lost-at-service.ts";
+import { explainLostMessages } from "./lost-messages.ts";
+import type { MissingValueCause } from "./missing-value-cause.ts";
+import { explainNeverSent } from "./never-sent.ts";
+import { explainWrongType } from "./wrong-type.ts";
+
+type Recogniser = (missing: MissingValue) => MissingValueCause | undefined;
+
+/** The first recogniser that returns a cause wins. */
+const RECOGNISERS: readonly Recogniser[] = [
+  explainWrongType,
+  explainLostAtService,
+  explainDroppedByNode,
+  explainLostMessages,
+  explainInputDrivenTimer,
+  explainNeverSent,
+  explainIgnoredPeers,
+];
+
+export function findCause(missing: MissingValue): MissingValueCause {
+  for (const recognise of RECOGNISERS) {
+    const cause = recognise(missing);
+    if (cause !== undefined) return cause;
+  }
+  // The steps still show which messages contain the number.
+  return { site: { kind: "unknown", from: missing.origin, to: missing.lackingNodes[0] }, claims: [] };
+}

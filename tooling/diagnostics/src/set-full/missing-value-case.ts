@@ -1,0 +1,126 @@
+/** Builds the case of a value that some nodes lack in the end: headline, cause and steps. */
+import { abbreviate, type ElementTimeline, type Run, type SetRead } from "@gossip-glomers/checkers";
+import { listServiceCalls } from "../evidence/service-calls.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import { buildCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { sortSteps } from "../steps/arrange.ts";
+import type { Step } from "../story.ts";
+import type { Claim } from "../wording/claim.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
+import { findCause } from "./causes/find-cause.ts";
+import type { Absence } from "./claims.ts";
+import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
+import { missingValueSteps } from "./missing-value-steps.ts";
+import type { NodeReads } from "./node-reads.ts";
+import { operationSteps } from "./operation-steps.ts";
+import { MAX_ELEMENT_CHARS } from "./wording.ts";
+
+/** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
+export function createMissingValueExplainer(
+  run: Run,
+  reads: NodeReads,
+  timelines: readonly ElementTimeline[],
+): (timeline: ElementTimeline) => FindingCase {
+  const flow = ValueFlow.of(run);
+  const missingValues = timelines.flatMap(({ element }) => flow.writtenValues.find(element) ?? []);
+  const trace = traceSet(flow, reads, missingValues);
+
+  return (timeline) => {
+    const readsWithout = findReadsWithout(reads, timeline);
+    const written = flow.writtenValues.find(timeline.element);
+    const missing = written && traceMissingValue(trace, written, timeline.add.invocation.index, readsWithout);
+    if (missing === undefined) return explainFromHistory(run, timeline, readsWithout);
+    return explainFromTrace(missing, timeline, readsWithout, reads.nodes.length);
+  };
+}
+
+function findReadsWithout(reads: NodeReads, timeline: ElementTimeline): readonly SetRead[] {
+  const lastReads = reads.findLastReadsWithout(timeline);
+  if (lastReads.length > 0 || timeline.lastAbsent === null) return lastReads;
+  // Of two concurrent reads at one node, the read that lacks the element may have completed first.
+  return [timeline.lastAbsent];
+}
+
+function explainFromTrace(
+  missing: MissingValue,
+  timeline: ElementTimeline,
+  readsWithout: readonly SetRead[],
+  nodeCount: number,
+): FindingCase {
+  const { element, add, known } = timeline;
+  const cause = findCause(missing);
+  const symptom: Claim = {
+    kind: "value-missing",
+    nodes: missing.lackingNodes,
+    nodeCount,
+    value: String(missing.value),
+    absence: classifyAbsence(missing),
+    isAcknowledged: add.completion?.type === "ok",
+  };
+  const built = buildCase({
+    headline: cause.headline ?? symptom,
+    claims: cause.claims,
+    advice: cause.advice,
+    steps: [
+      ...operationSteps(missing.flow.run, timeline, readsWithout),
+      ...missingValueSteps(missing, cause),
+    ],
+    label: phrase("label-given-to", {
+      value: historyValue(element),
+      node: missing.origin,
+      at: add.invocation.time,
+    }),
+    at: (known ?? add.invocation).time,
+  });
+
+  // A diagram marks the nodes that have the value. Unless all of them can be marked, none is.
+  const steps = sortSteps(built.steps);
+  if (showsAllArrivals(missing, steps)) return { ...built, steps };
+  return { ...built, steps: steps.map(({ gives: _, ...step }) => step) };
+}
+
+function classifyAbsence(missing: MissingValue): Absence {
+  const { flow, spread, origin, lackingNodes } = missing;
+  const forgetful = lackingNodes.filter((node) => findLastReadWith(missing, node) !== undefined);
+  if (forgetful.length === lackingNodes.length) return "forgotten";
+  if (forgetful.length > 0) return "partly-forgotten";
+
+  const wasDelivered =
+    lackingNodes.includes(origin) ||
+    spread.messages.some(({ id, dest }) => lackingNodes.includes(dest) && flow.run.deliveries.has(id));
+  return !wasDelivered && areAllCarriersKnown(missing, lackingNodes) ? "never-received" : "never-read";
+}
+
+function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolean {
+  const { flow, origin, arrivals } = missing;
+  const shownIds = new Set(steps.map(({ message }) => message));
+  const unreached = flow.nodes.filter((node) => node !== origin && !arrivals.has(node));
+  return (
+    areAllCarriersKnown(missing, unreached) && [...arrivals.values()].every(({ id }) => shownIds.has(id))
+  );
+}
+
+/** Whether nothing but the spread's messages can have brought the value to these nodes. A service could. */
+function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly string[]): boolean {
+  return listServiceCalls(flow.run).length === 0 && spread.isCompleteFor(nodes);
+}
+
+/** For a history without a trace, and for an element that is not a number and so cannot be tracked. */
+function explainFromHistory(
+  run: Run,
+  timeline: ElementTimeline,
+  readsWithout: readonly SetRead[],
+): FindingCase {
+  const { element, add, known } = timeline;
+  const value = abbreviate(element, MAX_ELEMENT_CHARS);
+  const addedAt = add.invocation.time;
+  const readEndedAt = Math.max(...readsWithout.map(({ completion }) => completion.time));
+  return buildCase({
+    headline: { kind: "value-missing-from-history", value, isAcknowledged: add.completion?.type === "ok" },
+    claims: [{ kind: "later-read-lacks-value", value, addedAt, readEndedAt }],
+    label: phrase("label-given", { value: historyValue(element), at: addedAt }),
+    at: (known ?? add.invocation).time,
+    steps: operationSteps(run, timeline, readsWithout),
+  });
+}

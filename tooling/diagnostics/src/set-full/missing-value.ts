@@ -1,0 +1,141 @@
+/** Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input. */
+import { exchangeOf, getOrAdd, type SetRead } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
+import type { Journal, TracePosition } from "../evidence/journal.ts";
+import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import type { NodeReads } from "./node-reads.ts";
+
+/** A read with its positions in the trace. The node took its snapshot of the set between the two. */
+export interface TracedRead extends SetRead {
+  readonly requestPosition: TracePosition;
+  readonly replyPosition: TracePosition;
+  readonly reply: SendEvent | undefined;
+}
+
+/** The evidence that all missing values of a run share. */
+export interface SetTrace {
+  readonly flow: ValueFlow;
+  /** The spreads of all missing values that are explained. A pattern among them is evidence, too. */
+  readonly missingSpreads: readonly Spread[];
+  /** In the order of completion. */
+  readsAt(node: string): readonly TracedRead[];
+}
+
+export interface MissingValue extends SetTrace {
+  /** The value, and the messages between nodes that carried it. */
+  readonly spread: Spread;
+  /** The number that the client sent. */
+  readonly value: number;
+  /** The node that received the value from a client. */
+  readonly origin: string;
+  /** That client's request. */
+  readonly request: SendEvent | undefined;
+  /** The nodes whose last read lacks the value. There is at least one. */
+  readonly lackingNodes: readonly [string, ...string[]];
+  /** For each other node that received the value before the last reads, the first message with it. */
+  readonly arrivals: ReadonlyMap<string, SendEvent>;
+}
+
+/** Follows all missing values in one pass over the trace. */
+export function traceSet(flow: ValueFlow, reads: NodeReads, missing: readonly WrittenValue[]): SetTrace {
+  const getSpread = flow.traceSpreads(missing);
+  const readsByNode = new Map<string, readonly TracedRead[]>();
+  return {
+    flow,
+    missingSpreads: missing.map(getSpread),
+    readsAt: (node) => getOrAdd(readsByNode, node, () => traceReads(flow, reads.at(node))),
+  };
+}
+
+function traceReads({ run, journal }: ValueFlow, reads: readonly SetRead[]): readonly TracedRead[] {
+  const traced: TracedRead[] = [];
+  for (const read of reads) {
+    const { request, reply } = exchangeOf(run, read.completion.index);
+    if (request === undefined) continue;
+    traced.push({
+      invocation: read.invocation,
+      completion: read.completion,
+      values: read.values,
+      requestPosition: journal.arrivalPosition(request),
+      replyPosition:
+        reply === undefined ? journal.positionAt(read.completion.time) : journal.sendPosition(reply),
+      reply,
+    });
+  }
+  return traced;
+}
+
+/** Returns undefined if the trace does not tell which nodes were involved. */
+export function traceMissingValue(
+  trace: SetTrace,
+  written: WrittenValue,
+  addIndex: number,
+  readsWithout: readonly SetRead[],
+): MissingValue | undefined {
+  const { run, journal } = trace.flow;
+  const add = run.operationEvents.get(addIndex);
+  const spread = trace.missingSpreads.find(({ value }) => value === written);
+  const nodes = readsWithout.flatMap(
+    ({ completion }) => run.operationEvents.get(completion.index)?.node ?? [],
+  );
+  const [firstNode, ...otherNodes] = nodes;
+  if (add?.node === undefined || spread === undefined || firstNode === undefined) return undefined;
+
+  const lastReadPosition = Math.max(...nodes.map((node) => trace.readsAt(node).at(-1)?.requestPosition ?? 0));
+  return {
+    ...trace,
+    spread,
+    value: written.value,
+    origin: add.node,
+    request: run.messages.get(add.request ?? -1),
+    lackingNodes: [firstNode, ...otherNodes],
+    arrivals: findFirstArrivals(journal, spread, add.node, lastReadPosition),
+  };
+}
+
+function findFirstArrivals(
+  journal: Journal,
+  { messages }: Spread,
+  origin: string,
+  until: TracePosition,
+): ReadonlyMap<string, SendEvent> {
+  const inOrderOfArrival = messages
+    .filter((message) => message.dest !== origin && journal.arrivalPosition(message) < until)
+    .sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b));
+  const arrivals = new Map<string, SendEvent>();
+  for (const message of inOrderOfArrival) {
+    if (!arrivals.has(message.dest)) arrivals.set(message.dest, message);
+  }
+  return arrivals;
+}
+
+/** The nodes that received the value, in the order in which they did. */
+export function listHolders({ origin, arrivals }: MissingValue): readonly string[] {
+  return [origin, ...arrivals.keys()];
+}
+
+export function findLastReadWith({ readsAt, value }: MissingValue, node: string): TracedRead | undefined {
+  return readsAt(node).findLast(({ values }) => values.includes(value));
+}
+
+/**
+ * The position by which a node had processed the message that brought it the value. What the node sent before
+ * then may rightly lack the value.
+ */
+export function findProcessedPosition(missing: MissingValue, node: string): TracePosition {
+  const { flow, spread, arrivals, request } = missing;
+  const message = arrivals.get(node) ?? request;
+  if (message === undefined) return 0;
+  const position = flow.journal.arrivalPosition(message);
+  return flow.processedPosition({ message, position, values: [spread.value] });
+}
+
+/** The first read that shows that a node has dropped the value for good. */
+export function findFirstReadWithout(missing: MissingValue, node: string): TracedRead | undefined {
+  const reads = missing.readsAt(node);
+  const lastReadWith = findLastReadWith(missing, node);
+  if (lastReadWith !== undefined) return reads[reads.indexOf(lastReadWith) + 1];
+  const since = findProcessedPosition(missing, node);
+  return reads.find(({ requestPosition }) => requestPosition > since);
+}

@@ -1,0 +1,246 @@
+/** Proofs of the claims that the recognisers in src/set-full/causes make. */
+import type { SET_CAUSE_CLAIMS } from "../../src/set-full/claims.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
+import { exempting, type ProofsOf } from "./proof.ts";
+import {
+  carriersFrom,
+  carriersTo,
+  containsNumber,
+  hadValue,
+  isClient,
+  isNode,
+  isOnLink,
+  isQuotationOf,
+  lastRead,
+  listCompletions,
+  NEVER,
+  type RawMessage,
+  type RawRead,
+  type RawTrace,
+  toJson,
+} from "./raw-trace.ts";
+
+const MAX_REACTION_TIME_NS = 1e8;
+
+export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
+  "value-not-in-next-read": ({ node, from, value }, raw) => {
+    const first = carriersTo(raw, node, NEVER).find(({ values }) => values.includes(value));
+    const nextRead = listReads(raw, node).find(({ asked }) => asked > (first?.arrived ?? NEVER));
+    return wasDelivered(raw, node, from, value) && nextRead?.values.includes(value) === false;
+  },
+
+  "value-read-then-lost": ({ node, value, at }, raw) => {
+    const reads = listCompletions(raw).filter(
+      (event) => event.node === node && event.op.f === "read" && event.op.type === "ok",
+    );
+    const lastWithValue = reads.findLast(({ op }) => Array.isArray(op.value) && op.value.includes(value));
+    return lastWithValue?.op.time === at && lastWithValue !== reads.at(-1);
+  },
+
+  "number-delivered": (claim, raw) => {
+    const message = raw.message(claim, 0);
+    return (
+      isOnLink(message, claim.from, claim.node) &&
+      hasType(message, claim.type) &&
+      message.arrived < NEVER &&
+      containsNumber(message.body, claim.value)
+    );
+  },
+
+  "returns-all-but-zero": ({ node }, raw) => {
+    const read = lastRead(raw, node);
+    if (read === undefined || read.values.includes(0)) return false;
+    const received = carriersTo(raw, node, read.asked).flatMap(({ values }) => values);
+    return received.includes(0) && received.every((value) => value === 0 || read.values.includes(value));
+  },
+
+  "returns-only-own-values": ({ node }, raw) => {
+    const ownValues = listClientValues(raw.to(node));
+    return lastRead(raw, node)?.values.every((value) => ownValues.includes(Number(value))) === true;
+  },
+
+  "set-replaced-by-list": proveSetReplaced,
+
+  "holder-killed": ({ node, at }, raw) =>
+    raw.events.some((event) => {
+      if (event.kind === "fault")
+        return event.fault.fault === "exited" && event.node === node && event.at === at;
+      if (event.kind !== "op" || event.op.f !== "kill") return false;
+      return event.op.time === at && event.op.value instanceof Map && event.op.value.has(node);
+    }),
+
+  "value-messages-lost": exempting(
+    {
+      isCertain: "Without it, the claim only says less.",
+      isFinal: "`attemptCount` counts all attempts, so the claim implies that there were no more.",
+    },
+    proveMessagesLost,
+  ),
+
+  "stopped-sending-to-peer": (claim, raw) => {
+    const last = raw.message(claim, 0);
+    const later = raw.messages.filter(({ src, sent }) => src === claim.from && sent > last.sent);
+    return (
+      isOnLink(last, claim.from, claim.to) &&
+      later.some(({ dest }) => raw.nodes.includes(dest)) &&
+      later.every(({ dest }) => dest !== claim.to)
+    );
+  },
+
+  "value-not-sent-to-peer": ({ from, to, value }, raw) => isOmittedOnLink(raw, from, to, value),
+
+  "forwards-only-own-values": ({ node, from, to, value }, raw) => {
+    const ownValues = listClientValues(raw.to(node));
+    const sentValues = carriersFrom(raw, node, to).flatMap(({ values }) => values);
+    return (
+      wasDelivered(raw, node, from, value) &&
+      isOmittedOnLink(raw, node, to, value) &&
+      sentValues.every((sent) => ownValues.includes(sent))
+    );
+  },
+
+  "ack-before-value-was-sent": (claim, raw) => {
+    const { node, to, value, ackType } = claim;
+    const ack = raw.message(claim, -1);
+    const lastArrival = ack.arrivals.at(-1) ?? NEVER;
+    return (
+      isOnLink(ack, to, node) &&
+      hasType(ack, ackType) &&
+      hadValue(raw, node, value, lastArrival) &&
+      raw.to(to).some(({ src, sent }) => src === node && sent > ack.arrived) &&
+      isOmittedOnLink(raw, node, to, value)
+    );
+  },
+
+  "value-sent-to-no-node": ({ node, value }, raw) =>
+    hadValue(raw, node, value, NEVER) &&
+    !carriersFrom(raw, node).some(({ values }) => values.includes(value)),
+
+  "value-not-sent-by-holders": ({ holders, lackingNodes, value }, raw) => {
+    const withheldIt = (holder: string) =>
+      hadValue(raw, holder, value, NEVER) &&
+      lackingNodes.every((node) => listAttempts(raw, holder, node, value).length === 0);
+    const areOtherNodes = lackingNodes.every((node) => raw.nodes.includes(node) && !holders.includes(node));
+    return areOtherNodes && holders.length > 0 && holders.every(withheldIt);
+  },
+
+  "field-always-empty": ({ type, field, json, count }, raw) => {
+    const ofType = raw.messages.filter((message) => isBetweenNodes(message) && message.body.type === type);
+    return ofType.length === count && ofType.every(({ body }) => toJson(body[field]) === json);
+  },
+
+  "all-nodes-stopped-sending": ({ at }, raw) =>
+    raw.timeAt(raw.messages.findLast(isBetweenNodes)?.sent ?? NEVER) === at,
+
+  "node-logged": ({ node, text }, raw) =>
+    raw.events.some(
+      (event) => event.kind === "log" && event.node === node && isQuotationOf(text, event.line),
+    ),
+
+  "silent-without-input": ({ node, duration }, raw) => {
+    const sends = raw.messages.filter(({ src }) => src === node).map(({ sent }) => sent);
+    const deliveries = raw.to(node).flatMap(({ arrivals }) => arrivals);
+    const times = [...sends, ...deliveries].map(raw.timeAt).sort((a, b) => a - b);
+    return times.some((time, index) => time - (times[index - 1] ?? time) === duration);
+  },
+
+  "sends-only-on-input": ({ node }, raw) => {
+    const deliveries = raw.to(node).flatMap(({ arrivals }) => arrivals);
+    const toPeers = raw.messages.filter(({ src, dest }) => src === node && isNode(dest));
+    const followsDelivery = ({ sent }: RawMessage) =>
+      deliveries.some(
+        (delivery) => delivery < sent && raw.timeAt(sent) - raw.timeAt(delivery) <= MAX_REACTION_TIME_NS,
+      );
+    return toPeers.length > 0 && toPeers.every(followsDelivery);
+  },
+
+  "read-has-indexes-of-list": (claim, raw) => {
+    const { node, from, type, length } = claim;
+    const message = raw.message(claim, 0);
+    const hasList = Object.values(message.body).some(
+      (field) => Array.isArray(field) && field.length === length,
+    );
+    if (!isOnLink(message, from, node) || !hasType(message, type) || !hasList) return false;
+    const indexes = Array.from({ length }, (_, index) => index);
+    return listReads(raw, node).some(
+      ({ answered, values }) =>
+        answered > message.arrived && indexes.every((index) => values.includes(index)),
+    );
+  },
+};
+
+/** The claim cites the message that brought the value, the list, and the reply to the read. */
+function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace): boolean {
+  const { node, from, value, by, hasNewerValues } = claim;
+  const list = raw.message(claim, 1);
+  const read = listReads(raw, node).find(({ answered }) => answered === raw.message(claim, 2).sent);
+  if (read === undefined || !isOnLink(list, by, node) || !wasDelivered(raw, node, from, value)) return false;
+
+  const newerValues = listClientValues(raw.to(node).filter(({ arrived }) => arrived > list.arrived));
+  const expected: readonly unknown[] = [...list.values, ...newerValues];
+  const isJustThatList =
+    list.values.every((element) => read.values.includes(element)) &&
+    read.values.every((element) => expected.includes(element));
+  const readsNewerValues = read.values.some((element) => !list.values.includes(Number(element)));
+  return (
+    list.arrivals.some((arrival) => arrival < read.answered && hadValue(raw, node, value, arrival)) &&
+    !read.values.includes(value) &&
+    isJustThatList &&
+    hasNewerValues === readsNewerValues
+  );
+}
+
+function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace): boolean {
+  const { from, to, value, isCertain, attemptCount, reason } = claim;
+  const last = raw.message(claim, -1);
+  const attempts = isCertain ? listAttempts(raw, from, to, value) : [last];
+  // An uncertain claim counts messages that may carry the value, which can only be bounded here.
+  const containing = raw.to(to).filter(({ src, body }) => src === from && containsNumber(body, value));
+  const isCounted = isCertain
+    ? attempts.length === attemptCount
+    : containing.includes(last) && attemptCount >= 1 && attemptCount <= containing.length;
+  const hasReason = ({ id }: RawMessage) =>
+    raw.events.some((event) => event.kind === "drop" && event.id === id && event.reason === reason);
+  return (
+    isOnLink(last, from, to) &&
+    isCounted &&
+    attempts.every(({ arrived }) => arrived === NEVER) &&
+    (reason === null || attempts.every(hasReason))
+  );
+}
+
+/** Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one. */
+function isOmittedOnLink(raw: RawTrace, from: string, to: string, value: number): boolean {
+  const hadChance = raw.to(to).some(({ src, sent }) => src === from && hadValue(raw, from, value, sent));
+  const sentOtherValues = carriersFrom(raw, from, to).length > 0;
+  return hadChance && sentOtherValues && listAttempts(raw, from, to, value).length === 0;
+}
+
+/** The messages on a link that carried a value, lost ones included. */
+function listAttempts(raw: RawTrace, from: string, to: string, value: number): readonly RawMessage[] {
+  return carriersFrom(raw, from, to).filter(({ values }) => values.includes(value));
+}
+
+/** @param from null for any client */
+function wasDelivered(raw: RawTrace, node: string, from: string | null, value: number): boolean {
+  return carriersTo(raw, node, NEVER).some(
+    ({ src, values }) => values.includes(value) && (from === null ? isClient(src) : src === from),
+  );
+}
+
+function listReads(raw: RawTrace, node: string): readonly RawRead[] {
+  return raw.reads.filter((read) => read.node === node);
+}
+
+function listClientValues(messages: readonly RawMessage[]): readonly number[] {
+  return messages.flatMap(({ src, values }) => (isClient(src) ? values : []));
+}
+
+function isBetweenNodes({ src, dest }: RawMessage): boolean {
+  return isNode(src) && isNode(dest);
+}
+
+/** A claim gives the empty string for a message without a type. */
+function hasType({ body }: RawMessage, type: string): boolean {
+  return (body.type ?? "") === type;
+}

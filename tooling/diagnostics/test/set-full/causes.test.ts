@@ -1,0 +1,82 @@
+/** Nodes with one bug each: the findings must name the bug, and everything that they state must be true. */
+import { checkSetFull, runOfEvents } from "@gossip-glomers/checkers";
+import { describe, expect, test } from "vitest";
+import type { Finding } from "../../src/finding.ts";
+import type { PhraseId } from "../../src/wording/phrase.ts";
+import { judgeAndDiagnose } from "../checkers-with-findings.ts";
+import { decodeSetValues } from "../proofs/value-decoders.ts";
+import { verifyFindings } from "../proofs/verify-findings.ts";
+import { type Scenario, simulateCluster } from "./cluster.ts";
+import { fullStateNode, queueingNode } from "./nodes.ts";
+
+const SEEDS = [1, 2, 3, 4, 5];
+
+/** Also verifies every claim and step against the trace. */
+function diagnose(scenario: Scenario, seed: number): readonly Finding[] {
+  const events = simulateCluster(scenario, seed);
+  const options = { availability: null, maelstromCompat: false };
+  const { findings } = judgeAndDiagnose(runOfEvents(events), checkSetFull, options);
+  expect(verifyFindings(findings, events, decodeSetValues).problems).toEqual([]);
+  return findings;
+}
+
+/** For each case of the leading finding, the ids of the phrases that explain it. */
+function listExplanations(scenario: Scenario): readonly (readonly PhraseId[])[] {
+  const stories = SEEDS.flatMap((seed) => diagnose(scenario, seed)[0]?.story ?? []);
+  const cases = stories.flatMap((story) => [story, ...story.others]);
+  return cases.map(({ phrases }) => phrases.because.map(({ id }) => id));
+}
+
+test.each<[string, Scenario]>([
+  ["merges whole sets", { createNode: fullStateNode(), hasPartition: true }],
+  ["resends until it gets an acknowledgement", { createNode: queueingNode(), hasPartition: true }],
+])("finds nothing wrong with a node that %s", (_, scenario) => {
+  for (const seed of SEEDS) expect(diagnose(scenario, seed)).toEqual([]);
+});
+
+test.each<[string, Scenario, PhraseId]>([
+  ["replaces its set", { createNode: fullStateNode("replaces-its-set") }, "advice-merge-lists"],
+  ["keeps the longer set", { createNode: fullStateNode("keeps-the-longer-set") }, "advice-merge-lists"],
+  [
+    "stores a list as a value",
+    { createNode: fullStateNode("stores-the-list-as-a-value") },
+    "advice-add-each-value",
+  ],
+  ["ignores its peers", { createNode: fullStateNode("ignores-peers") }, "advice-keeps-received-values"],
+  ["drops 0", { createNode: fullStateNode("drops-zero") }, "advice-zero-is-falsy"],
+  ["never resends", { createNode: queueingNode("never-resends"), hasPartition: true }, "advice-resend"],
+  [
+    "gives up after three attempts",
+    { createNode: queueingNode("gives-up-after-three"), hasPartition: true },
+    "advice-gives-up-retrying",
+  ],
+  [
+    "clears its whole queue on an acknowledgement",
+    { createNode: queueingNode("ack-clears-the-queue") },
+    "advice-remove-only-acknowledged",
+  ],
+  ["loses its memory in a restart", { createNode: queueingNode(), hasRestart: true }, "holder-killed"],
+])("names the bug in most cases of a node that %s", (_, scenario, expected) => {
+  const explanations = listExplanations(scenario);
+  const naming = explanations.filter((ids) => ids.includes(expected));
+  expect(naming.length / explanations.length).toBeGreaterThan(0.5);
+});
+
+test("gives no advice if the omitted values follow no known pattern", () => {
+  const ids = listExplanations({ createNode: queueingNode("skips-the-first") }).flat();
+  expect(ids).toContain("value-not-sent-to-peer");
+  expect(ids).not.toContain("advice-remove-only-acknowledged");
+});
+
+describe("the steps", () => {
+  test("show the kill as the root cause, and the restart", () => {
+    const steps = diagnose({ createNode: queueingNode(), hasRestart: true }, 1)[0]?.story.steps ?? [];
+    expect(steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 is killed");
+    expect(steps.map(({ role }) => role)).toContain("restarted");
+  });
+
+  test("show the acknowledgement that cleared the queue", () => {
+    const steps = diagnose({ createNode: queueingNode("ack-clears-the-queue") }, 1)[0]?.story.steps ?? [];
+    expect(steps.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining('"ack"'));
+  });
+});

@@ -1,0 +1,41 @@
+import { checkSetFull } from "@gossip-glomers/checkers";
+import { expect, test } from "vitest";
+import { RunBuilder, summarize } from "../run-builder.ts";
+
+/** Clients add 0 and 1 at n0, which gossips a list to n1. n1 answers a read, and then a client adds 2. */
+function gossipAndRead(gossiped: number[], returned: number[]): readonly string[] {
+  const run = new RunBuilder();
+  const add = (message: number) =>
+    run.reply(run.call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
+  add(0);
+  add(1);
+  run.send("n0", "n1", { type: "gossip", values: gossiped });
+  const read = run.call("n1", { type: "read" });
+  run.reply(read, { type: "read_ok", messages: returned }, { type: "ok", value: returned });
+  add(2);
+  return summarize(run.diagnose(checkSetFull));
+}
+
+test("traces invented values to the indexes of a list, and reports them once", () => {
+  expect(gossipAndRead([0, 1, 0, 1], [0, 1, 2, 3])).toEqual([
+    "warning value-nobody-sent: n1's answer to a read has 3, which no client ever gave. " +
+      'n0 had sent n1 "gossip" with a list of 4, and the read has every number from 0 to 3. ' +
+      "Does a loop store the list's indexes instead of its elements? Maelstrom does not notice.",
+  ]);
+});
+
+test.each([
+  ["has another length", [0, 1]],
+  ["contains those values", [0, 1, 2, 3]],
+])("does not blame the indexes of a list that %s", (_, gossiped) => {
+  expect(gossipAndRead(gossiped, [0, 1, 2, 3])).toEqual([
+    "warning value-nobody-sent: n1's answer to a read has 3, which no client ever gave. Maelstrom does not notice.",
+  ]);
+});
+
+test("reports an invented value before a duplicate", () => {
+  expect(gossipAndRead([0, 1], [0, 0, 1, 9])).toEqual([
+    expect.stringMatching(/^warning value-nobody-sent/),
+    expect.stringMatching(/^warning duplicate-in-read/),
+  ]);
+});
