@@ -2,8 +2,8 @@
 import { typeOf } from "@gossip-glomers/checkers";
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
-import type { ValueFlow } from "../evidence/value-flow.ts";
 import { mentions } from "../evidence/message-body.ts";
+import type { ValueFlow } from "../evidence/value-flow.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep } from "../steps/steps.ts";
@@ -150,7 +150,9 @@ function findPull(flow: ValueFlow, transmission: SendEvent, since: TracePosition
   const until = journal.sendPosition(transmission);
   const fromPeer = journal
     .deliveriesTo(transmission.src)
-    .filter(({ message, position }) => message.src === transmission.dest && since < position && position < until);
+    .filter(
+      ({ message, position }) => message.src === transmission.dest && since < position && position < until,
+    );
   return fromPeer.findLast(({ message }) => !flow.hasCarrierType(message))?.message;
 }
 

@@ -15,7 +15,7 @@ import { isClient, type Operation, printExactJson, type SendEvent } from "@gossi
 import { findInvocation } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { Step } from "../story.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
@@ -71,7 +71,7 @@ export function replyStep(run: Run, completion: Operation, overrides: StepOverri
 }
 
 function describeOutcome(run: Run, completion: Operation, node: string): Phrase {
-  const { type, value, error, exception } = completion;
+  const { f, type, value, error, exception } = completion;
   if (exception !== undefined) {
     const reply = findErrorReply(run, completion);
     if (reply !== null) return phrase("step-replies-error", { node, reply: phrase("error-reply", reply) });
@@ -80,8 +80,11 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   }
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
-  const isAcknowledgement = value !== null && isSameDatum(findInvocation(run, completion).value, value);
-  if (isAcknowledgement) return phrase("step-confirms", { node });
+  const argument = findInvocation(run, completion).value;
+  if (value !== null && isSameDatum(argument, value)) return phrase("step-confirms", { node });
+  // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
+  if (f === "read" && argument === null)
+    return phrase("step-replies", { node, reply: phrase("reply-value", { value: historyValue(value) }) });
   return phrase("step-replies", { node, reply: describeReply(completion) });
 }
 
