@@ -1,4 +1,4 @@
-/** What is claimed of how nodes answer their clients, in any workload, and the words for it. See ../causes/claims.ts. */
+/** What is claimed of how nodes answer their clients, in any workload, and the words for it. */
 import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
 import { DROP_CLAUSES } from "../wording/drops.ts";

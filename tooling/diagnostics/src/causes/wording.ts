@@ -22,6 +22,9 @@ export const CAUSE_WORDING = {
   "advice-confirm-after-cas": "Confirm only after the cas has succeeded, and start over if it fails.",
   "advice-load-before-writing": "Does it load all that it had stored before it writes again?",
 
+  // Restarts
+  "advice-survive-crash": "Confirm a change only once it is stored where it survives a crash.",
+
   // Messages between nodes
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
   "step-carries-number": (p: { from: string; to: string; number: number }): string =>

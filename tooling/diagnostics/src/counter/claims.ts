@@ -1,4 +1,4 @@
-/** What is claimed of counters, and the words for it. See ../causes/claims.ts. */
+/** What is claimed of counters, and the words for it. */
 import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../wording/drops.ts";
 import { listNodes, pluralize } from "../wording/english.ts";

@@ -1,5 +1,5 @@
 /**
- * What is claimed of logs, and the words for it. See ../causes/claims.ts. Of two offsets, `than` is the other one. A reason says "it" for the
+ * What is claimed of logs, and the words for it. Of two offsets, `than` is the other one. A reason says "it" for the
  * message that its headline names.
  */
 

@@ -29,7 +29,6 @@ export const REGISTER_WORDING = {
     "A node that missed a confirmed change must not answer alone, or become leader.",
   "advice-reads-use-same-copy": "Do reads and changes use the same copy?",
   "advice-cas-of-missing-key-fails": "A client's cas of a missing key must fail with error 20.",
-  "advice-survive-crash": "Confirm a change only once it is stored where it survives a crash.",
   "advice-zero-treated-as-missing": "Does a check mistake the value 0 for a missing key?",
   "advice-unknown-outcome-is-error-0": "If the outcome is unknown, answer with error 0, or not at all.",
   "advice-deduplicate-retries":

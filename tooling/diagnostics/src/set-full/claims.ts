@@ -103,8 +103,6 @@ export const SET_CAUSE_CLAIMS = {
     const newer = p.hasNewerValues ? ", plus newer values from clients" : "";
     return `${formatReceipt(p)}. Then ${p.by}'s list came without it, and ${p.node} answered a read with just that list${newer}.`;
   },
-  "holder-killed": (p: { node: string; at: Nanoseconds }): string =>
-    `${p.node} went down at ${formatTime(p.at)}.`,
 
   // The network dropped the value.
   "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),

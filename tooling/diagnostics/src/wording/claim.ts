@@ -5,8 +5,8 @@
  * without a proof in test/proofs does not compile there.
  */
 import { ANSWER_CLAIMS } from "../answers/claims.ts";
-import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
 import { ISOLATION_CLAIMS } from "../causes/isolation-claims.ts";
+import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
 import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
 import { COUNTER_CLAIMS } from "../counter/claims.ts";

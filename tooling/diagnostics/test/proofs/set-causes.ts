@@ -61,14 +61,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
 
   "set-replaced-by-list": proveSetReplaced,
 
-  "holder-killed": ({ node, at }, raw) =>
-    raw.events.some((event) => {
-      if (event.kind === "fault")
-        return event.fault.fault === "exited" && event.node === node && event.at === at;
-      if (event.kind !== "op" || event.op.f !== "kill") return false;
-      return event.op.time === at && event.op.value instanceof Map && event.op.value.has(node);
-    }),
-
   "value-messages-lost": exempting(
     {
       isCertain: "Without it, the claim only says less.",

@@ -55,7 +55,7 @@ test.each<[string, Scenario, PhraseId]>([
     { createNode: queueingNode("ack-clears-the-queue") },
     "advice-remove-only-acknowledged",
   ],
-  ["loses its memory in a restart", { createNode: queueingNode(), hasRestart: true }, "holder-killed"],
+  ["loses its memory in a restart", { createNode: queueingNode(), hasRestart: true }, "killed-in-between"],
 ])("names the bug in most cases of a node that %s", (_, scenario, expected) => {
   const explanations = listExplanations(scenario);
   const naming = explanations.filter((ids) => ids.includes(expected));

@@ -1,7 +1,8 @@
 /** Recognises a node that was killed while the value was only in its memory. */
+
+import { explainRestart } from "../../causes/restart.ts";
 import type { TracePosition } from "../../evidence/journal.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
-import { allFaultSteps } from "../../steps/fault-steps.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
@@ -15,13 +16,10 @@ export function explainKill(
   since: TracePosition,
   until: TracePosition,
 ): Omit<MissingValueCause, "site"> | undefined {
-  const faults = allFaultSteps(run).filter((step) => step.node === node && step.at >= journal.timeAt(since));
-  const kill = faults.find(({ role, at }) => role === "killed" && at <= journal.timeAt(until));
-  if (kill === undefined) return undefined;
-  const restart = faults.find(({ role, at }) => role === "restarted" && at >= kill.at);
-  return {
-    claims: [{ kind: "holder-killed", node, at: kill.at }],
-    advice: phrase("advice-restart-empties-memory"),
-    steps: [{ ...kill, isGuilty: true }, ...(restart === undefined ? [] : [restart])],
-  };
+  const restart = explainRestart(run, node, journal.timeAt(since), journal.timeAt(until));
+  if (restart === undefined) return undefined;
+  const { claims, faultSteps = [] } = restart;
+  const steps = faultSteps.map((step) => (step.role === "killed" ? { ...step, isGuilty: true } : step));
+  // A set has a remedy that a register lacks: any peer's copy can be merged back in.
+  return { claims, advice: phrase("advice-restart-empties-memory"), steps };
 }
