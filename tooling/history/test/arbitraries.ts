@@ -151,7 +151,7 @@ const fault: fc.Arbitrary<NodeFault> = fc.oneof(
   }),
   fc.record({
     fault: fc.constant<"blocked-handler">("blocked-handler"),
-    messages: fc.array(fc.nat(), { minLength: 1 }),
+    handlers: fc.array(fc.record({ message: fc.nat(), age: time }), { minLength: 1 }),
     wait,
     holder: fc.option(fc.record({ lock: lockCall, hasEnded: fc.boolean(), wait: fc.option(wait) })),
   }),

@@ -1,27 +1,23 @@
 /** The checks for races and locks, on one Go program whose argument selects a bug or a correct variant. */
-import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { asGuests, parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { parseTrace, traceLine } from "@gossip-glomers/history";
 import { beforeAll, describe, expect, test } from "vitest";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
+import { buildGoProgram } from "../src/go/build.ts";
+import { createInstrumenter } from "../src/go/instrumenter.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest/guest-program.ts";
 import { loadProgram } from "../src/guest/load-program.ts";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 
 const PROGRAM = fixture("go-races");
 
-/** The first build for a version of Go compiles its standard library. */
-const BUILD_TIMEOUT_MS = 600_000;
-
 /** A few hundred overlapping requests, so that one seed is enough. */
 const BUSY = "--node-count 1 --concurrency 4 --rate 100 --time-limit 4 --preempt 10";
 /** Long enough for a client to give up. */
 const QUIET = "--node-count 1 --rate 1 --time-limit 7";
-
-const hasGo = spawnSync("go", ["version"]).status === 0;
-if (!hasGo) process.stderr.write("The tests of races and locks are skipped: Go is not installed.\n");
 
 /** Finds the line that is marked `// at: name`. */
 function locate(name: string): string {
@@ -39,7 +35,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
 
   beforeAll(async () => {
     program = await buildGuestProgram(PROGRAM, []);
-  }, BUILD_TIMEOUT_MS);
+  }, GO_BUILD_TIMEOUT_MS);
 
   async function run(variant: string, flags: string) {
     if (program === null) throw new Error("the program was not built as a guest");
@@ -156,5 +152,32 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     const { valid, findings } = await run("missing-lock", `${BUSY} --maelstrom-compat`);
     expect(valid).toBe(true);
     expect(findings).toMatchObject([{ kind: "data-race", severity: "warning" }]);
+  });
+});
+
+describe.skipIf(!hasGo)("the instrumenter", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
+  const createDirectory = useTempDirectories();
+
+  /** Builds a single file without go.mod, and returns the notices. */
+  async function build(declaration: string): Promise<readonly string[]> {
+    const path = join(createDirectory().path, "main.go");
+    writeFileSync(path, `package main\n\nvar ${declaration}\n\nfunc main() {\n\tfor {\n\t}\n}\n`);
+    const notices: string[] = [];
+    await buildGoProgram(
+      path,
+      [],
+      createInstrumenter((notice) => notices.push(notice)),
+    );
+    return notices;
+  }
+
+  test("needs no module", async () => {
+    expect(await build("count int")).toEqual([]);
+  });
+
+  test("gives a notice if it fails, and the program is built as it is", async () => {
+    expect(await build("_glomers int")).toEqual([
+      expect.stringMatching(/could not be instrumented.*_glomers/),
+    ]);
   });
 });

@@ -31,14 +31,17 @@ export function explainBlockedHandler(
   run: Run,
   node: string,
   end: Nanoseconds,
-  { messages, wait, holder }: BlockedHandler,
+  fault: BlockedHandler,
 ): FindingCase | null {
-  const requests = messages
-    .flatMap((id) => run.messages.get(id) ?? [])
-    .filter((sent) => awaitsReply(run, sent));
-  const [request] = requests;
-  // The fault describes its first handler. If that one has replied, the others wait here by design as well.
-  if (request === undefined || request.id !== messages[0]) return null;
+  const unanswered = fault.handlers.flatMap(({ message, age }) => {
+    const request = run.messages.get(message);
+    return request !== undefined && awaitsReply(run, request) ? [{ request, age }] : [];
+  });
+  const [first] = unanswered;
+  if (first === undefined) return null;
+  const { request, age } = first;
+  const { holder } = fault;
+  const wait = { ...fault.wait, age };
   const rootWait = holder === null ? wait : holder.wait;
   const rpc = rootWait === null ? null : findOpenRpc(run, node, end, rootWait);
   if (rpc?.lost === undefined && isRecovering(run, node, end)) return null;
@@ -59,7 +62,7 @@ export function explainBlockedHandler(
     details: quoteLines([wait, holder?.lock, holder?.wait].flatMap((call) => call?.source ?? [])),
     at: request.at,
     node,
-    messages: requests.slice(0, MAX_LISTED_REQUESTS).map(({ id }) => id),
+    messages: unanswered.slice(0, MAX_LISTED_REQUESTS).map((handler) => handler.request.id),
   });
 }
 

@@ -30,6 +30,9 @@ function startRun(): RunBuilder {
   return run;
 }
 
+/** One handler that has waited for as long as its client. */
+const waitingSince = ({ request }: Call) => [{ message: request, age: 5_000 * NS_PER_MS }];
+
 const explain = (run: RunBuilder) => summarize(run.diagnose(checkUniqueIds));
 
 function race(readLine: number, expression = "s.next"): DataRace {
@@ -79,7 +82,7 @@ describe("a deadlock", () => {
     run.timeOut(call, generate(run));
     const wait: GoroutineWait = { on: "mutex", callee: "", age: 5_001 * NS_PER_MS, source: line(20) };
     const holder = { lock: blocker, hasEnded: true, wait: null };
-    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait, holder });
+    run.fault("n0", { fault: "blocked-handler", handlers: waitingSince(call), wait, holder });
     expect(explain(run)).toEqual([
       "error deadlock: Deadlock in n0: main.go:10 locked s.mu, and its goroutine ended without unlocking. " +
         "Another goroutine waits for it forever at main.go:20. Unlock before every return, or use defer s.mu.Unlock().",
@@ -142,7 +145,7 @@ describe("a blocked handler", () => {
     run.timeOut(call);
     run.fault("n0", {
       fault: "blocked-handler",
-      messages: [call.request],
+      handlers: waitingSince(call),
       wait: waitFor("send"),
       holder: null,
     });
@@ -159,7 +162,7 @@ describe("a blocked handler", () => {
     run.wait(5_000);
     run.fault("n0", {
       fault: "blocked-handler",
-      messages: [call.request],
+      handlers: waitingSince(call),
       wait: waitFor("select"),
       holder: null,
     });
@@ -173,7 +176,7 @@ describe("a blocked handler", () => {
     sendRpc(run, true);
     run.fault("n0", {
       fault: "blocked-handler",
-      messages: [call.request],
+      handlers: waitingSince(call),
       wait: waitFor("wait-group"),
       holder: null,
     });
@@ -189,7 +192,7 @@ describe("a blocked handler", () => {
     sendRpc(run, isLost);
     run.timeOut(call);
     const wait = waitFor("call", "SyncRPC");
-    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait, holder: null });
+    run.fault("n0", { fault: "blocked-handler", handlers: waitingSince(call), wait, holder: null });
     expect(explain(run)).toEqual([expect.stringContaining(expected)]);
   });
 
@@ -204,7 +207,12 @@ describe("a blocked handler", () => {
     const call = generate(run);
     run.timeOut(call);
     const holder = { lock: lock(1, "s.mu", 10), hasEnded: holderWait === null, wait: holderWait };
-    run.fault("n0", { fault: "blocked-handler", messages: [call.request], wait: waitFor("mutex"), holder });
+    run.fault("n0", {
+      fault: "blocked-handler",
+      handlers: waitingSince(call),
+      wait: waitFor("mutex"),
+      holder,
+    });
     expect(explain(run)).toEqual([expect.stringContaining(expected)]);
   });
 });
@@ -235,8 +243,10 @@ describe("a preemption", () => {
     const [finding] = interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 1).diagnose(
       checkUniqueIds,
     );
-    expect(finding?.story.quotes).toEqual([
+    expect(finding?.story.because).toContain(
       "A handler in n0 was preempted at main.go:12 for 3 ms, and another ran meanwhile.",
+    );
+    expect(finding?.story.quotes).toEqual([
       "It released s.mu at main.go:11 and retook it at main.go:12. Another goroutine held it in between.",
       "main.go:11: code of 11",
       "main.go:12: code of 12",
@@ -249,7 +259,7 @@ describe("a preemption", () => {
   test("is not shown with an anomaly that involves only one of them", () => {
     const [finding] = interleave(null, 0).diagnose(checkUniqueIds);
     expect(finding?.kind).toBe("duplicate-id");
-    expect(finding?.details.join()).not.toContain("preempted");
+    expect(JSON.stringify(finding?.story)).not.toContain("preempted");
   });
 
   test("is no finding by itself", () => {

@@ -9,14 +9,14 @@
 import { perRun, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Preemption } from "@gossip-glomers/history";
 import type { Finding } from "../finding.ts";
+import { MAX_STEPS } from "../steps/arrange.ts";
 import type { StoryStep } from "../story.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
+import { fitWordLimit } from "../wording/word-limit.ts";
 import { goroutineStep } from "./handler-steps.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
-
-const MAX_STORY_STEPS = 12;
 
 interface NodePreemption extends Preemption {
   readonly node: string;
@@ -40,20 +40,25 @@ export function addPreemption(run: Run, finding: Finding): Finding {
   const claims = describePreemption(preemption);
   const { source, gap } = preemption;
   const lines = quoteLines(gap === null ? [source] : [gap.unlock, gap.lock]);
-  const added: readonly Phrase[] = [...claims.map(claimToPhrase), ...lines];
-  const texts = added.map((line) => render(line));
   const { story } = finding;
+  // The reason is all that a sweep prints for each seed. Sentences for which it has no room become quotes.
+  const sentences = claims.map(claimToPhrase);
+  const extended = fitWordLimit(story.phrases.because, sentences.slice(0, 1));
+  const because = extended.length > story.phrases.because.length ? extended : story.phrases.because;
+  const added: readonly Phrase[] = [...sentences.filter((sentence) => !because.includes(sentence)), ...lines];
+  const details = [...sentences, ...lines];
   return {
     ...finding,
     story: {
       ...story,
+      because: render(because),
       steps: insertStep(story.steps, preemption),
-      quotes: [...texts, ...(story.quotes ?? [])],
-      phrases: { ...story.phrases, quotes: [...added, ...story.phrases.quotes] },
+      quotes: [...added.map((line) => render(line)), ...(story.quotes ?? [])],
+      phrases: { ...story.phrases, because, quotes: [...added, ...story.phrases.quotes] },
     },
     claims: () => [...(finding.claims?.() ?? []), ...claims],
-    details: [...texts, ...finding.details],
-    phrases: { ...finding.phrases, details: [...added, ...finding.phrases.details] },
+    details: [...details.map((line) => render(line)), ...finding.details],
+    phrases: { ...finding.phrases, details: [...details, ...finding.phrases.details] },
   };
 }
 
@@ -91,7 +96,7 @@ function describePreemption({ node, source, duration, gap, message }: NodePreemp
 }
 
 function insertStep(steps: readonly StoryStep[], preemption: NodePreemption): readonly StoryStep[] {
-  if (steps.length >= MAX_STORY_STEPS) return steps;
+  if (steps.length >= MAX_STEPS) return steps;
   const { node, start, source, duration } = preemption;
   const step = goroutineStep(
     node,

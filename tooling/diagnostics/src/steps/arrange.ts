@@ -2,7 +2,7 @@
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
-const MAX_STEPS = 12;
+export const MAX_STEPS = 12;
 
 /** Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence. */
 export function selectSteps(steps: readonly Step[]): readonly Step[] {

@@ -109,12 +109,12 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
   "handler-blocked": (claim, raw) => {
     const request = raw.message(claim, 0);
     const isBlocked = listFaults(raw, "blocked-handler", claim.node).some(
-      ({ messages, wait }) => messages.includes(request.id) && isWait(wait, claim),
+      ({ handlers, wait }) => handlers.some(({ message }) => message === request.id) && isWait(wait, claim),
     );
     return isBlocked && request.body.type === claim.type && raw.replyTo(request) === undefined;
   },
   "waited-until-end": ({ node, time }, raw) =>
-    listFaults(raw, "blocked-handler", node).some(({ wait }) => wait.age === time),
+    listFaults(raw, "blocked-handler", node).some(({ handlers }) => handlers.some(({ age }) => age === time)),
   "mutex-still-held": (claim, raw) =>
     listHolders(raw, claim).some(({ hasEnded }) => hasEnded === claim.hasEnded),
   "holder-waits": (claim, raw) => listHolders(raw, claim).some(({ wait }) => isWait(wait, claim)),

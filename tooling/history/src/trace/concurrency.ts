@@ -81,8 +81,8 @@ export type GoroutineWait = {
 /** At the end of the run, handlers had been waiting at one line for at least 5 s. They may have replied. */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
-  /** The messages that they handle, oldest first. `wait` and `holder` describe the first. */
-  readonly messages: readonly number[];
+  /** Oldest first. `wait` and `holder` describe the first. */
+  readonly handlers: readonly { readonly message: number; readonly age: Nanoseconds }[];
   readonly wait: GoroutineWait;
   /** The goroutine that holds the mutex, if they wait for one. */
   readonly holder: {

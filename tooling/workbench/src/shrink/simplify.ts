@@ -71,6 +71,7 @@ class GreedyShrinker {
     while (scriptSize(this.best) < size) {
       size = scriptSize(this.best);
       await this.#removeNetworkFaults();
+      if ((this.#options.preemptMs ?? 0) > 0) await this.#attempt({ ...this.#options, preemptMs: 0 });
       // The first attempt keeps the mean latency, but makes it constant.
       for (const ms of [this.#options.latencyMs, 0]) await this.#attempt(withLatency(this.#options, ms));
       for (const node of this.#options.nodes) await this.#attempt(withoutNode(this.#options, node));

@@ -29,11 +29,16 @@ type holderJSON struct {
 	Wait     *waitJSON    `json:"wait"`
 }
 
+type handlerJSON struct {
+	Message int64 `json:"message"`
+	Age     int64 `json:"age"`
+}
+
 type blockedHandlerJSON struct {
-	Fault    string      `json:"fault"`
-	Messages []int64     `json:"messages"`
-	Wait     waitJSON    `json:"wait"`
-	Holder   *holderJSON `json:"holder"`
+	Fault    string        `json:"fault"`
+	Handlers []handlerJSON `json:"handlers"`
+	Wait     waitJSON      `json:"wait"`
+	Holder   *holderJSON   `json:"holder"`
 }
 
 func inspect() {
@@ -52,7 +57,7 @@ func inspect() {
 			continue
 		}
 		if earlier := faultAt[fault.Wait.Source]; earlier != nil {
-			earlier.Messages = append(earlier.Messages, g.message)
+			earlier.Handlers = append(earlier.Handlers, fault.Handlers...)
 			continue
 		}
 		faultAt[fault.Wait.Source] = fault
@@ -71,7 +76,7 @@ func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
 	if wait == nil || wait.Age < minWait {
 		return nil
 	}
-	fault := &blockedHandlerJSON{Fault: "blocked-handler", Messages: []int64{g.message}, Wait: *wait}
+	fault := &blockedHandlerJSON{Fault: "blocked-handler", Handlers: []handlerJSON{{g.message, wait.Age}}, Wait: *wait}
 	if !g.isBlockedOnMutex() {
 		return fault
 	}

@@ -200,6 +200,10 @@ func release(site *Site, mutex unsafe.Pointer) (released lockRequest, wasHeld bo
 	}
 	if found >= 0 {
 		released = holds[found]
+		// The instrumenter's analysis is by syntax, so let the run correct it.
+		if released.goroutine != g {
+			released.site.mayBeHandedOver = true
+		}
 		removeHold(found)
 	}
 	guard.Unlock()
