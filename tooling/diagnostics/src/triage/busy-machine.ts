@@ -1,5 +1,5 @@
 /**
- * The fifth question: was the machine too slow to tell?
+ * A first question: was the machine too slow to tell?
  *
  * The evidence is the workbench's own timers. If they fired late by much of a client's timeout, then a node
  * may have had no turn either, or its punctual reply may have been read too late.

@@ -1,4 +1,4 @@
-/** The first question: did the node crash? Shows the error, where it was raised, and the message in hand. */
+/** A first question: did the node crash? Shows the error, where it was raised, and the message in hand. */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import {

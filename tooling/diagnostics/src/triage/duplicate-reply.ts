@@ -1,5 +1,5 @@
 /**
- * The second question, continued: did a node reply twice to one request?
+ * A first question: did a node reply twice to one request?
  *
  * The client takes the first reply and drops the second, so the history never shows it. The usual cause is
  * a handler that sends an error and then carries on, and so changes state that the client believes unchanged.

@@ -1,5 +1,5 @@
 /**
- * The third question, continued: do nodes trigger each other's messages without end?
+ * A first question: do nodes trigger each other's messages without end?
  *
  * With latency, such a loop sends one message per hop, and so stays below any limit on the rate. It is
  * recognised by its structure instead: each message is the reaction to an equal one, up to the end of the run.

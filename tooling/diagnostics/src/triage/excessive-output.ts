@@ -1,4 +1,4 @@
-/** The second question, continued: did a node print more than can be read, in one line or in many? */
+/** A first question: did a node print more than can be read, in one line or in many? */
 
 import { clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";

@@ -1,5 +1,5 @@
 /**
- * The second question: is a reply malformed? Quotes it beside the expected shape.
+ * A first question: is a reply malformed? Quotes it beside the expected shape.
  *
  * Maelstrom treats such a reply as no reply, and says nothing about it as long as other operations succeed.
  */

@@ -1,5 +1,5 @@
 /**
- * The fourth question: does a running node fail to reply? Maelstrom's results cannot tell that from slowness.
+ * A first question: does a running node fail to reply? Maelstrom's results cannot tell that from slowness.
  *
  * The headline names the pattern: one type of request is never answered, the node stopped replying, or it
  * skips some requests. The reason is the best evidence of what the node did instead.

@@ -1,5 +1,5 @@
 /**
- * The fourth question, continued: did a node retry a service call that could never succeed?
+ * A first question: did a node retry a service call that could never succeed?
  *
  * Under contention a cas fails now and then, and a fresh read makes the next one likely to succeed. The loops
  * here have no such way out: nothing changes between one attempt and the next.

@@ -1,5 +1,5 @@
 /**
- * The third question: is there a message storm? Shows the message that circulates or is resent, and the rate.
+ * A first question: is there a message storm? Shows the message that circulates or is resent, and the rate.
  *
  * Replies to clients may still be right, so Maelstrom does not object. But queues grow until clients time
  * out, and then every other symptom points at the wrong place.
