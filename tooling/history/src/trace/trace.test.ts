@@ -143,3 +143,13 @@ function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }
+
+test("a message keeps the line that sent it, and a malformed one is rejected", () => {
+  const source = { file: "main.go", line: 41 };
+  const send: TraceEvent = { kind: "send", at: 0, id: 1, src: "n0", dest: "n1", body: {}, source };
+  const text = `${traceHeaderLine(HEADER)}\n${traceLine(send)}`;
+  expect(parseTrace(text).events).toEqual([send]);
+  expect(() => parseTrace(text.replace("41", '"41"'))).toThrow(
+    "source should be an object with file and line",
+  );
+});

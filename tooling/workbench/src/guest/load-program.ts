@@ -7,6 +7,9 @@ import type { GuestProgram } from "./guest-program.ts";
 /** The bundle has this entry point beside the worker's. */
 const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
 
+const MAX_SEARCHED_FRAMES = 50;
+const MAX_PRINTED_FRAMES = 10;
+
 export interface LoadedProgram {
   /** Called once per run. */
   prepareRun(options: TestOptions): CreateGuest;
@@ -36,8 +39,11 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
 
 /** The engine knows the names of Go's functions, but not their lines. */
 function describeWebAssemblyStack(): readonly string[] {
+  Error.stackTraceLimit = MAX_SEARCHED_FRAMES;
   const frames = new Error().stack?.matchAll(/^\s*at (\S+) \(wasm:/gm) ?? [];
   const names = Array.from(frames, ([, name = ""]) => name.replace(/^\$/, ""));
-  // Go's own functions have a package. The others are the loop that dispatches them.
-  return names.filter((name) => name.includes("."));
+  // Names without a package belong to the loop that dispatches Go's functions.
+  return names
+    .filter((name) => name.includes(".") && !name.startsWith("runtime."))
+    .slice(0, MAX_PRINTED_FRAMES);
 }

@@ -290,6 +290,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.#gate.runWhenOpen(() => {
       if (this.#state !== "running") return;
       this.#context.machine.onStep(this.name);
+      this.#stderr.beginStep();
       task();
     });
   }

@@ -6,8 +6,8 @@ import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
 import { classifyOverlongLine } from "../node-output.ts";
 import { GuestOutput, MAX_LINE_LENGTH, type OutputQuota } from "./guest-output.ts";
 
-/** More lines than this while no time passes come from an endless loop. */
-const MAX_LINES_PER_INSTANT = 500_000;
+/** More lines than this in one step come from an endless loop. */
+const MAX_LINES_PER_STEP = 500_000;
 
 export class GuestLog {
   readonly output: GuestOutput;
@@ -15,8 +15,7 @@ export class GuestLog {
   readonly #reportFault: (fault: NodeFault) => void;
   #isDropping = false;
   #hasWarned = false;
-  #instant: Nanoseconds = 0;
-  #linesInInstant = 0;
+  #linesInStep = 0;
 
   /** @param quota - shared by the logs of all nodes */
   constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
@@ -30,6 +29,10 @@ export class GuestLog {
     );
   }
 
+  beginStep(): void {
+    this.#linesInStep = 0;
+  }
+
   /** Returns a description of the flood if the node seems to log in an endless loop, and otherwise null. */
   write(text: string, now: Nanoseconds): string | null {
     const { output } = this;
@@ -41,9 +44,8 @@ export class GuestLog {
     }
     const lines = output.write(text, now);
     if (!this.#isDropping) this.#quota.use(lines, text.length);
-    this.#linesInInstant = now === this.#instant ? this.#linesInInstant + lines : lines;
-    this.#instant = now;
-    const isEndless = this.#linesInInstant > MAX_LINES_PER_INSTANT;
-    return isEndless ? `more than ${MAX_LINES_PER_INSTANT} lines while no time passed` : null;
+    this.#linesInStep += lines;
+    if (this.#linesInStep <= MAX_LINES_PER_STEP) return null;
+    return `more than ${MAX_LINES_PER_STEP} lines without waiting`;
   }
 }
