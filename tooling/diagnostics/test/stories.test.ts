@@ -78,9 +78,7 @@ test("a story says if the messages that it quotes may belong to other requests",
   expect(quotesOf("No write ever succeeded, of 45")).toEqual([
     expect.stringContaining("n0 was also handling"),
   ]);
-  expect(quotesOf("n1 answered 36, but the adds sum to 63")).toEqual([
-    expect.stringMatching(/^acknowledged/),
-  ]);
+  expect(quotesOf("answered 28, but the adds sum to 18")).toEqual([expect.stringMatching(/^acknowledged/)]);
 });
 
 test("no story contains a value that was printed wrongly", () => {

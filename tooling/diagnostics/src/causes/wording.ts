@@ -27,8 +27,6 @@ export const CAUSE_WORDING = {
 
   // Messages between nodes
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
-  "step-carries-number": (p: { from: string; to: string; number: number }): string =>
-    `${p.from} tells ${p.to} of ${p.number}`,
   /** `hasSync`: the sender also sends requests of another type, which may belong to an anti-entropy protocol. */
   "advice-resend": (p: { hasSync: boolean }): string => {
     const alternative = p.hasSync ? ", or make sure that a later sync notices the gap" : "";

@@ -115,9 +115,9 @@ describe("the scheme of all ids", () => {
     expect(explain([10, "n0", float], [900, "n0", float], [950, "n0", float + 1n])).not.toContain("float");
   });
 
-  test("may lack the node's part if rounded ids repeat only across nodes", () => {
+  test("may lack the node's part if rounded ids repeat across nodes", () => {
     expect(explain(...issueOnBothNodes([2n ** 57n, 2n ** 57n + 4096n]))).toMatch(
-      /^No node repeated .*its name is known only after init/,
+      /its name is known only after init/,
     );
   });
 

@@ -24,7 +24,7 @@ function explainConstantId({ all }: IssuedIds): Cause | undefined {
 }
 
 /** Above 2^53, at most every second integer is a float. So if all ids are floats, they have been rounded. */
-function explainRounding({ all, repeatsWithinNode }: IssuedIds): Cause | undefined {
+function explainRounding({ all, repeatsAcrossNodes }: IssuedIds): Cause | undefined {
   if (!all.every(isFloat64)) return undefined;
   const { max } = findRange(all.map(({ text }) => Math.abs(Number(text))));
   if (max <= 2 ** 53) return undefined;
@@ -32,12 +32,11 @@ function explainRounding({ all, repeatsWithinNode }: IssuedIds): Cause | undefin
   const rounding = { kind: "ids-fit-floats", spacing } as const;
   if (all.some(({ value }) => typeof value === "string"))
     return cause(rounding, phrase("advice-rounded-before-string"));
-  if (repeatsWithinNode) return cause(rounding, phrase("advice-send-id-as-string"));
-  // Rounding that spares every node's counter need not be the cause: the node's part may be missing anyway.
-  return {
-    claims: [{ kind: "ids-repeat-only-across-nodes" }, rounding],
-    advice: phrase("advice-node-bits-missing-or-rounded"),
-  };
+  // Rounding need not be why two nodes collide: the node's part may be missing anyway.
+  return cause(
+    rounding,
+    phrase(repeatsAcrossNodes ? "advice-node-bits-missing-or-rounded" : "advice-send-id-as-string"),
+  );
 }
 
 /** JavaScript and Go print a large float as its shortest decimal form, and Python as its exact value. */

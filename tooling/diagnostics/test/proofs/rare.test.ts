@@ -57,7 +57,6 @@ test("proves claims about a lost add", () => {
     script,
     { kind: "value-missing-from-history", value: "3", isAcknowledged: true },
     { kind: "later-read-lacks-value", value: "3", addedAt: 0, readEndedAt: 12e6 },
-    { kind: "killed-with-adds", node, at: 9e6, sum: 3 },
   );
 });
 

@@ -1,0 +1,54 @@
+/** The adds of a run, as the nodes saw them. */
+import { deltaOf, exchangeOf, pairCalls, perRun, type Run } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
+import { Journal, type TracePosition } from "../evidence/journal.ts";
+
+/** An add that reached its node, and did not fail. Its outcome may be unknown. */
+export interface Add {
+  readonly node: string;
+  readonly delta: number;
+  readonly request: SendEvent;
+  readonly arrival: TracePosition;
+  /** Infinity if the node never acknowledged the add. */
+  readonly acknowledgement: TracePosition;
+}
+
+/** In the order of arrival. Empty if the run has no trace. */
+export const listAdds: (run: Run) => readonly Add[] = perRun((run) => {
+  const journal = Journal.of(run);
+  const adds: Add[] = [];
+  for (const { invocation, completion } of pairCalls(run.history)) {
+    if (invocation.f !== "add" || completion?.type === "fail") continue;
+    const { request } = exchangeOf(run, invocation.index);
+    if (request === undefined) continue;
+    const arrival = journal.arrivalPosition(request);
+    if (!Number.isFinite(arrival)) continue;
+
+    let acknowledgement = Number.POSITIVE_INFINITY;
+    if (completion?.type === "ok") {
+      const { reply } = exchangeOf(run, completion.index);
+      acknowledgement =
+        reply === undefined ? journal.positionAt(completion.time) : journal.sendPosition(reply);
+    }
+    adds.push({ node: request.dest, delta: deltaOf(invocation), request, arrival, acknowledgement });
+  }
+  return adds.sort((a, b) => a.arrival - b.arrival);
+});
+
+export function listAddsAt(run: Run, node: string): readonly Add[] {
+  return listAdds(run).filter((add) => add.node === node);
+}
+
+export function isAcknowledged({ acknowledgement }: Add): boolean {
+  return Number.isFinite(acknowledgement);
+}
+
+export function sumDeltas(items: readonly { readonly delta: number }[]): number {
+  return items.reduce((sum, { delta }) => sum + delta, 0);
+}
+
+/** The nodes to which clients sent requests, sorted by name. */
+export const listCounterNodes: (run: Run) => readonly string[] = perRun((run) => {
+  const nodes = [...run.operationEvents.values()].flatMap(({ node }) => node ?? []);
+  return [...new Set(nodes)].sort();
+});

@@ -1,0 +1,141 @@
+import { checkCounter } from "@gossip-glomers/checkers";
+import { type ExactRecord, keyword } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+
+class CounterRun extends RunBuilder {
+  #lastMsgId = 0;
+
+  /** @param handle what the node does before it acknowledges the add */
+  add(node: string, delta: number, handle: () => void = () => {}): void {
+    const call = this.call(node, { type: "add", delta }, delta);
+    handle();
+    this.reply(call, { type: "add_ok" });
+  }
+
+  ask(node: string, request: ExactRecord, reply: ExactRecord): void {
+    this.#lastMsgId += 1;
+    this.wait(1).send(node, "lin-kv", { ...request, key: "total", msg_id: this.#lastMsgId });
+    this.wait(1).send("lin-kv", node, { ...reply, in_reply_to: this.#lastMsgId });
+  }
+
+  readStore(node: string, value: number): void {
+    this.ask(node, { type: "read" }, { type: "read_ok", value });
+  }
+
+  cas(node: string, from: number, to: number, succeeds: boolean): void {
+    this.ask(node, { type: "cas", from, to }, succeeds ? { type: "cas_ok" } : { type: "error", code: 22 });
+  }
+
+  /** Ends the run with a final read, and returns the cause of its wrong total. */
+  explainFinalRead(node: string, value: number): string | undefined {
+    const call = this.wait(100).call(node, { type: "read" });
+    this.reply(call, { type: "read_ok", value }, { type: "ok", value, final: true });
+    return this.diagnose(checkCounter).find(({ kind }) => kind === "wrong-total")?.story.because;
+  }
+}
+
+describe("a single node", () => {
+  test("that ignores negative deltas is shown the sum of the positive ones", () => {
+    const run = new CounterRun();
+    for (const delta of [3, -2, 4]) run.add("n0", delta);
+    expect(run.explainFinalRead("n0", 7)).toMatch(/^7 is the sum of the positive adds alone\./);
+  });
+
+  test("is asked about a race only if two adds overlapped", () => {
+    const overlapping = new CounterRun();
+    overlapping.add("n0", 1, () => overlapping.add("n0", 2));
+    expect(overlapping.explainFinalRead("n0", 1)).toContain("two concurrent adds");
+
+    const sequential = new CounterRun();
+    for (const delta of [1, 2]) sequential.add("n0", delta);
+    expect(sequential.explainFinalRead("n0", 1)).toBe("");
+  });
+});
+
+describe("the merge of a gossiping node is recognised", () => {
+  test.each<[mistake: string, fromN1: readonly ExactRecord[], total: number, cause: string]>([
+    [
+      "a resent delta counts again",
+      [{ n: 4 }, { n: 4 }],
+      11,
+      'n0 adds the "n" in every "gossip" to its total',
+    ],
+    ["one total for all nodes", [{ n: 4 }], 4, "Keep one sum per node."],
+    [
+      "an old entry replaces its own",
+      [{ n: { n0: 0, n1: 4 } }],
+      4,
+      "Can an older count arrive after a newer one?",
+    ],
+    ["an old count overtakes a newer one", [{ n: 4 }, { n: 2 }], 5, "replaces its count for the sender"],
+    ["entries are added", [{ n: { n0: 3, n1: 4 } }], 10, "That counts old adds again."],
+  ])("if %s", (_, fromN1, total, cause) => {
+    const run = new CounterRun();
+    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip" }));
+    run.add("n1", 4);
+    for (const body of fromN1) run.wait(1).send("n1", "n0", { type: "gossip", ...body });
+    expect(run.explainFinalRead("n0", total)).toContain(cause);
+  });
+
+  test("but not blamed if it is right, and a peer's last add was never sent", () => {
+    const run = new CounterRun();
+    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip", counts: { n0: 3 } }));
+    run.add("n1", 4, () => run.send("n1", "n0", { type: "gossip", counts: { n1: 4 } }));
+    run.add("n1", 2);
+    expect(run.explainFinalRead("n0", 7)).toMatch(
+      /^n1 got an add of 2\. No later message from it reached n0/,
+    );
+  });
+
+  test("and a kill of the node comes first", () => {
+    const run = new CounterRun();
+    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip", delta: 3 }));
+    run.add("n1", 4, () => run.send("n1", "n0", { type: "gossip", delta: 4 }));
+    run.nemesis("kill", new Map([["n0", keyword("killed")]]));
+    expect(run.explainFinalRead("n0", 0)).toMatch(/^n0 was killed at .* summed to 3\./);
+  });
+});
+
+describe("a counter in a service", () => {
+  /** n0 has added 3. */
+  function startRun(): CounterRun {
+    const run = new CounterRun();
+    run.add("n0", 3, () => {
+      run.readStore("n0", 0);
+      run.cas("n0", 0, 3, true);
+    });
+    return run;
+  }
+
+  test("whose failed cas is acknowledged is shown that cas", () => {
+    const run = startRun();
+    run.add("n1", 4, () => run.cas("n1", 0, 4, false));
+    expect(run.explainFinalRead("n0", 3)).toMatch(
+      /^n1 acknowledged an add of 4, but lin-kv refused its cas from 0 to 4/,
+    );
+  });
+
+  test("whose retry stores the first attempt's result is shown that retry", () => {
+    const run = startRun();
+    run.add("n1", 4, () => {
+      run.cas("n1", 0, 4, false);
+      run.cas("n1", 3, 4, true);
+    });
+    expect(run.explainFinalRead("n0", 4)).toMatch(/^For an add of 4, n1 changed lin-kv from 3 to 4\./);
+  });
+
+  test("that stores an add twice is shown both sums", () => {
+    const run = startRun();
+    run.cas("n0", 3, 6, true);
+    expect(run.explainFinalRead("n0", 6)).toMatch(
+      /^n0's clients added 3, but its updates of lin-kv added 6\./,
+    );
+  });
+
+  test("whose node ignores what it has read is shown that reply", () => {
+    const run = startRun();
+    run.readStore("n1", 3);
+    expect(run.explainFinalRead("n1", 0)).toMatch(/^lin-kv had answered n1's last read with 3\./);
+  });
+});

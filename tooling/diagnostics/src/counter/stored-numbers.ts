@@ -1,0 +1,22 @@
+/** The calls with which nodes store a counter's numbers in a key-value service. */
+import { perRun, type Run } from "@gossip-glomers/checkers";
+import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+
+export function getStorageKey({ service, key }: ServiceCall): string {
+  return `${service} ${key}`;
+}
+
+/** A key that does not exist counts as 0. */
+export function getStoredNumber(call: ServiceCall | undefined): number {
+  return Number(call?.value ?? 0);
+}
+
+/**
+ * Lists the writes and cas requests with integers, failed ones included, in the order of execution. A key that
+ * no node reads is not part of the total: it may only serve to refresh seq-kv.
+ */
+export const listCounterUpdates: (run: Run) => readonly ServiceCall[] = perRun((run) => {
+  const calls = listServiceCalls(run).filter(({ value }) => Number.isInteger(value));
+  const readKeys = new Set(calls.filter(({ type }) => type === "read").map(getStorageKey));
+  return calls.filter((call) => call.type !== "read" && readKeys.has(getStorageKey(call)));
+});

@@ -1,0 +1,84 @@
+/** Warnings about a counter whose final reads are not wrong. */
+import { type CounterTotals, deltaOf, pairCalls, type Run, totalOf } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { replyStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** The checker gives up if adds of unknown outcome allow too many totals. */
+export function warnOfUndecided(run: Run, { acceptable, indeterminate }: CounterTotals): readonly Finding[] {
+  const [first] = indeterminate;
+  if (acceptable !== null || first === undefined) return [];
+  return buildFindings(run, "undecided", "warning", [
+    {
+      headline: phrase("last-reads-undecided"),
+      because: [phrase("too-many-indeterminate-adds", { count: indeterminate.length })],
+      at: first.time,
+      operations: [first.index],
+    },
+  ]);
+}
+
+export function warnOfNoFinalRead(run: Run, { finalReads }: CounterTotals): readonly Finding[] {
+  if (finalReads.length > 0) return [];
+  const hasRead = run.history.some(({ f }) => f === "read");
+  const because = [
+    phrase("maelstrom-calls-valid"),
+    phrase(hasRead ? "advice-why-last-reads-failed" : "history-has-no-read"),
+  ];
+  return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read"), because }]);
+}
+
+/** Adds of unknown outcome make several totals acceptable, but the nodes should still agree on one. */
+export function warnOfDisagreement(run: Run, { finalReads, acceptable }: CounterTotals): readonly Finding[] {
+  const [first] = finalReads;
+  const other = finalReads.find(({ value }) => value !== first?.value);
+  if (acceptable === null || first === undefined || other === undefined) return [];
+  const reads = [first, other];
+  return buildFindings(run, "disagreement", "warning", [
+    {
+      headline: phrase("totals-differ", { reads: reads.map((read) => describeRead(run, read)) }),
+      because: [phrase("maelstrom-accepts-both-totals")],
+      at: first.time,
+      operations: reads.map(({ index }) => index),
+      steps: reads.map((read) => replyStep(run, read, { isWrong: true })),
+    },
+  ]);
+}
+
+/** Finds earlier reads above the sum of all increments so far, or below that of all decrements. */
+export function warnOfImpossibleReads(run: Run): readonly Finding[] {
+  const failedCalls = pairCalls(run.history).filter(({ completion }) => completion?.type === "fail");
+  const failedInvocations = new Set(failedCalls.map(({ invocation }) => invocation));
+  const cases: FindingCase[] = [];
+  let min = 0;
+  let max = 0;
+  for (const operation of run.history) {
+    const { f, type, final, index, time } = operation;
+    if (f === "add" && type === "invoke" && !failedInvocations.has(operation)) {
+      min += Math.min(deltaOf(operation), 0);
+      max += Math.max(deltaOf(operation), 0);
+    }
+    if (f !== "read" || type !== "ok" || final === true) continue;
+    const total = totalOf(operation);
+    if (min <= total && total <= max) continue;
+    cases.push({
+      headline: phrase("impossible-total", { ...describeRead(run, operation), min, max }),
+      at: time,
+      operations: [index],
+      steps: [replyStep(run, operation, { isWrong: true })],
+    });
+  }
+  return buildFindings(
+    run,
+    "impossible-read",
+    "warning",
+    cases,
+    phrase("advice-maelstrom-judges-last-reads"),
+  );
+}
+
+function describeRead(run: Run, read: Operation): { readonly node: string | null; readonly total: string } {
+  return { node: run.operationEvents.get(read.index)?.node ?? null, total: `${totalOf(read)}` };
+}
