@@ -73,6 +73,12 @@ it("does not put a silence down to load if an exception explains it, even in a v
   expect(explainSilence([phrase("raised-at", { node: "n0", file: "node.py", line: 9 })])).toBe("");
 });
 
+it("does not put a lone node's lost update down to load", () => {
+  const run = createRun(130, { findings: [{ kind: "wrong-total", story }] });
+  expect(explain(run, 400)).toMatch(/too much/);
+  expect(explain({ ...run, header: { ...run.header, nodes: ["n0"] } }, 400)).toBe("");
+});
+
 it("reports nothing if replies are fast, even if few operations completed", () => {
   expect(explain(createRun(130), 1)).toBe("");
   expect(explain(createRun(900), 60)).toBe("");

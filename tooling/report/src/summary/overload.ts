@@ -18,6 +18,7 @@ import {
   withoutTargets,
 } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
+import { involvesClient } from "@gossip-glomers/history";
 import { MS_PER_SECOND, NS_PER_SECOND } from "../format.ts";
 import { countOperations } from "./run-summary.ts";
 
@@ -28,19 +29,24 @@ export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "resul
 /** For a run without limits on latency, load matters only once it makes clients time out. */
 const NO_LIMITS = { limit: null, targets: [] };
 
-/** Findings that late or queued messages can cause. All others would also occur on an idle machine. */
-const TIMING_DEPENDENT_KINDS: ReadonlySet<string> = new Set([
-  "busy-machine",
-  "late-reply",
+/** Findings that an acknowledged update is missing. It may still be on its way. */
+const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
   "lost-element",
   "lost-write",
+  "stale-element",
+  "wrong-total",
+]);
+
+/** Findings that late or queued messages can cause. All others would also occur on an idle machine. */
+const TIMING_DEPENDENT_KINDS: ReadonlySet<string> = new Set([
+  ...MISSING_UPDATE_KINDS,
+  "busy-machine",
+  "late-reply",
   "never-ok",
   "never-read",
   "no-final-read",
   "nothing-polled",
-  "stale-element",
   "unavailable",
-  "wrong-total",
 ]);
 
 /** Findings that a request got no usable reply from a node that kept replying to others. */
@@ -105,7 +111,7 @@ function isNodesOwnDoing({ findings = [] }: MeasuredRun, hasMissedLimit: boolean
   return NO_REPLY_KINDS.has(first.kind) || rulesOutBusyMachine(first);
 }
 
-function mayBeCausedByLoad({ findings = [], machineLoad }: MeasuredRun): boolean {
+function mayBeCausedByLoad({ findings = [], machineLoad, header, run }: MeasuredRun): boolean {
   const [first] = findings;
   if (first === undefined) return true;
   if (rulesOutBusyMachine(first)) return false;
@@ -113,6 +119,9 @@ function mayBeCausedByLoad({ findings = [], machineLoad }: MeasuredRun): boolean
     // Any idle processor would have let the node run, so every second must have been starved.
     return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;
   }
+  // A lone node that uses no service has every update that it acknowledged, however slow it is.
+  const isAlone = header.nodes.length === 1 && [...run.messages.values()].every(involvesClient);
+  if (isAlone && MISSING_UPDATE_KINDS.has(first.kind)) return false;
   return TIMING_DEPENDENT_KINDS.has(first.kind);
 }
 

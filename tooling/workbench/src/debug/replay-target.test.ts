@@ -101,6 +101,17 @@ test("for an omission, the node stops before the value that it should have forwa
   expect([stopPoints.map(({ message }) => message.id), wrongOutput?.id]).toEqual([[2], undefined]);
 });
 
+test("before a crash, the node stops at the message that the finding cites, not at the last one", () => {
+  const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] } as const;
+  const crashed = [...events, { kind: "fault", at: 9, node: "n0", fault } as const];
+  const story = [finding({ node: "n0", message: 5 }, { role: "killed", node: "n0", at: 9, isGuilty: true })];
+  const { stopPoints, wrongOutput } = findReplayTarget("n0", crashed, story);
+  expect([stopPoints.map(({ message }) => message.id), wrongOutput?.body]).toEqual([
+    [5],
+    "exits with code 1",
+  ]);
+});
+
 test("a restarted node is replayed from its last start", () => {
   const twice = [...events, ...run(["c0 > n0", init], ["n0 > c0", { type: "init_ok", in_reply_to: 1 }])].map(
     (event, index) =>

@@ -64,7 +64,10 @@ export function findReplayTarget(
   const start = findLast(transcript, (line, position) => position <= end && isInit(line)) ?? 0;
   const replayed = transcript.slice(start, end + 1);
 
-  const evidence = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
+  const inRange = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
+  // The input before an exit may only have been queued. The finding cites the one that caused it.
+  const messages = inRange.filter((at) => transcript[at] !== undefined && !isNodeFault(transcript[at]));
+  const evidence = messages.length > 0 ? messages : inRange;
   return {
     node,
     transcript: replayed,

@@ -28,11 +28,19 @@ const WORKING_FOLDER = "working-directory";
 /** Files are held in memory until their run is stored. */
 const MAX_SAVED_BYTES = 256 * 2 ** 20;
 
+/** The folders of all runs in progress. They share one listener, as Node warns of a leak beyond ten. */
+const openFolders = new Set<RunFolders>();
+
+function removeOpenFolders(): void {
+  for (const folders of openFolders) folders.remove();
+}
+
 export class RunFolders {
   readonly #root = mkdtempSync(join(tmpdir(), "glomers-run-"));
 
   constructor() {
-    process.on("exit", this.remove);
+    if (openFolders.size === 0) process.on("exit", removeOpenFolders);
+    openFolders.add(this);
   }
 
   /** Returns the node's data directory, and creates it on the first call. */
@@ -74,7 +82,8 @@ export class RunFolders {
 
   /** Deletes the folders. Idempotent. */
   readonly remove = (): void => {
-    process.off("exit", this.remove);
+    openFolders.delete(this);
+    if (openFolders.size === 0) process.off("exit", removeOpenFolders);
     try {
       rmSync(this.#root, { recursive: true, force: true });
     } catch {
