@@ -144,10 +144,13 @@ var (
 	goroutines = map[unsafe.Pointer]*goroutine{}
 	// Saves a lookup while one goroutine keeps running.
 	lastGoroutine = &goroutine{}
+	// The number of calls of Step, by all goroutines.
+	stepCount uint64
 )
 
 // Step precedes each statement that can block. It returns false, so that it can also precede a condition.
 func Step() bool {
+	stepCount++
 	current()
 	return false
 }
