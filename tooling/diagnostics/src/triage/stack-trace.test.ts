@@ -30,6 +30,18 @@ counter/internal/server.New()
     "/me/internal/server/server.go:31",
   ],
   [
+    "Go, below the author's copy of the Maelstrom library",
+    `panic: no such handler
+
+goroutine 1 [running]:
+my-node/maelstrom.(*Node).Handle(...)
+\tmaelstrom/node.go:72
+main.main()
+\tmain.go:12 +0x12`,
+    "panic: no such handler",
+    "main.go:12",
+  ],
+  [
     "Rust, where a second panic comes from the poisoned lock",
     `
 thread 'worker' (25193) panicked at src/main.rs:1:38:

@@ -60,9 +60,13 @@ const GO_DEPENDENCY = /\/pkg\/mod\/|\/vendor\/|@v\d/;
 
 /** The standard library is recognised by import path, because GOROOT can be anywhere. */
 const GO_STANDARD_PACKAGES = new Set(
-  `bufio bytes cmp container context crypto encoding errors fmt hash internal io iter log maps math net os
-  panic reflect regexp runtime slices sort strconv strings sync syscall time unicode`.split(/\s+/),
+  `bufio bytes cmp compress container context crypto encoding errors expvar flag fmt hash internal io iter log
+  maps math net os panic path reflect regexp runtime slices sort strconv strings sync syscall text time unicode
+  unique`.split(/\s+/),
 );
+
+/** A copy of Maelstrom's library in the author's own module, as `glomers new` writes it. */
+const GO_MAELSTROM_FUNCTION = /^(created by )?[^\s(]*\/maelstrom\./;
 
 /** Go prints two lines per frame, innermost first: the function, and then its file. */
 function parseGoPanic(lines: readonly string[]): ParsedError | null {
@@ -73,7 +77,7 @@ function parseGoPanic(lines: readonly string[]): ParsedError | null {
     const [, file, line] = GO_LOCATION.exec(lines[next] ?? "") ?? [];
     if (file === undefined || GO_DEPENDENCY.test(file)) continue;
     const [rootPackage = ""] = (lines[next - 1] ?? "").replace("created by ", "").split(/[./(]/);
-    if (GO_STANDARD_PACKAGES.has(rootPackage)) continue;
+    if (GO_STANDARD_PACKAGES.has(rootPackage) || GO_MAELSTROM_FUNCTION.test(lines[next - 1] ?? "")) continue;
     return { index, message, frame: { file, line: Number(line), indexes: [next - 1, next] } };
   }
   return { index, message, frame: null };
