@@ -19,6 +19,7 @@ import { createJsGlobals, fillRandomly } from "./js-globals.ts";
 import { SourceLines } from "./source-lines.ts";
 import { StdinQueue } from "./stdin-queue.ts";
 import { type StackFrame, SymbolTable } from "./symbol-table.ts";
+import { Utf8Stream } from "./utf8-stream.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
 
 const NS_PER_MS = 1e6;
@@ -93,9 +94,8 @@ class GoGuest implements Guest, GoProcess {
   readonly #exports: GoExports;
   readonly #instrumentation: Instrumentation | undefined;
   readonly #stdin = new StdinQueue();
-  /** A write may end within a character, so each stream has a decoder of its own. */
-  readonly #stdoutDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
-  readonly #stderrDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  readonly #stdoutDecoder = new Utf8Stream();
+  readonly #stderrDecoder = new Utf8Stream();
   readonly #timers = new Map<number, Scheduled>();
   readonly #dueCallbacks: CallbackEvent[] = [];
   /** `syscall/js` expects these two names. A wrapped function is only ever passed back as a callback. */
@@ -219,7 +219,7 @@ class GoGuest implements Guest, GoProcess {
       "runtime.wasmWrite": (sp) => {
         const start = memory.readUint32(wordAt(sp, 1));
         const bytes = memory.bytes.subarray(start, start + memory.readUint32(wordAt(sp, 2)));
-        const text = this.#stderrDecoder.decode(bytes, { stream: true });
+        const text = this.#stderrDecoder.decode(bytes);
         // In a stack trace, the runtime prints each file name with a call of its own.
         system.writeStderr(this.#shared.program.ownFiles.get(text) ?? text);
       },
@@ -269,10 +269,10 @@ class GoGuest implements Guest, GoProcess {
         return count;
       }
       case HOST_CALLS.writeStdout:
-        this.system.writeStdout(this.#stdoutDecoder.decode(buffer, { stream: true }), this.findAuthorLine());
+        this.system.writeStdout(this.#stdoutDecoder.decode(buffer), this.findAuthorLine());
         return buffer.length;
       case HOST_CALLS.writeStderr:
-        this.system.writeStderr(this.#stderrDecoder.decode(buffer, { stream: true }));
+        this.system.writeStderr(this.#stderrDecoder.decode(buffer));
         return buffer.length;
       case HOST_CALLS.getEvent:
         return this.#event;

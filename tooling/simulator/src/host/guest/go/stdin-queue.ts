@@ -1,27 +1,37 @@
 const encoder = new TextEncoder();
 
+/** UTF-8 needs at most this many bytes for a code unit of UTF-16. */
+const MAX_BYTES_PER_CODE_UNIT = 3;
+
 /** The input that a program has not read yet. */
 export class StdinQueue {
-  #chunks: Uint8Array[] = [];
+  /** A text is encoded into a buffer of its own only if it may not fit into the reader's. */
+  readonly #chunks: (string | Uint8Array)[] = [];
 
   push(text: string): void {
-    this.#chunks.push(encoder.encode(text));
+    this.#chunks.push(text);
   }
 
   /** Moves as many bytes as fit into `target`, as a pipe does, and returns their number. */
   read(target: Uint8Array): number {
     let filled = 0;
-    for (let chunk = this.#chunks[0]; chunk !== undefined; chunk = this.#chunks[0]) {
-      const space = target.length - filled;
-      if (chunk.length > space) {
-        target.set(chunk.subarray(0, space), filled);
-        this.#chunks[0] = chunk.subarray(space);
-        return target.length;
-      }
-      target.set(chunk, filled);
-      filled += chunk.length;
-      this.#chunks.shift();
+    while (filled < target.length) {
+      const chunk = this.#chunks.shift();
+      if (chunk === undefined) break;
+      filled += this.#copy(chunk, filled === 0 ? target : target.subarray(filled));
     }
     return filled;
+  }
+
+  /** Puts back the part of the chunk that does not fit. */
+  #copy(chunk: string | Uint8Array, target: Uint8Array): number {
+    if (typeof chunk === "string" && chunk.length * MAX_BYTES_PER_CODE_UNIT <= target.length) {
+      return encoder.encodeInto(chunk, target).written;
+    }
+    const bytes = typeof chunk === "string" ? encoder.encode(chunk) : chunk;
+    const count = Math.min(bytes.length, target.length);
+    target.set(bytes.subarray(0, count));
+    if (count < bytes.length) this.#chunks.unshift(bytes.subarray(count));
+    return count;
   }
 }

@@ -50,7 +50,7 @@ export class SymbolTable {
     if (this.#header < 0) return;
     const functions = this.#findSection(memory, HEADER.functions);
     const count = memory.readUint32(this.#header + HEADER.functionCount);
-    // The entries are offsets from the first function: in blocks up to Go 1.24, and in functions since.
+    // The entries count in blocks in older releases, and in functions in newer ones.
     const scale = memory.readUint32(functions + 8) >= BLOCKS_PER_FUNCTION ? BLOCKS_PER_FUNCTION : 1;
     for (let entry = functions; entry < functions + 8 * count; entry += 8) {
       this.#records.set(memory.readUint32(entry) / scale, functions + memory.readUint32(entry + 4));
@@ -112,13 +112,12 @@ export class SymbolTable {
 
 /** Returns the table's address, or -1. */
 function findHeader(memory: GoMemory): number {
-  for (let address = 0; address < memory.bytes.length; address += WORD_BYTES) {
-    const isHeader =
-      memory.readUint32(address + 4) === WASM_ARCHITECTURE &&
-      MAGIC_NUMBERS.includes(memory.readUint32(address));
-    if (isHeader) return address;
+  const words = new Uint32Array(memory.bytes.buffer);
+  let index = words.indexOf(WASM_ARCHITECTURE, 1);
+  while (index >= 0 && !MAGIC_NUMBERS.includes(words[index - 1] ?? 0)) {
+    index = words.indexOf(WASM_ARCHITECTURE, index + 1);
   }
-  return -1;
+  return index < 0 ? -1 : (index - 1) * Uint32Array.BYTES_PER_ELEMENT;
 }
 
 /**

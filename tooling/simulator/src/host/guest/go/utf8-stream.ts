@@ -1,0 +1,19 @@
+const FIRST_NON_ASCII_BYTE = 0x80;
+
+/** Decodes the writes to one stream, which may end within a character. */
+export class Utf8Stream {
+  /** In Node, a decoder is several times as fast as long as it has never been asked to stream. */
+  readonly #wholeDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  readonly #streamDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  #mayBeWithinCharacter = false;
+
+  decode(bytes: Uint8Array): string {
+    const lastByte = bytes[bytes.length - 1];
+    if (lastByte === undefined) return "";
+    const mayStartWithinCharacter = this.#mayBeWithinCharacter;
+    this.#mayBeWithinCharacter = lastByte >= FIRST_NON_ASCII_BYTE;
+    return mayStartWithinCharacter || this.#mayBeWithinCharacter
+      ? this.#streamDecoder.decode(bytes, { stream: true })
+      : this.#wholeDecoder.decode(bytes);
+  }
+}
