@@ -21,6 +21,9 @@ export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScrip
 /** Enough of a file for its shebang, or to see that it is an executable. */
 const HEAD_BYTES = 200;
 
+/** After this long without output, a person at the terminal may think that the command hangs. */
+const SLOW_BUILD_MS = 5_000;
+
 /**
  * Builds the program at `path`. Returns null if that is a module which exports a server.
  *
@@ -29,14 +32,24 @@ const HEAD_BYTES = 200;
  * @throws {InvalidValue} with the reason and a remedy, if the program cannot be built
  */
 export async function buildGuestProgram(path: string, args: readonly string[]): Promise<GuestProgram | null> {
-  if (isGoProgram(path)) {
-    const { buildGoProgram } = await import("../go/build.ts");
-    const { createInstrumenter } = await import("../go/instrumenter.ts");
-    return { language: "go", ...(await buildGoProgram(path, args, createInstrumenter(printNotice))) };
-  }
+  if (isGoProgram(path)) return buildGo(path, args);
   if (!(await isJavaScriptProgram(path))) return null;
   const { buildJavaScriptProgram } = await import("../javascript/build.ts");
   return buildJavaScriptProgram(path, args);
+}
+
+async function buildGo(path: string, args: readonly string[]): Promise<GuestProgram> {
+  const { buildGoProgram } = await import("../go/build.ts");
+  const { createInstrumenter } = await import("../go/instrumenter.ts");
+  const slowBuildTimer = setTimeout(() => {
+    if (process.stderr.isTTY)
+      printNotice("still building; the first build also compiles Go's standard library");
+  }, SLOW_BUILD_MS);
+  try {
+    return { language: "go", ...(await buildGoProgram(path, args, createInstrumenter(printNotice))) };
+  } finally {
+    clearTimeout(slowBuildTimer);
+  }
 }
 
 function printNotice(text: string): void {
