@@ -1,8 +1,8 @@
+import { statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { listAncestors } from "../files.ts";
 import { withProject } from "./build.ts";
-import { resolveTarget } from "./target.ts";
 
 /**
  * Lists the folders and files in which an edit can change a Go program: its packages outside the module cache,
@@ -12,11 +12,10 @@ import { resolveTarget } from "./target.ts";
  * @param path - as for `buildGoProgram`
  */
 export async function listGoWatchPaths(path: string): Promise<string[]> {
-  const { directory } = resolveTarget(path);
   try {
-    return await withProject(path, async ({ toolchain }, packages) => {
+    return await withProject(path, async ({ toolchain, invocation }, packages) => {
       const { GOMOD = "", GOWORK = "", GOMODCACHE = "" } = toolchain.settings;
-      const paths = new Set([directory]);
+      const paths = new Set([invocation.directory]);
       for (const { Dir } of packages) {
         if (Dir !== undefined && !Dir.startsWith(GOMODCACHE + sep)) paths.add(Dir);
       }
@@ -26,7 +25,8 @@ export async function listGoWatchPaths(path: string): Promise<string[]> {
     });
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error;
-    // The test reports the problem. Its usual cause is a go.mod that does not parse.
-    return [directory, ...listAncestors(directory).map((folder) => join(folder, "go.mod"))];
+    // The test reports the problem. Its usual cause is one of these files, which does not parse.
+    const folders = listAncestors(statSync(path).isDirectory() ? path : dirname(path));
+    return folders.flatMap((folder) => [join(folder, "go.mod"), join(folder, "go.work")]);
   }
 }

@@ -18,7 +18,7 @@ import { isJavaScriptProgram } from "../guest/guest-program.ts";
 import { type ResolvedSubject, runCase } from "../run/run-case.ts";
 import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
 import { snapshotFiles, waitForChange } from "../watch/program-files.ts";
-import { findWatchedPath } from "../watch/watched-path.ts";
+import { findWatchedPath, listWatchedDependencies } from "../watch/watched-path.ts";
 
 export interface RunRequest {
   /** The options of `glomers test` as one line, without `--bin` or `--module`. */
@@ -38,6 +38,7 @@ export class ProgramRunner {
   readonly subject: Subject;
   readonly #directory: string;
   readonly #watchedPath: string;
+  #watchedDependencies: readonly string[] = [];
   readonly #shutdown: AbortSignal;
   #latestRun: ActiveRun | null = null;
   /** The latest build, which serves all runs until the files change. */
@@ -137,7 +138,10 @@ export class ProgramRunner {
   }
 
   #takeSnapshot(): string {
-    return snapshotFiles(this.#watchedPath, join(this.#watchedPath, "store"));
+    const store = join(this.#watchedPath, "store");
+    return [this.#watchedPath, ...this.#watchedDependencies]
+      .map((path) => snapshotFiles(path, store))
+      .join("\n");
   }
 
   /** Yields 1 immediately, and the next number after each change to the program's files. */
@@ -145,6 +149,7 @@ export class ProgramRunner {
     const stop = AbortSignal.any([signal, this.#shutdown]);
     const takeSnapshot = (): string => this.#takeSnapshot();
     for (let version = 1; !stop.aborted; version++) {
+      this.#watchedDependencies = await listWatchedDependencies(this.subject, this.#directory);
       const snapshot = takeSnapshot();
       yield version;
       await waitForChange(takeSnapshot, snapshot, stop);

@@ -12,7 +12,7 @@ import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { forwardInterruption } from "../run/interruption.ts";
 import { snapshotFiles, waitForChange } from "./program-files.ts";
-import { findWatchedPath } from "./watched-path.ts";
+import { findWatchedPath, listWatchedDependencies } from "./watched-path.ts";
 
 /** Defaults for a run that takes a few seconds, yet finds most bugs. */
 const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
@@ -37,12 +37,13 @@ export async function watchAndTest(
   const path = await findWatchedPath(subject, directory);
   const pathName = path === directory ? "this folder" : displayPath(path, directory);
   const paths = workloadFile === null ? [path] : [path, resolve(directory, workloadFile)];
-  const takeSnapshot = (): string =>
-    paths.map((root) => snapshotFiles(root, resolve(directory, store))).join("\n");
   const watched = workloadFile === null ? pathName : `${pathName} or ${workloadFile}`;
   const childArgs = [...buildChildOptions(context.argv), "--", ...subject.args];
   const earlierVerdicts: string[] = [];
   while (interruption.cause === null) {
+    const roots = [...paths, ...(await listWatchedDependencies(subject, directory))];
+    const takeSnapshot = (): string =>
+      roots.map((root) => snapshotFiles(root, resolve(directory, store))).join("\n");
     const snapshot = takeSnapshot();
     output.clearScreen();
     const child = startChild(childArgs, context);

@@ -1,6 +1,6 @@
 /** Chooses the files whose changes make `--watch` and `glomers play` run a subject again. */
-import { statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { isGoProgram } from "../go/target.ts";
 import { isJavaScriptProgram } from "../guest/guest-program.ts";
@@ -23,4 +23,15 @@ export async function findWatchedPath(subject: Subject, directory: string): Prom
   // A file with a syntax error is watched as a program until it is fixed.
   const isProgram = await isJavaScriptProgram(path).catch(() => true);
   return isProgram ? findProgramFolder(path) : choosePathToWatch(path, "module");
+}
+
+/**
+ * Lists what else to watch: a Go program can depend on other modules on the disk, through `replace` or
+ * go.work. An edit can change the list.
+ */
+export async function listWatchedDependencies(subject: Subject, directory: string): Promise<string[]> {
+  const path = resolve(directory, subject.file);
+  if (subject.kind === "bin" || !existsSync(path) || !isGoProgram(path)) return [];
+  const { listGoWatchPaths } = await import("../go/watch.ts");
+  return listGoWatchPaths(path);
 }
