@@ -4,7 +4,7 @@
  *     node bench/go.ts 3c=path/to/broadcast 4=path/to/counter
  *
  * Each time is that of a whole `glomers test`, from its start to its stored report, with the build cached.
- * Virtual time gets the fastest of three runs. A run in real time lasts as long as its challenge says.
+ * A run in real time lasts as long as its challenge says, so `--skip-bin` leaves it out while you tune.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -14,7 +14,6 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CHALLENGES } from "@gossip-glomers/engine/data";
 
-const VIRTUAL_RUNS = 3;
 const VERDICTS: Readonly<Record<number, string>> = { 0: "valid", 1: "invalid", 2: "unknown" };
 
 const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
@@ -41,8 +40,7 @@ function measure(args: readonly string[]): Measurement {
 function measureVirtualTime(args: readonly string[], program: string): Measurement {
   // A short run fills the build cache.
   measure([...args, "--module", program, "--time-limit", "0.1"]);
-  const runs = Array.from({ length: VIRTUAL_RUNS }, () => measure([...args, "--module", program]));
-  return runs.reduce((fastest, run) => (run.seconds < fastest.seconds ? run : fastest));
+  return measure([...args, "--module", program]);
 }
 
 function measureRealTime(args: readonly string[], program: string): Measurement {
@@ -64,14 +62,22 @@ function format({ seconds, verdict }: Measurement): string {
   return `${seconds.toFixed(1)} s, ${verdict}`;
 }
 
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { "skip-bin": { type: "boolean" } },
+});
 printRow(["challenge", "--module", "--bin", "speed-up"]);
-for (const pair of parseArgs({ allowPositionals: true }).positionals) {
+for (const pair of positionals) {
   const [row, path] = pair.split("=");
   const challenge = CHALLENGES.find(({ id }) => id === row);
   if (challenge === undefined || path === undefined)
     throw new Error(`${pair} is not like 3c=path/to/program`);
   const args = challenge.args.split(" ");
   const virtual = measureVirtualTime(args, resolve(path));
+  if (values["skip-bin"]) {
+    printRow([challenge.id, format(virtual)]);
+    continue;
+  }
   const real = measureRealTime(args, resolve(path));
   printRow([challenge.id, format(virtual), format(real), (real.seconds / virtual.seconds).toFixed(1)]);
 }
