@@ -87,9 +87,12 @@ function findKillBeforeDrop(missing: MissingValue, node: string) {
   return explainKill(flow, node, lastHeld, readWithout.requestPosition);
 }
 
-function dropsOnlyZero({ flow, value, readsAt }: MissingValue, node: string): boolean {
+function dropsOnlyZero({ flow, value, missingSpreads, readsAt }: MissingValue, node: string): boolean {
   const lastRead = readsAt(node).at(-1);
   if (value !== 0 || lastRead === undefined || lastRead.values.length === 0) return false;
+  // If some carriers are unknown, the node may have received any of the other missing values, too.
+  if (!flow.isProtocolUnderstood && missingSpreads.length > 1) return false;
+
   const returned = new Set(lastRead.values);
   for (const [received, { position }] of flow.firstReceiptsAt(node)) {
     const isDropped = position < lastRead.requestPosition && !returned.has(received.value);
