@@ -16,17 +16,6 @@ const MAX_CLAIM_VALUE_CHARS = 20;
 const MAX_JSON_CHARS = 28;
 const MAX_SHOWN_ELEMENTS = 3;
 
-/** A written value as a param. Sets and counters have no keys. */
-export interface KeyedValue {
-  readonly value: number;
-  readonly key?: string;
-}
-
-/** `5`, or `5 in key 9` */
-export function formatKeyedValue({ value, key }: KeyedValue): string {
-  return key === undefined ? `${value}` : `${value} in key ${key}`;
-}
-
 /** Formats a value from the history in the renderer's notation. Strings and numbers are shown as they are. */
 export function formatOperand(
   value: Operand | number,
