@@ -79,7 +79,6 @@ export type { UndecidedModel, ViolatedModel } from "./transactions/decide.ts";
 export { compareKinds } from "./transactions/elle/agreement.ts";
 export type { ElleAnalysis } from "./transactions/elle/analysis.ts";
 export { REALTIME, RW, WR, WW } from "./transactions/elle/graph/relation.ts";
-export { groupUpdatesByVersion } from "./transactions/elle/lost-update.ts";
 export type { UncheckableReason } from "./transactions/elle/uncheckable.ts";
 export type {
   Anomalies,

@@ -24,11 +24,6 @@ export function nameOrIt(node: string, subject: string): string {
   return node === subject ? "it" : node;
 }
 
-/** `n2's`, or `its` if the node is already the subject of the sentence. */
-export function possessiveOrIts(node: string, subject: string): string {
-  return node === subject ? "its" : `${node}'s`;
-}
-
 /** Sorts `n9` before `n10`. `localeCompare` could do that, but its first call takes about 10 ms. */
 export function compareNodeNames(a: string, b: string): number {
   const prefixA = a.replace(/\d+$/, "");

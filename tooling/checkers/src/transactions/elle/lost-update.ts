@@ -40,7 +40,7 @@ function antiDependency(reader: Update, writer: Update): DataEdge {
  * Groups the updates of committed transactions by the version that they read. Like Elle, this takes the first
  * read of a key even if a write comes before it: [[:w x 1] [:r x 1] [:w x 2]] is an update of version 1.
  */
-export function groupUpdatesByVersion(transactions: readonly Transaction[]): readonly (readonly Update[])[] {
+function groupUpdatesByVersion(transactions: readonly Transaction[]): readonly (readonly Update[])[] {
   const updatesByKey = new Map<Identity, Map<Identity, Update[]>>();
   for (const transaction of transactions) {
     const { status, steps } = transaction;
