@@ -1,4 +1,6 @@
 import { findBaselineSource } from "../lessons/baseline.ts";
+import { getStarterCode } from "../lessons/sources.ts";
+import { getStep } from "../lessons/steps.ts";
 import { createStoppedRun, type SimulateRequest, type StoppedRun } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 import { type CompileResult, compile } from "./compile.ts";
@@ -19,6 +21,7 @@ export function prepareRun({ step, code, options, seed }: Workspace): SimulateRe
   return {
     kind: "simulate",
     code: result.code,
+    isStarterCode: code === getStarterCode(getStep(step)),
     options,
     seed,
     challengeId: step,

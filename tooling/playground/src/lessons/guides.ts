@@ -48,7 +48,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "return { id: `${node.id}-${count}` };",
     },
     summary:
-      "You split the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold a time or an incarnation number.",
+      "You split the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold something that changes with every start, such as the time.",
     packageName: "unique-ids",
   },
   "3a": {
@@ -78,7 +78,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "if (seen.has(message)) return;\nseen.add(message);\nfor (const other of neighbours) {\n  node.send(other, broadcast.broadcast, { message });\n}",
     },
     summary:
-      "You built *flooding*, the simplest *gossip* protocol. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
+      "You built *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
     packageName: "broadcast",
   },
   "3c": {
@@ -135,7 +135,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "let waiting = [];\nnode.every(1000, () => {\n  if (waiting.length === 0) return;\n  for (const other of node.peers) tell(other, waiting);\n  waiting = [];\n});",
     },
     summary:
-      "You built *batching*. The number of messages now depends on the interval, and no longer on how many numbers arrive. The interval trades latency for cost, as it does in most databases and message queues.",
+      "You built *batching*. However many numbers arrive, each peer gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
     packageName: "broadcast",
   },
   "4": {
@@ -154,7 +154,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: 'await store.update("total", (total = 0) => total + delta);',
     },
     summary:
-      "You fixed a *lost update*. A read followed by a write is two steps, and another node’s write between them is overwritten. *Compare-and-set* checks and writes in one atomic step, so the slower node fails and retries with the new total. This is *optimistic concurrency control*.",
+      "You fixed a *lost update*. A read followed by a write is two steps, and another node’s write between them is overwritten. `store.update` writes with *compare-and-set*: the store checks and writes in one step that nothing can interrupt. So the slower node fails, and retries with the new total. This is *optimistic concurrency control*.",
     packageName: "g-counter",
   },
   "5a": {

@@ -112,8 +112,8 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     name: "store.update",
     parameters: "(key, change)",
     description:
-      "Reads a value and writes the changed one, unless somebody was faster; then it starts over. Creates the key if there is none.",
-    example: 'await store.update("total", (total = 0) => total + delta);',
+      "Reads a value, and writes the changed one with store.cas. If somebody was faster, it starts over. Creates the key if there is none.",
+    example: 'await store.update("visits", (visits = 0) => visits + 1);',
   },
   {
     name: "store.cas",

@@ -24,3 +24,10 @@ test("in step 3e, a batch that is never emptied is blamed, and not the batching 
     /n\d+ sent \d+ to n\d+ in \d messages\. Is waiting replaced by a new list after sending\?/,
   );
 });
+
+test("in step 3e, a batching interval that is too short is blamed", async () => {
+  const code = editSolution("3e", ["every(1000", "every(100"]);
+  expect(explainFailure(await runStep("3e", code))).toMatch(
+    /Is the wait long enough|Collect values for longer/,
+  );
+});

@@ -66,7 +66,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
-      "Nodes share no memory, so a node knows only what reaches it in a message. Each has a few `neighbours`, and every node can be reached from neighbour to neighbour. Spread each number, and make sure that the spreading ends.",
+      "Nodes share no memory, so a node knows only what reaches it in a message. Each has a few `neighbours`, and every node can be reached from neighbour to neighbour. Spread each number with `node.send`, and make sure that the spreading ends.",
     ],
     relevantApi: ["node.send"],
     options: `${BROADCAST_OPTIONS} --node-count 5`,
@@ -88,7 +88,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Fast, with few messages",
     text: [
       "Now there are 25 nodes, and each message takes 100 ms. Every node must still get every number, even after a partition, but within the limits below.",
-      "This node is correct, but too slow and too talkative. You need not use the `neighbours`: any node can send to any other. Which way should a number take?",
+      "This node is correct, but too slow and too talkative. The `neighbours` form a grid of five by five, but you need not use them: any node can send to any other. Which way should a number take?",
     ],
     relevantApi: ["node.peers", "node.serve"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 50`,
@@ -98,7 +98,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Broadcast",
     title: "Even fewer messages",
     text: [
-      "Now the limit is 20 messages per operation, but numbers may take longer to arrive.",
+      "Now the limit is 20 messages per operation, and reads count as operations, too. But numbers may take longer to arrive.",
       "Telling 24 nodes about one number costs 24 messages and 24 replies, and this node does little more than that. It now has a message type of its own, which can hold a list. How can you trade time for messages?",
     ],
     relevantApi: ["node.every", "node.rpc", "node.on"],

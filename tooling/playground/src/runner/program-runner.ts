@@ -18,7 +18,16 @@ export const FIRST_PROGRAM_VERSION = "1";
 
 export const programRunner: Runner = {
   async prepare({ step, code, options, seed }) {
-    return { kind: "simulate", code, options, seed, challengeId: step, baselineCode: null, isGrading: false };
+    return {
+      kind: "simulate",
+      code,
+      isStarterCode: false,
+      options,
+      seed,
+      challengeId: step,
+      baselineCode: null,
+      isGrading: false,
+    };
   },
   async run(request) {
     const httpResponse = await fetch("/run", {

@@ -14,5 +14,6 @@ export const CODE_PATTERNS = {
   collectsBatch: /waiting\.push/,
   resetsBatchInsideLoop: /for\s*\(.*\)\s*\{[^}]*waiting\s*=\s*\[\]/,
   /** A `catch` block with nothing but comments after the compiler's `$caught(…)`. */
+  hasTimer: /\bnode\.(?:every|after)\(/,
   hasEmptyCatch: /\{\$caught\([$\w]+\);(\s|\/\*[^*]*\*\/|\/\/.*\n)*\}/,
 } as const;

@@ -21,7 +21,10 @@ import { NULL_OBSERVER } from "./observe-node.ts";
 import { SOURCE_FILE } from "./stack.ts";
 import { chooseWording } from "./wording.ts";
 
-type LimitContext = Pick<SimulateRequest, "challengeId" | "options" | "seed" | "code" | "baselineCode">;
+type LimitContext = Pick<
+  SimulateRequest,
+  "challengeId" | "options" | "seed" | "code" | "isStarterCode" | "baselineCode"
+>;
 
 export async function evaluateLimits(
   context: LimitContext,
@@ -48,7 +51,7 @@ export async function evaluateLimits(
       text: wording.describeLimit(boundText),
       value: limitsApply ? valueText : null,
       violation: isViolated ? `${wording.describeValue(valueText)}; ${rule}.` : null,
-      cause: isViolated ? explainViolation(metric, result, context.code) : "",
+      cause: isViolated ? explainViolation(metric, result, context) : "",
     });
   }
   return limits;
@@ -68,9 +71,9 @@ function describeRule(requirement: Requirement, boundText: string, isTie: boolea
 }
 
 /** Only broadcast runs can be analysed, by following their values from node to node. */
-function explainViolation(metric: MetricName, { run, header }: RunResult, code: string): string {
+function explainViolation(metric: MetricName, { run, header }: RunResult, context: LimitContext): string {
   if (header.workload !== "broadcast") return "";
-  const wording = chooseWording(code);
+  const wording = chooseWording(context);
   if (metric === "median latency") return render(explainLatency(run, header.nodes, "typical"), wording);
   if (metric === "max latency") return render(explainLatency(run, header.nodes, "slowest"), wording);
   const cost = explainMessageCost(run, header.nodes);

@@ -11,6 +11,8 @@ export interface SimulateRequest {
   readonly kind: "simulate";
   /** Instrumented CommonJS, from `editor/compile.ts`. */
   readonly code: string;
+  /** Whether the learner has not yet changed the step's code. */
+  readonly isStarterCode: boolean;
   /** Arguments of `glomers test`. */
   readonly options: string;
   readonly seed: number;

@@ -22,7 +22,18 @@ function explainSolution(stepId: string, ...edits: readonly Edit[]) {
 
 describe("the wording", () => {
   test("calls the node's name node.id", async () => {
-    expect((await explainStarter("2")).because).toContain("Put node.id into the id.");
+    const { because } = await explainStarter("2", ["id: count", "id: 2 * count"]);
+    expect(because).toContain("Put node.id into the id.");
+  });
+
+  test.each([
+    ["2", "node.id"],
+    ["3c", "until a reply"],
+    ["4", "store.update"],
+  ])("of the first run of step %s does not give away %j", async (stepId, remedy) => {
+    const { because } = await explainStarter(stepId);
+    expect(because).toMatch(/n\d/);
+    expect(because).not.toContain(remedy);
   });
 
   test("prints values as JavaScript, not as EDN", async () => {

@@ -130,7 +130,7 @@ async function explainRun(
 ): Promise<FinishedRun> {
   const data = buildPageData(result);
   const isValid = data.valid === true;
-  const wording = chooseWording(request.code);
+  const wording = chooseWording(request);
   const findings = data.findings.map((finding) => renderFinding(limitCases(finding), wording));
 
   const officialLimits = await evaluateLimits(request, result);

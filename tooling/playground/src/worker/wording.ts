@@ -5,6 +5,7 @@
 import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
 import { CODE_PATTERNS } from "./code-patterns.ts";
+import type { SimulateRequest } from "./messages.ts";
 
 const USE_UPDATE = "Use store.update: it starts over if another node has written.";
 
@@ -100,6 +101,13 @@ const SLIPS: readonly Slip[] = [
     },
   },
   {
+    pattern: CODE_PATTERNS.hasTimer,
+    overrides: {
+      "advice-batch-values":
+        "Each message still carried one value. Is the wait long enough for a second number to arrive?",
+    },
+  },
+  {
     pattern: CODE_PATTERNS.hasEmptyCatch,
     overrides: {
       "advice-resend": "Is catch empty? Call tell again in there.",
@@ -115,8 +123,21 @@ const SLIPS: readonly Slip[] = [
   },
 ];
 
+/** A step's first run shows why its node falls short. The remedy is for the learner to find, or for a hint. */
+const WITHOUT_REMEDIES: Overrides = {
+  "advice-ids-differ-between-nodes": "",
+  "advice-resend": "",
+  "advice-batch-values": "Each message carried one value.",
+  "advice-adds-to-last-read": "",
+  "advice-cas-would-notice": "",
+};
+
 /** Returns the options with which to render the findings about this compiled code. */
-export function chooseWording(code: string): RenderOptions {
+export function chooseWording({
+  code,
+  isStarterCode,
+}: Pick<SimulateRequest, "code" | "isStarterCode">): RenderOptions {
+  if (isStarterCode) return { overrides: { ...JAVASCRIPT_WORDING, ...WITHOUT_REMEDIES }, formatValue };
   let slipOverrides: Overrides = {};
   for (const { pattern, overrides } of SLIPS) {
     if (pattern.test(code)) slipOverrides = { ...overrides, ...slipOverrides };

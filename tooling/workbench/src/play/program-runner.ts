@@ -123,7 +123,10 @@ export class ProgramRunner {
       trace: printTrace(judged),
       stepLines: {},
       // Limits that compare with a reference node are left out, because only the page has that node.
-      limits: await evaluateLimits({ ...request, code: "", baselineCode: null }, judged),
+      limits: await evaluateLimits(
+        { ...request, code: "", isStarterCode: false, baselineCode: null },
+        judged,
+      ),
       error: null,
       blame: null,
     };
