@@ -1,15 +1,16 @@
 /** The projects that `glomers new` creates must work without changes. */
 
 import { execFile } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
 import { type LanguageName, languageNames } from "../src/new/project.ts";
-import { createTempDirectory, environment, glomers } from "./glomers.ts";
+import { createTempDirectory, environment, fixture, glomers } from "./glomers.ts";
 
 const run = promisify(execFile);
 const directory = createTempDirectory();
@@ -46,6 +47,20 @@ it.each(languages)("a node in %s passes its first test, in every kind of workloa
   });
   await Promise.all(tests);
 });
+
+it.skipIf(!hasGo)(
+  "the Go template's library supports RPC and the key-value services",
+  async () => {
+    const folder = await createProject("go-counter", "go", "g-counter");
+    copyFileSync(fixture("cas-counter.go"), join(folder, "main.go"));
+    const args = ["--node-count", "3", "--latency", "20", "--rate", "20", "--time-limit", "2", "--seed", "1"];
+    const { out } = await glomers(directory.path, "test", "-w", "g-counter", "--module", folder, ...args);
+    expect(out).toMatch(/^VALID .* all \d+ operations succeeded/m);
+    // The latency makes adds collide, so the node has had to recognise a failed cas.
+    expect(directory.readCurrentRun("trace.jsonl")).toContain('"code":22');
+  },
+  GO_BUILD_TIMEOUT_MS,
+);
 
 it("the generated test also runs under Vitest", async () => {
   const cwd = await createProject("in-a-project", "js", "echo");
