@@ -1,4 +1,3 @@
-export { tellUnheard } from "./answers/unheard-answers.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
@@ -12,6 +11,7 @@ export {
   tracePropagation,
 } from "./performance/propagation.ts";
 export { renderPropagation } from "./performance/render-propagation.ts";
+export { explainUnmatchedReplies } from "./replies/explain-unmatched-replies.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";

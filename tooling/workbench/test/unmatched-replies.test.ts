@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { runOfEvents } from "@gossip-glomers/checkers";
-import { tellUnheard } from "@gossip-glomers/diagnostics";
+import { explainUnmatchedReplies } from "@gossip-glomers/diagnostics";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { findRuns, readStoredRun } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
@@ -15,7 +15,7 @@ describe.skipIf(!existsSync(CORPUS))("in the corpus", () => {
       ({ type, time: at, message }): TraceEvent =>
         type === "send" ? { kind: "send", at, ...message } : { kind: "recv", at, id: message.id },
     );
-    return tellUnheard(runOfEvents(events)).length > 0;
+    return explainUnmatchedReplies(runOfEvents(events)).length > 0;
   };
 
   test("only the defects with a wrong in_reply_to have unmatched replies", () => {

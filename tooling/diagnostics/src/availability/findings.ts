@@ -1,10 +1,10 @@
 /** Explains a run in which fewer operations succeeded than `--availability` requires. */
 
 import type { AvailabilityAnalysis, Run } from "@gossip-glomers/checkers";
-import { explainFirstFailure } from "../answers/failed-operation.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { explainFirstFailure } from "../replies/failed-operation.ts";
 
 export function explainAvailability(
   run: Run,
@@ -15,9 +15,9 @@ export function explainAvailability(
   );
   const headline = {
     kind: "too-few-succeeded",
-    times: missed,
-    of: invoked,
-    share: requiredFraction,
+    failedCount: missed,
+    totalCount: invoked,
+    requiredShare: requiredFraction,
   } as const;
   return buildFindings(run, "unavailable", "error", [
     buildCase({ headline, ...(first === undefined ? { steps: [] } : explainFirstFailure(run, first)) }),

@@ -8,11 +8,11 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { printExactJson } from "@gossip-glomers/history";
-import { describeErrorOutcome } from "../answers/failed-operation.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { describeErrorOutcome } from "../replies/failed-operation.ts";
 import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, type Operand, phrase } from "../wording/phrase.ts";

@@ -2,15 +2,14 @@
 
 import type { ExceptionsAnalysis, Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { explainFailedOperation } from "../answers/failed-operation.ts";
 import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { explainFailedOperation } from "../replies/failed-operation.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
 import { findRetryLoop } from "../triage/retry-loop.ts";
-import { capitalize } from "../wording/english.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
@@ -60,8 +59,8 @@ function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
   const loop = request === undefined ? null : findRetryLoop(run, request, op.time);
   const { claims, advice = describeConsequence(op), steps } = loop ?? explainFailedOperation(run, op);
   return {
-    headline: { kind: "answered-too-late", node, type: op.f, time },
-    claims: claims.filter(({ kind }) => kind !== "gave-no-answer"),
+    headline: { kind: "request-timed-out", node, type: op.f, time },
+    claims: claims.filter(({ kind }) => kind !== "sent-no-reply"),
     advice,
     steps,
     details: [quoteException(op)],
@@ -77,13 +76,13 @@ function explainError(run: Run, op: Operation, node: string): ClaimedCase {
   if (error === null) {
     return {
       ...common,
-      headline: { kind: "met-an-error", node, type: op.f },
-      claims: [{ kind: "client-reported", node, text: capitalize(firstWords(message, MAX_QUOTED_WORDS)) }],
+      headline: { kind: "ended-in-exception", node, type: op.f },
+      claims: [{ kind: "client-reported", node, excerpt: firstWords(message, MAX_QUOTED_WORDS) }],
     };
   }
   return {
     ...common,
-    headline: { kind: "answered-with-an-error", node, type: op.f, error },
+    headline: { kind: "replied-with-unexpected-error", node, type: op.f, error },
     quotes: error.isAbridged ? [quoteException(op)] : [],
   };
 }

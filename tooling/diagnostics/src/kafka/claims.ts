@@ -1,114 +1,182 @@
 /**
- * What is claimed of logs, and the words for it. Of two offsets, `than` is the other one. A reason says "it" for the
- * message that its headline names.
+ * The claims about Kafka-style logs. Their proofs are in test/proofs/kafka.ts and kafka-causes.ts.
+ *
+ * A cause says "it" for the record that its headline names. Its params name the record anyway, for the proof.
  */
-
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { formatTimes, listNodes, nameOrIt } from "../wording/english.ts";
-import type { Operand, Renderer } from "../wording/phrase.ts";
+import { quoteExcerpt } from "../wording/excerpts.ts";
+import type { BodyValue, Operand, Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration } from "../wording/time.ts";
-import { formatOperand } from "../wording/values.ts";
+import { formatBodyValue, formatOperand } from "../wording/values.ts";
+import type { RecordParams } from "./records.ts";
+import { formatRecord } from "./wording.ts";
 
-const ODDITIES = {
-  "nonmonotonic-send": "Of two messages of one client the later got the lower offset.",
-  "empty-transaction-graph": "No poll ever returned a message that was sent, so nothing could be checked.",
-  "nothing-polled": "No poll that was answered had a key, so nothing was checked.",
-  circle: "Polls showed messages before they can have been sent.",
-};
-export type Oddity = keyof typeof ODDITIES;
-export const isOddity = (name: string): name is Oddity => name in ODDITIES;
+/** What had not happened to a record yet when a poll went past it. */
+export type PendingStage = "received" | "acknowledged";
 
+interface RecordAtNode extends RecordParams {
+  readonly node: string;
+}
+
+interface RecordAtClient extends RecordParams {
+  readonly client: string;
+}
+
+/** The node is null in a history without a trace. */
+interface PolledRecord extends RecordParams {
+  readonly node: string | null;
+}
+
+interface PollPastGap {
+  readonly node: string;
+  /** The node or service that was to store the record. */
+  readonly holder: string;
+  readonly stage: PendingStage;
+  readonly key: string;
+  readonly offset: number;
+  /** The later offset that the poll returned. */
+  readonly nextOffset: number;
+}
+
+interface CounterMovedBack {
+  readonly node: string;
+  readonly service: string;
+  readonly serviceKey: BodyValue;
+  readonly from: BodyValue;
+  readonly to: BodyValue;
+  /** The node whose cas then raised the counter again, and the value that it set. */
+  readonly casNode: string;
+  readonly casValue: BodyValue;
+}
+
+interface StaleCommit {
+  readonly node: string;
+  readonly key: string;
+  readonly listedOffset: number | null;
+  readonly committedOffset: number;
+  readonly age: Nanoseconds;
+}
+
+/** Symptoms, which serve as headlines. */
 export const KAFKA_CLAIMS = {
-  odd: ({ oddity }: { readonly oddity: Oddity }): string => ODDITIES[oddity],
-  "poll-skipped": (p: { client: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `A poll by ${p.client} skipped value ${formatOperand(p.value, renderer)} of key ${p.key}.`,
-  "never-polled": (p: { value: number | Operand; key: string }, renderer: Renderer): string =>
-    `No poll ever showed value ${formatOperand(p.value, renderer)} of key ${p.key}, although it was acknowledged.`,
-  "given-to-several": ({
-    nodes,
-    offset,
-    key,
-    count,
-  }: {
-    nodes: readonly string[];
-    offset: number;
-    key: string;
-    count: number;
-  }): string => {
-    const messages = `${count === 2 ? "two" : count} messages`;
-    return nodes.length === 0 || nodes.length > 2
-      ? `Offset ${offset} of key ${key} went to ${messages}.`
-      : `${listNodes(nodes)} gave offset ${offset} of key ${key} to ${messages}.`;
-  },
-  "in-the-log-again": (
-    p: { value: number | Operand; key: string; times: number },
-    renderer: Renderer,
-  ): string =>
-    `Value ${formatOperand(p.value, renderer)} of key ${p.key} appears ${formatTimes(p.times)}, at different offsets.`,
-  "shown-elsewhere": (
-    p: { value: number | Operand; key: string; than: number; other: string; offset: number },
-    renderer: Renderer,
-  ): string =>
-    `Value ${formatOperand(p.value, renderer)} of key ${p.key} got offset ${p.than}, but ${p.other} shows it at offset ${p.offset}.`,
-  "got-after": (
-    p: { client: string; value: number | Operand; key: string; other: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.client} got value ${formatOperand(p.value, renderer)} of key ${p.key} after the later value ${p.other}.`,
-  "got-twice": (p: { client: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.client} got value ${formatOperand(p.value, renderer)} of key ${p.key} more than once in a row.`,
-  "sent-by-nobody": (p: { node: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.node} showed value ${formatOperand(p.value, renderer)} of key ${p.key}, which nobody sent.`,
-  "shows-refused-send": (
-    p: { node: string; value: number | Operand; key: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} showed value ${formatOperand(p.value, renderer)} of key ${p.key}, though its send had been refused.`,
-  "has-offset": (p: { value: number | Operand; key: string; offset: number }, renderer: Renderer): string =>
-    `Value ${formatOperand(p.value, renderer)} of key ${p.key} has offset ${p.offset}.`,
-  "always-empty": (p: { key: string }): string => `Polls always got an empty list for key ${p.key}.`,
+  // Patterns in all polls
+  "all-polls-empty": "No poll ever returned a message, of any key.",
+  "all-pairs-swapped": "Polls return each message as [value, offset] instead of [offset, value].",
+  "all-offsets-shifted": (p: { shift: number }): string =>
+    `Polls show each message ${Math.abs(p.shift)} ${p.shift > 0 ? "above" : "below"} the offset that its send returned.`,
 
-  "answered-before": (p: {
-    node: string;
-    other: string;
-    text: string;
+  // Conflicting offsets
+  /** `nodes` is empty unless every one of the records was acknowledged with this offset. */
+  "offset-shared": (p: {
+    nodes: readonly string[];
+    key: string;
     offset: number;
-    than: number;
+    recordCount: number;
+  }): string => {
+    const records = `${p.recordCount === 2 ? "two" : p.recordCount} messages`;
+    return p.nodes.length === 0 || p.nodes.length > 2
+      ? `Offset ${p.offset} of key ${p.key} went to ${records}.`
+      : `${listNodes(p.nodes)} gave offset ${p.offset} of key ${p.key} to ${records}.`;
+  },
+  "record-duplicated": (p: RecordParams & { offsetCount: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} appears ${formatTimes(p.offsetCount)}, at different offsets.`,
+  "record-moved": (
+    p: RecordAtNode & { sentOffset: number; polledOffset: number },
+    renderer: Renderer,
+  ): string =>
+    `Value ${formatRecord(p, renderer)} got offset ${p.sentOffset}, but ${p.node} shows it at offset ${p.polledOffset}.`,
+
+  // Missing records
+  "record-skipped": (p: RecordAtClient, renderer: Renderer): string =>
+    `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
+  "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
+    `No poll ever showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+  "record-never-polled-at-node": (p: RecordAtNode, renderer: Renderer): string =>
+    `Polls at ${p.node} never showed value ${formatRecord(p, renderer)}, which another node acknowledged.`,
+
+  // Order and outcome
+  "record-polled-out-of-order": (
+    p: RecordAtClient & { previousValue: Operand },
+    renderer: Renderer,
+  ): string =>
+    `${p.client} got value ${formatRecord(p, renderer)} after the later value ${formatOperand(p.previousValue, renderer)}.`,
+  "record-polled-again": (p: RecordAtClient, renderer: Renderer): string =>
+    `${p.client} got value ${formatRecord(p, renderer)} more than once in a row.`,
+  "send-offsets-decreased": (p: { key: string }): string =>
+    `A client's later message to key ${p.key} did not get a higher offset.`,
+  "failed-send-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, though its send had been refused.`,
+  "record-polled-before-send": "Polls showed messages before they can have been sent.",
+  "no-sent-record-polled": "No poll ever returned a message that was sent, so nothing could be checked.",
+
+  // Histories that Maelstrom cannot analyse
+  "unsent-record-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, which nobody sent.`,
+  "record-has-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} has offset ${p.offset}.`,
+  "key-always-polled-empty": (p: { key: string }): string =>
+    `Polls always got an empty list for key ${p.key}.`,
+  "no-key-polled": "No poll that was answered had a key, so nothing was checked.",
+
+  // Committed offsets
+  "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
+  "stale-commit-listed": (p: StaleCommit): string => {
+    const listed = p.listedOffset === null ? "no offset" : `offset ${p.listedOffset}`;
+    const age = formatRoughDuration(p.age);
+    return `${p.node} listed ${listed} for key ${p.key}, though ${p.committedOffset} was committed ${age} before.`;
+  },
+} as const;
+
+/** Causes, and the evidence for a symptom. */
+export const KAFKA_CAUSE_CLAIMS = {
+  // Patterns in all polls
+  "polls-asked-for-acknowledged-records": (p: { pollCount: number }): string =>
+    `${p.pollCount} polls asked a node for messages that it had already acknowledged.`,
+  "pair-differs-from-send": (p: {
+    node: string;
+    key: string;
+    pair: BodyValue;
+    expected: BodyValue;
   }): string =>
-    `When ${p.node} was polled, ${nameOrIt(p.other, p.node)} had not yet ${p.text} the message at offset ${p.offset}, but ${p.node} showed offset ${p.than}.`,
-  "left-out": (p: { node: string; time: Nanoseconds }): string =>
-    `${p.node} had received it ${formatRoughDuration(p.time)} before being polled, but left it out.`,
-  "begins-late": (p: { count: number }): string =>
-    `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
-  "begins-elsewhere": (p: { key: string; than: number; offset: number }): string =>
-    `The client had asked for key ${p.key} from offset ${p.than} on, but the answer begins at ${p.offset}.`,
-  "was-at-work": (p: { node: string; value: number | Operand; other: string }, renderer: Renderer): string =>
-    `${p.node} was still handling value ${formatOperand(p.value, renderer)} when ${nameOrIt(p.other, p.node)} came.`,
-  "offset-refused": (p: { service: string; node: string; before: string; text: string }): string =>
-    `Meanwhile ${p.service} refused ${p.node}'s cas from ${p.before} to ${p.text}.`,
-  "stored-later": (
-    p: { node: string; service: string; value: number | Operand },
-    renderer: Renderer,
-  ): string =>
-    `${p.node} answered before it sent ${p.service} the request that stored ${formatOperand(p.value, renderer)}.`,
-  "told-and-lost": (
-    p: { from: string; to: string; value: number | Operand; key: string; times: number },
-    renderer: Renderer,
-  ): string =>
-    `${p.from} told ${p.to} of ${formatOperand(p.value, renderer)} in key ${p.key} ${formatTimes(p.times)}, but no such message arrived.`,
-  "told-others": (
-    p: { from: string; value: number | Operand; key: string; to: string },
-    renderer: Renderer,
-  ): string =>
-    `${p.from} told other nodes of ${formatOperand(p.value, renderer)} in key ${p.key}, but never ${p.to}.`,
-  "told-no-node": (p: { from: string; value: number | Operand; key: string }, renderer: Renderer): string =>
-    `${p.from} told no other node of ${formatOperand(p.value, renderer)} in key ${p.key}.`,
-  "each-count": (p: { nodes: readonly string[]; key: string }): string =>
+    `For key ${p.key}, ${p.node} returned ${formatBodyValue(p.pair)} instead of ${formatBodyValue(p.expected)}.`,
+
+  // Conflicting offsets
+  "offsets-assigned-independently": (p: { nodes: readonly string[]; key: string }): string =>
     `${listNodes(p.nodes)} each number the messages of key ${p.key} for themselves.`,
-  "both-own": (p: { nodes: readonly string[]; key: string }): string =>
-    `Nodes pass messages on to the owner of their key, but ${listNodes(p.nodes)} each act as owner of key ${p.key}.`,
-  "in-the-wrong-order": (p: { node: string; offset: number; than: number }): string =>
-    `${p.node} put offset ${p.offset} before ${p.than} in one answer.`,
-  "sorted-as-text": (p: { node: string; offset: number; than: number }): string =>
-    `${p.node} put offset ${p.offset} before ${p.than}: sorted as strings, "${p.offset}" comes first.`,
+  "sends-overlapped": (p: RecordAtNode & { nextValue: Operand }, renderer: Renderer): string =>
+    `${p.node} was still handling value ${formatOperand(p.value, renderer)} when ${formatOperand(p.nextValue, renderer)} came.`,
+  "record-forwarded-again": (p: RecordAtNode & { to: string }): string =>
+    `${p.node} sent it to ${p.to} again, and both messages arrived.`,
+  "poll-starts-early": (p: { key: string; fromOffset: number; firstOffset: number }): string =>
+    `The client had asked for key ${p.key} from offset ${p.fromOffset} on, but the answer begins at ${p.firstOffset}.`,
+  "counter-moved-back": (p: CounterMovedBack): string => {
+    const write = `${p.node}'s write moved ${formatBodyValue(p.serviceKey)} in ${p.service} back`;
+    const cas = `${p.casNode}'s cas to ${formatBodyValue(p.casValue)}`;
+    return `${write} from ${formatBodyValue(p.from)} to ${formatBodyValue(p.to)}. After that, ${cas} succeeded.`;
+  },
+  "offset-cas-failed": (p: { node: string; service: string; to: BodyValue }): string =>
+    `${p.service} refused ${p.node}'s cas to ${formatBodyValue(p.to)}.`,
+  "later-cas-succeeded": (p: { to: BodyValue; offset: number }): string =>
+    `Its later cas to ${formatBodyValue(p.to)} succeeded, but the client got offset ${p.offset}.`,
+
+  // Missing records
+  "poll-passed-pending-record": (p: PollPastGap): string => {
+    const pending = `${nameOrIt(p.holder, p.node)} had not yet ${p.stage} the message at offset ${p.offset}`;
+    return `When ${p.node} was polled, ${pending}, but ${p.node} showed offset ${p.nextOffset}.`;
+  },
+  "record-left-out": (p: RecordAtNode & { age: Nanoseconds }): string =>
+    `${p.node} had received it ${formatRoughDuration(p.age)} before being polled, but left it out.`,
+  "record-lost-in-transit": (p: RecordAtNode & { to: string; attemptCount: number }): string =>
+    `${p.node} sent it to ${p.to} ${formatTimes(p.attemptCount)}, but it never arrived.`,
+  "all-polls-start-late": (p: { count: number }): string =>
+    `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
+  "poll-served-locally": (p: { node: string }): string =>
+    `${p.node} answered the poll without asking any node or service.`,
+  "poll-empty-long-after-send": (p: { sendNode: string; age: Nanoseconds }): string =>
+    `A poll for it came back empty ${formatRoughDuration(p.age)} after ${p.sendNode}'s acknowledgement.`,
+
+  // Committed offsets
+  "commit-acknowledged": (p: { node: string }): string => `${p.node} had acknowledged that commit.`,
 } as const;

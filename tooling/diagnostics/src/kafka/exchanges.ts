@@ -1,81 +1,127 @@
-/** What clients asked nodes about each key, and what they were told: sends, polls, commits, and questions for what was committed. */
-
-import { bodyField, getOrAdd, perRun, type Run } from "@gossip-glomers/checkers";
+/**
+ * Pairs the clients' requests with their replies, and splits them by key.
+ *
+ * The history omits the offset from which a poll starts, and all commits. So these are read from the messages.
+ */
+import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
+  type ExactRecord,
   isClient,
   isExactList,
   isExactRecord,
   type SendEvent,
 } from "@gossip-glomers/history";
 
+const EXCHANGE_TYPES = ["send", "poll", "commit_offsets", "list_committed_offsets"] as const;
+
+type ExchangeType = (typeof EXCHANGE_TYPES)[number];
+
+/** The part of a request and its reply that concerns one key. */
 export interface Exchange {
-  readonly type: string;
+  readonly type: ExchangeType;
   readonly key: string;
-  readonly client: string;
+  /** The node that was asked. */
   readonly node: string;
   readonly request: SendEvent;
-  /** Undefined if none came: it may have been done all the same. */
-  answer?: SendEvent;
-  /** The offset from which on a poll asks, that was committed, or that a node named; null if it named none. */
+  /** Undefined if there was no reply, or an error. The request may have taken effect anyway. */
+  reply?: SendEvent;
+  /** The request's offset for a poll or a commit, and the reply's for a send or a listing. Null if it has none. */
   offset: number | null;
-  /** The messages that a poll showed, each as `[offset, message]`. */
-  shown: readonly ExactJson[];
+  /** The `[offset, value]` pairs that a poll returned. A faulty node may return any JSON instead. */
+  pairs: readonly ExactJson[];
 }
 
-const TYPES: ReadonlySet<unknown> = new Set(["send", "poll", "commit_offsets", "list_committed_offsets"]);
-const NONE: readonly never[] = [];
+export interface AcknowledgedExchange extends Exchange {
+  readonly reply: SendEvent;
+}
 
-/** The offset of a message as a poll shows it. */
-export const offsetIn = (pair: ExactJson | undefined): number =>
-  isExactList(pair) && typeof pair[0] === "number" ? pair[0] : Number.NaN;
+/** A long run has a million exchanges, and most have no pairs, so they share this list. */
+const NO_PAIRS: readonly ExactJson[] = [];
 
-/** By key, in the order of the requests. A client waits for each answer before it asks again. */
-export const exchangesIn: (run: Run) => ReadonlyMap<string, readonly Exchange[]> = perRun((run) => {
+/** Each key's exchanges are in the order of their requests. */
+export const groupExchangesByKey: (run: Run) => ReadonlyMap<string, readonly Exchange[]> = perRun((run) => {
   const byKey = new Map<string, Exchange[]>();
-  const open = new Map<string, readonly Exchange[]>();
+  // A client has at most one request open.
+  const openByClient = new Map<string, readonly Exchange[]>();
   for (const message of run.messages.values()) {
-    const { src, dest } = message;
-    if (isClient(src)) {
-      const begun = begunBy(message);
-      open.set(src, begun);
-      for (const exchange of begun) getOrAdd(byKey, exchange.key, (): Exchange[] => []).push(exchange);
-    } else if (isClient(dest))
-      for (const exchange of open.get(dest) ?? [])
-        if (bodyField(exchange.request, "msg_id") === bodyField(message, "in_reply_to"))
-          end(exchange, message);
+    if (isClient(message.src)) {
+      const exchanges = parseRequest(message);
+      openByClient.set(message.src, exchanges);
+      for (const exchange of exchanges) getOrAdd(byKey, exchange.key, (): Exchange[] => []).push(exchange);
+    } else {
+      for (const exchange of openByClient.get(message.dest) ?? []) addReply(exchange, message);
+    }
   }
   return byKey;
 });
 
-function begunBy(request: SendEvent): readonly Exchange[] {
-  const { src: client, dest: node } = request;
-  const type = bodyField(request, "type");
-  if (typeof type !== "string" || !TYPES.has(type)) return NONE;
-  // A long run has a million of these, so each is made at once.
-  const begin = (key: string, from: ExactJson | undefined): Exchange => {
-    const offset = typeof from === "number" ? from : null;
-    return { type, key, client, node, request, offset, shown: NONE };
-  };
-  if (type === "send") return [begin(String(bodyField(request, "key")), undefined)];
+export function isAcknowledged(exchange: Exchange): exchange is AcknowledgedExchange {
+  return exchange.reply !== undefined;
+}
+
+/** Lists the acknowledged exchanges of one type and one key. */
+export function listAcknowledged(run: Run, type: ExchangeType, key: string): readonly AcknowledgedExchange[] {
+  const exchanges = groupExchangesByKey(run).get(key) ?? [];
+  return exchanges.filter((exchange) => exchange.type === type).filter(isAcknowledged);
+}
+
+/** The acknowledged polls of all keys, in the order of their requests. */
+export const listPolls: (run: Run) => readonly AcknowledgedExchange[] = perRun((run) =>
+  [...groupExchangesByKey(run).keys()]
+    .flatMap((key) => listAcknowledged(run, "poll", key))
+    .sort((a, b) => a.request.id - b.request.id),
+);
+
+const indexPolls = perRun(
+  (run) => new Map(listPolls(run).map((poll) => [`${poll.request.id} ${poll.key}`, poll])),
+);
+
+/** Returns one key's part of the poll that is the operation with this index. */
+export function findPoll(run: Run, operationIndex: number, key: string): AcknowledgedExchange | undefined {
+  return indexPolls(run).get(`${run.operationEvents.get(operationIndex)?.request} ${key}`);
+}
+
+/** Returns the offset of a polled `[offset, value]`, or undefined if the pair is malformed. */
+export function readOffset(pair: ExactJson | undefined): number | undefined {
+  return isExactList(pair) && typeof pair[0] === "number" ? pair[0] : undefined;
+}
+
+function parseRequest(request: SendEvent): readonly Exchange[] {
+  const type = EXCHANGE_TYPES.find((name) => name === typeOf(request));
+  if (type === undefined) return [];
+  const createExchange = (key: ExactJson | undefined, offset?: ExactJson): Exchange => ({
+    type,
+    key: String(key),
+    node: request.dest,
+    request,
+    offset: typeof offset === "number" ? offset : null,
+    pairs: NO_PAIRS,
+  });
+
+  if (type === "send") return [createExchange(bodyField(request, "key"))];
   const keys = bodyField(request, "keys");
-  if (isExactList(keys)) return keys.map((key) => begin(String(key), undefined));
-  const offsets = fieldsOf(request, "offsets");
-  return Object.keys(offsets).map((key) => begin(key, offsets[key]));
+  if (isExactList(keys)) return keys.map((key) => createExchange(key));
+  return Object.entries(readObject(request, "offsets")).map(([key, offset]) => createExchange(key, offset));
 }
 
-function end(exchange: Exchange, answer: SendEvent): void {
-  const { type, key } = exchange;
-  if (bodyField(answer, "type") !== `${type}_ok`) return;
-  exchange.answer = answer;
-  const messages = type === "poll" ? fieldsOf(answer, "msgs")[key] : undefined;
-  if (isExactList(messages)) exchange.shown = messages;
-  if (type === "poll" || type === "commit_offsets") return;
-  const named = type === "send" ? bodyField(answer, "offset") : fieldsOf(answer, "offsets")[key];
-  exchange.offset = typeof named === "number" ? named : null;
+/** Does nothing unless the message acknowledges the exchange's request. */
+function addReply(exchange: Exchange, message: SendEvent): void {
+  const { type, key, request } = exchange;
+  if (bodyField(message, "in_reply_to") !== bodyField(request, "msg_id")) return;
+  if (typeOf(message) !== `${type}_ok`) return;
+  exchange.reply = message;
+
+  if (type === "poll") {
+    const pairs = readObject(message, "msgs")[key];
+    if (isExactList(pairs)) exchange.pairs = pairs;
+  } else if (type !== "commit_offsets") {
+    const offset = type === "send" ? bodyField(message, "offset") : readObject(message, "offsets")[key];
+    exchange.offset = typeof offset === "number" ? offset : null;
+  }
 }
 
-function fieldsOf(message: SendEvent, name: string): { readonly [name: string]: ExactJson } {
-  const fields = bodyField(message, name);
-  return isExactRecord(fields) ? fields : {};
+function readObject(message: SendEvent, field: string): ExactRecord {
+  const value = bodyField(message, field);
+  return isExactRecord(value) ? value : {};
 }

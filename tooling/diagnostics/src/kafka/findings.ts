@@ -1,141 +1,140 @@
 /**
- * What there is to say of logs: one finding for each cause, the earliest first.
+ * Explains the anomalies of Kafka-style logs, with one finding for each fault, the earliest first.
  *
- * Maelstrom counts symptoms. Where two messages got one offset, polls also skip, go back and lose messages; so of a key whose
- * offsets contradict each other only that is told. And a message that polls passed over is one fault, whether Maelstrom
- * counts it as a skip, a lost write, an unseen message or all three.
+ * Maelstrom counts symptoms. If two records get one offset, polls also skip records, go backwards and lose
+ * writes. So the explanation goes from the general to the particular, and stops as soon as it can:
+ *
+ * 1. A mistake in every poll explains the whole run (poll-patterns.ts).
+ * 2. Otherwise each key is reported under its most fundamental anomaly: conflicting offsets
+ *    (offset-conflicts.ts), polls that go backwards (ordering.ts), missing records (missing-records.ts).
+ * 3. A run without anomalies may still get warnings for what Maelstrom does not check.
+ *
+ * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
-import {
-  type CasesByType,
-  findObserver,
-  type Identity,
-  type KafkaAnalysis,
-  type LogCase,
-  type Unseen,
-} from "@gossip-glomers/checkers";
+import type { Identity, KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/phrase.ts";
-import { isOddity } from "./claims.ts";
-import { backwardsStory, clashStory, duplicateStory } from "./disorder.ts";
-import { failureFindings } from "./failure.ts";
-import { advise, Logs, named } from "./logs.ts";
-import { type Missed, missedMessages, missedStory, skippedFirsts } from "./missed.ts";
-import { shown } from "./shown.ts";
+import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";
+import {
+  explainMissingRecord,
+  explainSkippedFirstRecords,
+  listMissingRecords,
+  type MissingRecord,
+} from "./missing-records.ts";
+import { explainDuplicate, explainSharedOffset } from "./offset-conflicts.ts";
+import {
+  explainAbortedRead,
+  explainDependencyGraph,
+  explainNonmonotonicPoll,
+  explainNonmonotonicSend,
+} from "./ordering.ts";
+import { findPollPattern } from "./poll-patterns.ts";
+import { wasPolled } from "./records.ts";
+import { explainStalePolls } from "./stale-polls.ts";
 
-/** Stories are made of so many cases; of those after them only the number counts. */
-const MOST_STORIES = 20;
+/** Further cases of a finding are only counted. */
+const MAX_EXPLAINED_CASES = 20;
 
-export function explainKafka({
-  log,
-  anomalies,
-  unseen,
-  isUnseenCounted,
-  failure,
-}: KafkaAnalysis): readonly Finding[] {
-  const logs = new Logs(log);
-  const failed = failure === undefined ? [] : failureFindings(logs, failure);
-  return [...failed, ...logFindings(logs, anomalies, unseen, isUnseenCounted ? "error" : "warning")];
+/** The cases of one finding. They are explained on demand. */
+interface CaseGroup {
+  readonly kind: string;
+  readonly severity: Finding["severity"];
+  readonly cases: readonly { readonly key: Identity; readonly explain: () => FindingCase }[];
 }
 
-/** @param unseenSeverity whether Maelstrom minds what was never seen, too; its early versions did not */
-function logFindings(
-  logs: Logs,
-  kinds: CasesByType,
-  unseen: Unseen | null,
-  unseenSeverity: Finding["severity"],
-): readonly Finding[] {
-  const { run, analysis } = logs;
-  const findings: Finding[] = [...hugeOffsets(logs)];
-  if (kinds.size === 0 && unseen === null) {
-    const stories = skippedFirsts(logs).map((one) => () => missedStory(logs, one));
-    return [
-      ...findings,
-      ...buildFindings(
-        run,
-        "poll-skips-first",
-        "warning",
-        stories,
-        phrase("advice-maelstrom-does-not-notice"),
-      ),
-    ];
+export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
+  const { log: analysis, anomalies, unseen, failure } = kafka;
+  const hasAnomalies = anomalies.size > 0 || unseen !== null;
+  const findings = [
+    ...(failure === undefined ? [] : explainMaelstromFailure(analysis, failure)),
+    ...(hasAnomalies ? explainAnomalies(kafka) : explainUncheckedPolls(analysis)),
+  ];
+
+  // The pattern replaces its symptoms, and takes over the kind of the first.
+  const symptom = findings.find(isError);
+  const pattern = symptom && findPollPattern(analysis.run);
+  const explained = pattern ? buildFindings(analysis.run, symptom.kind, "error", [pattern]) : findings;
+  return [...explained, ...explainHugeOffsets(analysis)];
+}
+
+/** Maelstrom checks neither where a poll starts, nor whether it ever catches up. */
+function explainUncheckedPolls(analysis: LogAnalysis): readonly Finding[] {
+  const skipped = explainSkippedFirstRecords(analysis);
+  return skipped.length > 0 ? skipped : explainStalePolls(analysis.run);
+}
+
+function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
+  const { log: analysis, anomalies } = kafka;
+  const findings: Finding[] = [];
+  const reportedKeys = new Set<Identity>();
+
+  /** Reports the groups, without the keys that earlier calls have reported. */
+  function report(...groups: readonly CaseGroup[]): void {
+    const excludedKeys = new Set(reportedKeys);
+    for (const { kind, severity, cases } of groups) {
+      // A group must add a key. Otherwise the one before it has said enough.
+      if (cases.every(({ key }) => reportedKeys.has(key))) continue;
+      const remaining = cases.filter(({ key }) => !excludedKeys.has(key));
+      const explained = remaining.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
+      const omittedCount = remaining.length - explained.length;
+      findings.push(...buildFindings(analysis.run, kind, severity, explained, [], omittedCount));
+      for (const { key } of remaining) reportedKeys.add(key);
+    }
   }
-  const told = new Set<Identity>();
-  const say = <Case extends Pick<LogCase, "key">>(
-    kind: string | undefined,
-    severity: Finding["severity"],
-    cases: readonly Case[],
-    story: (logs: Logs, one: Case) => FindingCase,
-    before: ReadonlySet<Identity> = told,
-  ): void => {
-    const left = cases.filter(({ key }) => !before.has(key));
-    const stories = left.slice(0, MOST_STORIES).map((one) => () => story(logs, one));
-    findings.push(...buildFindings(run, kind ?? "", severity, stories, [], left.length - stories.length));
-    for (const { key } of left) told.add(key);
-  };
-  const timeOf = ({ operations }: LogCase) => operations.at(-1)?.time ?? 0;
-  const casesOf = (...names: readonly string[]) =>
-    names.flatMap((name) => kinds.get(name) ?? []).sort((a, b) => timeOf(a) - timeOf(b));
-  say("inconsistent-offsets", "error", casesOf("inconsistent-offsets"), clashStory);
-  say("duplicate", "error", casesOf("duplicate"), duplicateStory);
-  const backwards = ["int-nonmonotonic-poll", "nonmonotonic-poll"].filter((kind) => kinds.has(kind));
-  say(backwards[0], "error", casesOf(...backwards), backwardsStory);
-  const missed = missedMessages(logs, kinds, unseen);
-  // Then polls themselves failed, and there may be a finding that says why.
-  const isMute = [...analysis.acknowledgedReads.values()].every((read) => read.size === 0);
-  // Of a message that one poll skipped and another one showed, it is not true that no poll ever did.
-  const isSeen = ({ key, value }: Missed) => analysis.acknowledgedReads.get(key)?.has(value) === true;
-  const isFirst = missed.slice(0, 1).some(isSeen);
-  const before = new Set(told);
-  for (const isSo of [isFirst, !isFirst]) {
-    const alike = missed.filter((one) => isSeen(one) === isSo);
-    const severity = alike[0]?.kind === "unseen" ? unseenSeverity : "error";
-    // Where both are of the same keys, the first says enough.
-    if (alike.some(({ key }) => !told.has(key)))
-      say(isMute ? "nothing-polled" : alike[0]?.kind, severity, alike, missedStory, before);
-  }
-  say("G1a", "error", casesOf("G1a"), refusedStory);
-  for (const kind of [...kinds.keys()].filter(isOddity))
-    if (kind !== "empty-transaction-graph")
-      say(kind, "error", casesOf(kind), (_, { key, values, operations }) =>
-        logs.tell({ kind: "odd", oddity: kind }, { key, value: values[0] ?? null }, operations),
-      );
-  // Circles are symptoms, too: they are told where there is nothing else to tell.
-  if (!findings.some((finding) => finding.severity === "error")) findings.push(...circles(logs, kinds));
+
+  report(groupAnomalies(kafka, ["inconsistent-offsets"], explainSharedOffset));
+  report(groupAnomalies(kafka, ["duplicate"], explainDuplicate));
+  report(groupAnomalies(kafka, ["int-nonmonotonic-poll", "nonmonotonic-poll"], explainNonmonotonicPoll));
+  report(...groupMissingRecords(kafka));
+  report(groupAnomalies(kafka, ["G1a"], explainAbortedRead));
+  report(groupAnomalies(kafka, ["nonmonotonic-send"], explainNonmonotonicSend));
+  // Most other anomalies also cause a dependency cycle, so a cycle is reported only if it is the sole error.
+  if (!findings.some(isError)) findings.push(...explainDependencyGraph(analysis, anomalies));
   return findings.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
 }
 
-/** A message came into the log although its send was refused. */
-function refusedStory(logs: Logs, { key, values: [value = null], operations }: LogCase): FindingCase {
-  const it = { key, value };
-  const node = logs.run.operationEvents.get(operations.at(-1)?.index ?? -1)?.node ?? "a node";
-  const why = advise(phrase("advice-refusal-has-no-effect"));
-  return logs.tell({ kind: "shows-refused-send", node, ...named(it) }, it, operations, why);
+/** Joins the cases of related types in order of time, under the first of the types that occurs. */
+function groupAnomalies(
+  { log: analysis, anomalies }: KafkaAnalysis,
+  types: readonly string[],
+  explainCase: (analysis: LogAnalysis, logCase: LogCase) => FindingCase,
+): CaseGroup {
+  const getTime = ({ operations }: LogCase) => operations.at(-1)?.time ?? 0;
+  const cases = types.flatMap((type) => anomalies.get(type) ?? []).sort((a, b) => getTime(a) - getTime(b));
+  return {
+    kind: types.find((type) => anomalies.has(type)) ?? "",
+    severity: "error",
+    cases: cases.map((logCase) => ({ key: logCase.key, explain: () => explainCase(analysis, logCase) })),
+  };
 }
 
-/** Sends and polls of which each should have come before the next; the smallest circle is told. */
-function circles(logs: Logs, kinds: CasesByType): readonly Finding[] {
-  const [kind, cases = []] = [...kinds].find(([name]) => name.startsWith("G1c")) ?? [...kinds][0] ?? ["", []];
-  const [first] = cases.toSorted((a, b) => a.size - b.size);
-  if (first === undefined) return [];
-  const oddity = isOddity(kind) ? kind : "circle";
-  const advice = phrase("advice-operations-form-cycle");
-  const why = advise(oddity === "circle" ? advice : phrase("advice-maelstrom-calls-invalid"));
-  const story = logs.tell({ kind: "odd", oddity }, { key: null, value: null }, first.operations, why);
-  return buildFindings(logs.run, kind, "error", [story], [], cases.length - 1);
+/**
+ * Separates the records that one poll skipped from those that no poll ever returned, because no headline is
+ * true of both. The group of the first missing record comes first.
+ */
+function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
+  const { log: analysis, anomalies, unseen, isUnseenCounted } = kafka;
+  const missing = listMissingRecords(analysis, anomalies, unseen);
+  const skipped = missing.filter((record) => wasPolled(analysis, record));
+  const neverPolled = missing.filter((record) => !wasPolled(analysis, record));
+  // Triage drops a finding of kind `nothing-polled` if another one says why the polls failed.
+  const isNothingPolled = [...analysis.acknowledgedReads.values()].every((values) => values.size === 0);
+
+  function toGroup(records: readonly MissingRecord[]): CaseGroup {
+    const type = records[0]?.anomalyType ?? "";
+    return {
+      kind: isNothingPolled ? "nothing-polled" : type,
+      // Early versions of Maelstrom tolerated unseen records.
+      severity: type === "unseen" && !isUnseenCounted ? "warning" : "error",
+      cases: records.map((record) => ({
+        key: record.key,
+        explain: () => explainMissingRecord(analysis, record),
+      })),
+    };
+  }
+  return (missing[0] === skipped[0] ? [skipped, neverPolled] : [neverPolled, skipped]).map(toGroup);
 }
 
-/** From about here on Maelstrom's analysis takes minutes, or for ever: for each key it fills a list from 0 to the highest offset. */
-const HUGE = 1_000_000;
-
-function hugeOffsets(logs: Logs): readonly Finding[] {
-  const anomalies = [...logs.analysis.orders].flatMap(([key, { log }]): FindingCase[] => {
-    const { offset = 0, values: [value = null] = [] } = log.at(-1) ?? {};
-    if (offset < HUGE) return [];
-    const headline = { kind: "has-offset", key: shown(key), value: shown(value), offset } as const;
-    return [logs.tell(headline, { key, value }, findObserver(logs.analysis, key, value, offset))];
-  });
-  anomalies.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  const advice = phrase("advice-avoid-huge-offsets");
-  return buildFindings(logs.run, "huge-offset", "warning", anomalies, advice);
+function isError({ severity }: Finding): boolean {
+  return severity === "error";
 }

@@ -1,72 +1,102 @@
-/** Wording of this folder's advice, steps, labels and other phrases that have no proof. */
+/** The advice, labels and steps about Kafka-style logs. */
+import type { BodyValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
+import { formatBodyValue, formatOperand } from "../wording/values.ts";
+import type { RecordParams } from "./records.ts";
 
-import type { Operand, Phrase, Renderer } from "../wording/phrase.ts";
-import { formatOperand } from "../wording/values.ts";
+/** Consecutive offsets, both ends included. */
+export interface OffsetRange {
+  readonly first: number;
+  readonly last: number;
+}
 
-interface StepAnswersPollParams {
-  readonly client: string;
-  readonly reply: Phrase;
+/** The node and the offset are null in a history without a trace. */
+interface PollReply {
   readonly node: string | null;
-  readonly offset: number | null;
+  readonly client: string;
+  readonly fromOffset: number | null;
+  /** One of the `polled-` phrases. */
+  readonly content: Phrase;
 }
 
 export const KAFKA_WORDING = {
-  "advice-hold-back-later-messages":
-    "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
-  "advice-offsets-sorted-as-strings": "Are offsets sorted as strings?",
-  "advice-poll-includes-offset": "A poll must include the requested offset.",
-  "advice-poll-skips-gap": "Does it return only the newest, or skip a gap?",
-  "advice-store-before-answering": "Store the message first, and answer with the offset that it got.",
-  "advice-each-node-numbers": "Does each node number the messages itself?",
+  // Patterns in all polls
+  "advice-send-and-poll-share-log": "Does send really store the message, and where poll looks it up?",
+  "advice-offset-comes-first": "Put the offset first.",
+  "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
+
+  // Conflicting offsets
   "advice-one-source-of-offsets":
     "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
   "advice-offset-and-store-atomically":
     "Take the offset and store the message in one step, without waiting in between.",
-  "advice-same-owner-everywhere": "All must find the same owner; a hash may differ from process to process.",
-  "advice-offset-from-successful-cas":
-    "Does it still use that offset? Take the offset only from a cas that succeeded.",
-  "label-offset": (p: { offset: number; key: string }): string => `offset ${p.offset} of key ${p.key}`,
-  "label-message-at-offset": (
-    p: { datum: Operand; key: string; offset: number },
-    renderer: Renderer,
-  ): string => `value ${formatOperand(p.datum, renderer)} of key ${p.key} at offset ${p.offset}`,
-  "label-message": (p: { datum: Operand; key: string }, renderer: Renderer): string =>
-    `value ${formatOperand(p.datum, renderer)} of key ${p.key}`,
-  "advice-resent-and-appended-again": "Was it resent, and appended again? A repeat must have no effect.",
+  "advice-offset-from-successful-cas": "Return the offset of the cas that succeeded, not of one that failed.",
+  "advice-change-counter-only-by-cas": "Change the counter only with a cas: a late write undoes newer ones.",
+  "advice-deduplicate-appends":
+    "A missing reply does not mean that nothing was stored: a retry must not append again.",
   "advice-show-own-offset": "Show each message with its own offset.",
   "advice-store-at-returned-offset": (p: { node: string }): string =>
     `Does ${p.node} store each message at the offset that it returns, and look it up there?`,
   "advice-store-copies-at-own-offset": (p: { node: string }): string =>
     `Does ${p.node} append copies as they arrive? Store each at its own offset.`,
-  "advice-sort-offsets-as-numbers": "Sort offsets as numbers.",
-  "advice-show-in-offset-order":
-    "Show messages in the order of their offsets. Are segments sorted as strings, or copies kept as they arrive?",
-  "advice-count-from-zero": "Count from 0.",
-  "advice-omit-empty-keys": "Leave a key without messages out of the answer.",
-  "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on that and says unknown.",
-  "advice-refusal-has-no-effect": "A refused request must have no effect.",
+
+  // Missing records
+  "advice-hold-back-later-records":
+    "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
+  "advice-poll-includes-offset": "A poll must include the requested offset.",
+  "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
+  "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
+
+  // Order and outcome
+  "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
+  "advice-failed-send-has-no-effect": "A refused request must have no effect.",
   "advice-operations-form-cycle":
     "Each of these operations should have come before the next, and the last before the first.",
   "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
+
+  // Histories that Maelstrom cannot analyse
+  "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on that and says unknown.",
+  "advice-count-from-zero": "Count from 0.",
+  "advice-omit-empty-keys": "Leave a key without messages out of the answer.",
   "advice-avoid-huge-offsets":
     "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
+
+  // Committed offsets
+  "advice-consumer-rereads": "A consumer that starts there reads messages again.",
+  "advice-later-commit-replaces": "Does a later commit replace an earlier one?",
+  "advice-share-commits": "Do nodes share their commits?",
+
+  // Labels of further cases
   "label-key": (p: { key: string }): string => `key ${p.key}`,
-  "step-answers-poll": (p: StepAnswersPollParams, renderer: Renderer): string => {
-    const poll = p.offset === null ? p.client : `${p.client}'s poll from offset ${p.offset}`;
-    return `${p.node ?? "the node"} answers ${poll} with ${renderer.phrase(p.reply)}`;
+  "label-offset": (p: { key: string; offset: number }): string => `offset ${p.offset} of key ${p.key}`,
+  "label-record": (p: RecordParams, renderer: Renderer): string => `value ${formatRecord(p, renderer)}`,
+  "label-record-at-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
+    `value ${formatRecord(p, renderer)} at offset ${p.offset}`,
+
+  // The step of a poll's reply, and the phrases for its content
+  "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
+    const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
+    return `${p.node ?? "the node"} answers ${poll} with ${renderer.phrase(p.content)}`;
   },
-  "polled-message": (
-    p: { readonly value: Operand; readonly offsets: readonly number[] },
-    renderer: Renderer,
-  ): string => `${formatOperand(p.value, renderer, 20)} at offset ${p.offsets.join(" and ")}`,
-  "polled-out-of-order": ({ offsets }: { readonly offsets: readonly number[] }): string =>
-    `offset ${offsets.join(" before ")}`,
   "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,
-  "polled-ranges": (p: { count: number; ranges: readonly (readonly [number, number])[] }): string => {
-    const ranges = p.ranges.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
-    return `offset${p.count === 1 ? "" : "s"} ${ranges.join(" and ")}`;
+  "polled-pair": (p: { key: string; pair: BodyValue }): string =>
+    `${formatBodyValue(p.pair)} for key ${p.key}`,
+  "polled-record": (p: { value: Operand; offsets: readonly number[] }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)} at offset ${p.offsets.join(" and ")}`,
+  "polled-out-of-order": (p: { offset: number; nextOffset: number }): string =>
+    `offset ${p.offset} before ${p.nextOffset}`,
+  "polled-ranges": (p: { ranges: readonly OffsetRange[] }): string => {
+    const isPlural = p.ranges.length > 1 || p.ranges.some(({ first, last }) => first !== last);
+    return `${isPlural ? "offsets" : "offset"} ${p.ranges.map(formatRange).join(" and ")}`;
   },
-  "polled-many": (p: { count: number; lacking: number | null }): string =>
-    `${p.count} offsets${p.lacking === null ? "" : `, but not ${p.lacking}`}`,
-  "advice-tell-all-or-ask": "Tell all nodes, or ask the one that has it.",
+  "polled-many": (p: { count: number; missingOffset: number | null }): string =>
+    `${p.count} offsets${p.missingOffset === null ? "" : `, but not ${p.missingOffset}`}`,
 } as const;
+
+/** `5 of key 9` */
+export function formatRecord({ key, value }: RecordParams, renderer: Renderer): string {
+  return `${formatOperand(value, renderer)} of key ${key}`;
+}
+
+function formatRange({ first, last }: OffsetRange): string {
+  return first === last ? `${first}` : `${first} to ${last}`;
+}

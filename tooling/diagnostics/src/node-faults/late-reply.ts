@@ -9,8 +9,8 @@ import {
   typeOf,
 } from "@gossip-glomers/checkers";
 import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
-import { findCasContention, findUnansweredCall } from "../answers/failed-operation.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
+import { findCasContention, findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { findRetryLoop } from "../triage/retry-loop.ts";

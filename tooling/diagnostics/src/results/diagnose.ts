@@ -15,10 +15,11 @@ import {
   type Validity,
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword } from "@gossip-glomers/history";
-import { explainAnswers } from "../answers/answers.ts";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { explainCommits } from "../kafka/commits.ts";
+import { explainReplies } from "../replies/findings.ts";
 import { explainOutage } from "../stats/outage.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
@@ -42,7 +43,8 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
   const findings = lazily(() =>
     triage(run, [
       ...attempt(run, () => explainVerdict(run, verdict.nodeFaults)),
-      ...attempt(run, () => explainAnswers(run, options)),
+      ...attempt(run, () => explainReplies(run, options)),
+      ...attempt(run, () => explainCommits(run)),
       ...attempt(run, () => explainStorm(run)),
       ...attempt(run, () => explainOutage(run)),
       ...[...verdict.parts.values()].flatMap((part) => attempt(run, () => explainVerdict(run, part))),

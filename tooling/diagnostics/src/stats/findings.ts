@@ -1,9 +1,9 @@
 /** Explains a type of operation that never succeeded, which makes a run invalid on Maelstrom. */
 import type { Run, StatsAnalysis, Tally } from "@gossip-glomers/checkers";
-import { explainFirstFailure } from "../answers/failed-operation.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { explainFirstFailure } from "../replies/failed-operation.ts";
 import { phrase } from "../wording/phrase.ts";
 
 export function explainStats(
@@ -29,7 +29,7 @@ function explainNeverOk(
   const wasKilled = failure.steps.some(({ role, operation }) => role === "killed" && operation !== undefined);
   return buildFindings(run, "never-ok", severity, [
     buildCase({
-      headline: { kind: "never-succeeded", name, times: fail + info },
+      headline: { kind: "never-succeeded", type: name, attemptCount: fail + info },
       ...failure,
       ...(wasKilled ? { advice: RESTART_SOONER } : {}),
     }),

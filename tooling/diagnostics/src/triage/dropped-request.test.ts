@@ -2,7 +2,7 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { explainAnswers } from "../answers/answers.ts";
+import { explainReplies } from "../replies/findings.ts";
 
 /** One of these requests has no answer: `c1`'s at 100 ms. */
 const LEFT_OUT = 100;
@@ -21,7 +21,7 @@ function ask(script: Script, at: number, process: number, isAnswered: boolean, n
 }
 
 function headlines(script: Script, lateness = 0): readonly string[] {
-  const findings = explainAnswers(runOfEvents(script.events), { lateness });
+  const findings = explainReplies(runOfEvents(script.events), { lateness });
   return findings.map(({ story }) => story.headline);
 }
 
@@ -32,7 +32,7 @@ describe("a request that a living node never answers", () => {
     const script = echoes(new Script());
     script.log(LEFT_OUT + 2, "n0", "KeyError: 'echo'");
     script.log(LEFT_OUT + 150, "n0", "all is well");
-    const [finding] = explainAnswers(runOfEvents(script.events));
+    const [finding] = explainReplies(runOfEvents(script.events));
     expect(finding?.story).toMatchObject({
       headline: TOLD,
       because: `Just then n0 wrote to stderr: "KeyError: 'echo'". Every request needs an answer, if only an error.`,
@@ -83,7 +83,7 @@ describe("a request that a living node never answers", () => {
   test("is not told with answers of which nobody knows what they are to", () => {
     const script = echoes(new Script());
     for (const at of [202, 203]) script.message(at, "n0", "c0", { type: "echo_ok", echo: "200" });
-    const [finding] = explainAnswers(runOfEvents(script.events));
+    const [finding] = explainReplies(runOfEvents(script.events));
     expect(finding?.story.because).not.toContain("more than once");
   });
 });

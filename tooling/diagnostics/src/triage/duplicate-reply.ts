@@ -15,11 +15,11 @@ import {
   typeOf,
 } from "@gossip-glomers/checkers";
 import { isClient, type NodeFaultEvent, type SendEvent } from "@gossip-glomers/history";
-import { unheardAnswers } from "../answers/unheard-answers.ts";
 import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -88,7 +88,7 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
 
 /** A reply with the wrong msg_id or receiver only looks like a second reply. Its own request then has none. */
 function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boolean {
-  if (unheardAnswers(run).some(({ answer }) => answer === second)) return true;
+  if (findUnmatchedReplies(run).some(({ reply }) => reply === second)) return true;
   const msgId = bodyField(request, "msg_id");
   return findTimedOutRequests(run).some(
     (other) =>

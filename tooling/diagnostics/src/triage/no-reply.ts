@@ -7,7 +7,6 @@
 
 import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type LogEvent, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { findUnansweredCall } from "../answers/failed-operation.ts";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -15,6 +14,7 @@ import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding
 import { type Cause, cause } from "../finding/cause.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
+import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";

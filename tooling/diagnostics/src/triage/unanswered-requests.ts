@@ -14,10 +14,10 @@ import {
   type Run,
 } from "@gossip-glomers/checkers";
 import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../answers/failed-operation.ts";
-import { unheardAnswers } from "../answers/unheard-answers.ts";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { Journal, type TracePosition } from "../evidence/journal.ts";
+import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
+import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
 
@@ -116,7 +116,7 @@ export function hasUnusableReply(run: Run, { node, request }: ClientRequest): bo
     return fault.client === request.src && fault.request === bodyField(request, "msg_id");
   });
   if (isLate || Journal.of(run).replyTo(request) !== undefined) return true;
-  return unheardAnswers(run).some((unheard) => unheard.request === request);
+  return findUnmatchedReplies(run).some((unmatched) => unmatched.request === request);
 }
 
 /** Whether the node was killed or paused at or around the time of the request. */

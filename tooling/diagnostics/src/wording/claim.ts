@@ -4,16 +4,17 @@
  * Each folder declares its claims in a table from kind to wording, and this file joins the tables. A kind
  * without a proof in test/proofs does not compile there.
  */
-import { ANSWER_CLAIMS } from "../answers/claims.ts";
+
 import { ISOLATION_CLAIMS } from "../causes/isolation-claims.ts";
 import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
 import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
 import { COUNTER_CLAIMS } from "../counter/claims.ts";
 import { ECHO_CLAIMS } from "../echo/claims.ts";
-import { KAFKA_CLAIMS } from "../kafka/claims.ts";
+import { KAFKA_CAUSE_CLAIMS, KAFKA_CLAIMS } from "../kafka/claims.ts";
 import { REGISTER_CLAIMS } from "../linearizability/claims.ts";
 import { FAULT_CLAIMS } from "../node-faults/claims.ts";
+import { REPLY_CLAIMS } from "../replies/claims.ts";
 import { SET_CAUSE_CLAIMS, SET_CLAIMS } from "../set-full/claims.ts";
 import { TRANSACTION_CLAIMS } from "../transactions/claims.ts";
 import { TRIAGE_CLAIMS } from "../triage/claims.ts";
@@ -22,7 +23,7 @@ import type { Params, Phrase, PhraseId } from "./phrase.ts";
 
 export type ClaimWording = typeof ISOLATION_CLAIMS &
   typeof SERVICE_CLAIMS &
-  typeof ANSWER_CLAIMS &
+  typeof REPLY_CLAIMS &
   typeof FAULT_CLAIMS &
   typeof CONCURRENCY_CLAIMS &
   typeof TRIAGE_CLAIMS &
@@ -32,6 +33,7 @@ export type ClaimWording = typeof ISOLATION_CLAIMS &
   typeof ID_CLAIMS &
   typeof ECHO_CLAIMS &
   typeof KAFKA_CLAIMS &
+  typeof KAFKA_CAUSE_CLAIMS &
   typeof RESTART_CLAIMS &
   typeof REGISTER_CLAIMS &
   typeof TRANSACTION_CLAIMS;
@@ -39,7 +41,7 @@ export type ClaimWording = typeof ISOLATION_CLAIMS &
 export const CLAIM_WORDING: ClaimWording = {
   ...ISOLATION_CLAIMS,
   ...SERVICE_CLAIMS,
-  ...ANSWER_CLAIMS,
+  ...REPLY_CLAIMS,
   ...FAULT_CLAIMS,
   ...CONCURRENCY_CLAIMS,
   ...TRIAGE_CLAIMS,
@@ -49,6 +51,7 @@ export const CLAIM_WORDING: ClaimWording = {
   ...ID_CLAIMS,
   ...ECHO_CLAIMS,
   ...KAFKA_CLAIMS,
+  ...KAFKA_CAUSE_CLAIMS,
   ...RESTART_CLAIMS,
   ...REGISTER_CLAIMS,
   ...TRANSACTION_CLAIMS,

@@ -1,6 +1,5 @@
 /** The one table from ids to English, assembled from the files of each folder. */
 
-import { ANSWER_WORDING } from "../answers/wording.ts";
 import { CAUSE_WORDING } from "../causes/wording.ts";
 import { CONCURRENCY_WORDING } from "../concurrency/wording.ts";
 import { COUNTER_WORDING } from "../counter/wording.ts";
@@ -12,6 +11,7 @@ import { REGISTER_WORDING } from "../linearizability/wording.ts";
 import { MODEL_WORDING } from "../model/wording.ts";
 import { FAULT_WORDING } from "../node-faults/wording.ts";
 import { PERFORMANCE_WORDING } from "../performance/wording.ts";
+import { REPLY_WORDING } from "../replies/wording.ts";
 import { RESULT_WORDING } from "../results/wording.ts";
 import { SET_WORDING } from "../set-full/wording.ts";
 import { STATS_WORDING } from "../stats/wording.ts";
@@ -23,7 +23,7 @@ import { ID_WORDING } from "../unique-ids/wording.ts";
 import { CLAIM_WORDING, type ClaimWording } from "./claim.ts";
 
 export type Wording = ClaimWording &
-  typeof ANSWER_WORDING &
+  typeof REPLY_WORDING &
   typeof CAUSE_WORDING &
   typeof COUNTER_WORDING &
   typeof ECHO_WORDING &
@@ -46,7 +46,7 @@ export type Wording = ClaimWording &
 
 export const WORDING: Wording = {
   ...CLAIM_WORDING,
-  ...ANSWER_WORDING,
+  ...REPLY_WORDING,
   ...CAUSE_WORDING,
   ...COUNTER_WORDING,
   ...ECHO_WORDING,

@@ -1,4 +1,4 @@
-/** Logs: each way to break a valid run, one reply at a time, and the findings for it. */
+/** The findings for Kafka histories without a trace. Most are a valid history with one reply changed. */
 
 import { runOfHistory } from "@gossip-glomers/checkers";
 import {
@@ -14,18 +14,20 @@ import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkKafka } from "../checkers-with-findings.ts";
 
-function judged(history: readonly Operation[]) {
+function check(history: readonly Operation[]) {
   return checkKafka(runOfHistory(history));
 }
 
-const broken = (from: string, to: string) => judged(editedLog(from, to));
+function checkEdited(from: string, to: string) {
+  return check(editedLog(from, to));
+}
 
 test("the valid run has no findings", () => {
-  expect(judged(historyOf(VALID_LOG)).findings).toStrictEqual([]);
+  expect(check(historyOf(VALID_LOG)).findings).toStrictEqual([]);
 });
 
 test("messages that no poll showed are all counted, even of keys of which another poll skipped one", () => {
-  const verdict = judged(
+  const verdict = check(
     historyOf(`
   0 invoke send [[:send "7" 1]]
   0 ok     send [[:send "7" [0 1]]]
@@ -52,7 +54,7 @@ test("messages that no poll showed are all counted, even of keys of which anothe
 
 describe("one reply changed", () => {
   test.each(LOG_EDITS)("%s", (_, from, to, kinds) => {
-    const result = broken(from, to);
+    const result = checkEdited(from, to);
     // Whatever Maelstrom counts, it is one fault.
     expect(kinds).toContain(result.findings[0]?.kind);
     expect(result.findings).toHaveLength(1);
@@ -68,10 +70,10 @@ describe("one reply changed", () => {
     ],
     ["a session", "[[2 3] [3 4]]", "[[4 5]]", "A poll by process 2 skipped value 3 of key 7.", [9, 15]],
   ])("%s that skips a message names it, its send and the poll", (_, from, to, headline, operations) => {
-    expect(broken(from, to).findings).toMatchObject([{ story: { headline }, operations }]);
+    expect(checkEdited(from, to).findings).toMatchObject([{ story: { headline }, operations }]);
   });
 
-  test("what one poll skipped is not told with what no poll ever showed", () => {
+  test("a skipped record and a record that no poll showed are separate findings", () => {
     const send = (key: string, value: number, offset: number) => `
         0 invoke send [[:send "${key}" ${value}]]
         0 ok     send [[:send "${key}" [${offset} ${value}]]]`;
@@ -82,7 +84,7 @@ describe("one reply changed", () => {
       .map((value, offset) => send("7", value, offset) + send("8", value, offset))
       .join("");
     const polled = poll(1, "[0 1] [2 3]", "[0 1] [2 3]") + poll(2, "[0 1] [1 2] [2 3]", "[0 1] [2 3]");
-    const { findings } = judged(historyOf(sent + polled));
+    const { findings } = check(historyOf(sent + polled));
     expect(findings.map(({ story }) => story.headline).sort()).toEqual([
       "A poll by process 1 skipped value 2 of key 7.",
       "No poll ever showed value 2 of key 8, although it was acknowledged.",
@@ -90,12 +92,12 @@ describe("one reply changed", () => {
   });
 
   test("offsets that go back for one sender are nonmonotonic", () => {
-    const swapped = judged(historyOf(SWAPPED_OFFSETS));
+    const swapped = check(historyOf(SWAPPED_OFFSETS));
     expect(swapped.findings[0]?.operations).toStrictEqual([1, 3]);
   });
 
-  test("a message that nobody sent makes Maelstrom fail, and is told", () => {
-    const phantom = broken(LAST_POLL, "[[0 1] [1 2] [2 3] [3 4] [4 5] [5 77]]");
+  test("a message that nobody sent is reported as a failure of Maelstrom", () => {
+    const phantom = checkEdited(LAST_POLL, "[[0 1] [1 2] [2 3] [3 4] [4 5] [5 77]]");
     expect(phantom.findings[0]).toMatchObject({
       kind: "phantom",
       severity: "error",
@@ -104,23 +106,21 @@ describe("one reply changed", () => {
     expect(phantom.findings[0]?.story.headline).toBe("A poll showed value 77 of key 7, which nobody sent.");
   });
 
-  test("an offset below 0 makes Maelstrom fail, and is told", () => {
-    const negative = broken(LAST_POLL, "[[-1 1] [1 2] [2 3] [3 4] [4 5]]");
+  test("an offset below 0 is reported as a failure of Maelstrom", () => {
+    const negative = checkEdited(LAST_POLL, "[[-1 1] [1 2] [2 3] [3 4] [4 5]]");
     expect(negative).toMatchObject({
       findings: [{ kind: "negative-offset" }, {}],
     });
   });
 
-  test("a key that polls only ever had an empty list for makes Maelstrom fail, and is told", () => {
-    const empty = broken(`{"7" ${LAST_POLL}}`, `{"7" ${LAST_POLL}, "8" []}`);
+  test("a key that polls only ever had an empty list for is reported as a failure of Maelstrom", () => {
+    const empty = checkEdited(`{"7" ${LAST_POLL}}`, `{"7" ${LAST_POLL}, "8" []}`);
     expect(empty.findings[0]).toMatchObject({ kind: "only-empty-polls", severity: "warning" });
   });
 });
 
-/** Maelstrom's operations hold one message; histories of transactions may hold more. */
-
-test("an early Maelstrom, whose last assigns name keys by integers, did not count what was unseen", () => {
-  const result = judged(historyOf(EARLY_MAELSTROM_LOG));
+test("unseen records are only a warning in the history of an early Maelstrom, which tolerated them", () => {
+  const result = check(historyOf(EARLY_MAELSTROM_LOG));
   expect(result.findings.map(({ kind, severity }) => [kind, severity])).toStrictEqual([
     ["unseen", "warning"],
   ]);

@@ -6,17 +6,18 @@
  */
 import { type Claim, type ClaimKind, type ClaimOf, claimToPhrase } from "../../src/wording/claim.ts";
 import { render } from "../../src/wording/render.ts";
-import { ANSWER_PROOFS } from "./answers.ts";
 import { CONCURRENCY_PROOFS } from "./concurrency.ts";
 import { COUNTER_PROOFS } from "./counter.ts";
 import { ECHO_PROOFS } from "./echo.ts";
 import { falsify } from "./falsify.ts";
 import { ISOLATION_PROOFS } from "./isolated-nodes.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
+import { KAFKA_CAUSE_PROOFS } from "./kafka-causes.ts";
 import { REGISTER_PROOFS } from "./linearizability/index.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
 import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
+import { REPLY_PROOFS } from "./replies.ts";
 import { RESTART_PROOFS } from "./restart.ts";
 import { SERVICE_PROOFS } from "./service.ts";
 import { SET_CAUSE_PROOFS } from "./set-causes.ts";
@@ -28,7 +29,7 @@ import { ID_PROOFS } from "./unique-ids.ts";
 const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...ISOLATION_PROOFS,
   ...SERVICE_PROOFS,
-  ...ANSWER_PROOFS,
+  ...REPLY_PROOFS,
   ...FAULT_PROOFS,
   ...CONCURRENCY_PROOFS,
   ...TRIAGE_PROOFS,
@@ -38,6 +39,7 @@ const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...ID_PROOFS,
   ...ECHO_PROOFS,
   ...KAFKA_PROOFS,
+  ...KAFKA_CAUSE_PROOFS,
   ...RESTART_PROOFS,
   ...REGISTER_PROOFS,
   ...TRANSACTION_PROOFS,

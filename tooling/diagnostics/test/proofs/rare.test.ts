@@ -3,12 +3,12 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
 import type { Claim } from "../../src/wording/claim.ts";
-import { entriesIn } from "./log-trace.ts";
+import { createRecordDecoder } from "./kafka-trace.ts";
 import { verifyClaims } from "./proofs.ts";
 import { readRawTrace } from "./raw-trace.ts";
 
 function expectProven({ events }: Script, ...claims: readonly Claim[]): void {
-  expect(verifyClaims(claims, readRawTrace(events, entriesIn(events)))).toEqual([]);
+  expect(verifyClaims(claims, readRawTrace(events, createRecordDecoder(events)))).toEqual([]);
 }
 
 const node = "n0";
@@ -28,16 +28,16 @@ test("proves claims about unusable replies", () => {
   const echo = { node, type: "echo" };
   expectProven(
     script,
-    { kind: "too-few-succeeded", times: 3, of: 3, share: 1 },
-    { kind: "gave-no-reason", node },
-    { kind: "client-reported", node, text: "Malformed RPC response" },
+    { kind: "too-few-succeeded", failedCount: 3, totalCount: 3, requiredShare: 1 },
+    { kind: "failed-without-reason", node },
+    { kind: "client-reported", node, excerpt: "Malformed RPC response.…" },
     {
-      kind: "answered-with-an-error",
+      kind: "replied-with-unexpected-error",
       ...echo,
       error: { code: "13", name: null, text: null, isAbridged: false },
     },
-    { kind: "met-an-error", ...echo },
-    { kind: "error-without-a-code", node, messages: [5] },
+    { kind: "ended-in-exception", ...echo },
+    { kind: "error-code-missing", node, messages: [5] },
     { kind: "echo-refused", node, text: { edn: '"c"' } },
   );
 });
@@ -76,17 +76,13 @@ test("proves claims about logs and their replication", () => {
     reply: { type: "poll_ok", msgs: { 1: [[0, 9]], 2: [] }, in_reply_to: 4 },
   });
   script.lost(40, node, "n1", { type: "copy", key: "1", msg: 5 });
-  script.message(41, node, "n2", { type: "copy", key: "1", msg: 6 });
-  const link = { from: node, to: "n1", key: "1" };
   expectProven(
     script,
-    { kind: "odd", oddity: "nonmonotonic-send" },
-    { kind: "odd", oddity: "empty-transaction-graph" },
-    { kind: "sent-by-nobody", node: "n1", key: "1", value: "9" },
-    { kind: "has-offset", key: "1", value: "6", offset: -1 },
-    { kind: "always-empty", key: "2" },
-    { kind: "told-and-lost", ...link, value: 5, times: 1 },
-    { kind: "told-others", ...link, value: 6 },
-    { kind: "told-no-node", ...link, value: 7 },
+    { kind: "send-offsets-decreased", key: "1" },
+    { kind: "no-sent-record-polled" },
+    { kind: "unsent-record-polled", node: "n1", key: "1", value: "9" },
+    { kind: "record-has-offset", key: "1", value: "6", offset: -1 },
+    { kind: "key-always-polled-empty", key: "2" },
+    { kind: "record-lost-in-transit", node, to: "n1", key: "1", value: "5", attemptCount: 1 },
   );
 });

@@ -9,12 +9,12 @@ import {
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
-import { entriesIn } from "./log-trace.ts";
+import { createRecordDecoder } from "./kafka-trace.ts";
 import type { ValueDecoder } from "./raw-trace.ts";
 import { pairsIn } from "./transaction-messages.ts";
 
 export function chooseDecoder(workload: string, events: readonly TraceEvent[]): ValueDecoder {
-  if (workload === "kafka") return entriesIn(events);
+  if (workload === "kafka") return createRecordDecoder(events);
   return workload.startsWith("txn") ? pairsIn : decodeSetValues;
 }
 

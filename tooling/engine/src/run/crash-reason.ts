@@ -1,6 +1,6 @@
 /** Explains why a test could not be run to its end. */
 import { checkNodeFaults, type Run } from "@gossip-glomers/checkers";
-import { explainVerdict, render, tellUnheard } from "@gossip-glomers/diagnostics";
+import { explainUnmatchedReplies, explainVerdict, render } from "@gossip-glomers/diagnostics";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnTypeScript } from "./typescript-advice.ts";
 
@@ -18,7 +18,7 @@ const NO_OUTPUT_ADVICE =
 export function explainCrash(thrown: unknown, run: Run): string {
   const message = thrown instanceof Error ? thrown.message : String(thrown);
   const [firstLine = "", ...hints] = message.split("\n");
-  const unmatchedReplies = tellUnheard(run).map(({ summary }) => summary);
+  const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
   if (!(thrown instanceof SetupError)) return [firstLine, ...unmatchedReplies, ...hints].join("\n");
 
   const lines = [firstLine, ...unmatchedReplies];
@@ -41,11 +41,13 @@ export function explainCrash(thrown: unknown, run: Run): string {
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
   const hasFault = run.faults.some(({ node, fault }) => node === thrown.node && fault.fault !== "late-reply");
-  return !hasFault && !thrown.hasUnfinishedLine && tellUnheard(run).length === 0;
+  return !hasFault && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
 }
 
 function wasSilentAtInit({ node, isInitTimeout, hasUnfinishedLine }: SetupError, run: Run): boolean {
-  return isInitTimeout && !hasUnfinishedLine && tellUnheard(run).length === 0 && !hasPrinted(run, node);
+  return (
+    isInitTimeout && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0 && !hasPrinted(run, node)
+  );
 }
 
 /** Names the handler that a node lacks, or its error and the place in its own code, if its output shows them. */

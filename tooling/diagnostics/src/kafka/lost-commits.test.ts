@@ -1,0 +1,84 @@
+import { describe, expect, test } from "vitest";
+import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { explainLostCommits } from "./lost-commits.ts";
+
+type Offsets = { readonly [key: string]: number };
+
+/** A client commits at a node, which acknowledges it. */
+function commit(client: string, node: string, offsets: Offsets): readonly ScriptedMessage[] {
+  return [
+    [client, node, { type: "commit_offsets", msg_id: 1, offsets }],
+    [node, client, { type: "commit_offsets_ok", in_reply_to: 1 }],
+  ];
+}
+
+/** A client asks for the offsets of key "k", and gets these. */
+function list(client: string, node: string, offsets: Offsets): readonly ScriptedMessage[] {
+  return [
+    [client, node, { type: "list_committed_offsets", msg_id: 2, keys: ["k"] }],
+    [node, client, { type: "list_committed_offsets_ok", in_reply_to: 2, offsets }],
+  ];
+}
+
+function listWarnings(...exchanges: readonly (readonly ScriptedMessage[])[]): readonly string[] {
+  const run = runFromMessages(...exchanges.flat());
+  const findings = explainLostCommits(run);
+  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
+  return findings.map(({ kind, node }) => `${kind} ${node}`);
+}
+
+describe("warns of a node", () => {
+  test("that acknowledges a commit and later lists no offset", () => {
+    const [finding, ...others] = explainLostCommits(
+      runFromMessages(...commit("c1", "n0", { k: 7, other: 1 }), ...list("c2", "n0", { other: 1 })),
+    );
+    expect(others).toEqual([]);
+    expect(finding).toMatchObject({
+      kind: "lost-commit",
+      severity: "warning",
+      node: "n0",
+      messages: [0, 1, 2, 3],
+    });
+    expect(finding?.story.headline).toBe('n0 forgot that offset 7 of key "k" was committed.');
+  });
+
+  test("that lists a lower offset than was ever committed", () => {
+    const exchanges = [
+      commit("c1", "n0", { k: 7 }),
+      commit("c1", "n0", { k: 9 }),
+      list("c2", "n0", { k: 6 }),
+    ];
+    expect(listWarnings(...exchanges)).toEqual(["lost-commit n0"]);
+  });
+
+  test("only once, however many commits it forgets", () => {
+    const exchanges = ["n0", "n1"].flatMap((node) => [
+      commit("c1", node, { k: 7 }),
+      list("c1", node, {}),
+      list("c1", node, {}),
+    ]);
+    expect(listWarnings(...exchanges)).toEqual(["lost-commit n0", "lost-commit n1"]);
+    expect(explainLostCommits(runFromMessages(...exchanges.flat()))[0]?.summary).toContain(
+      "There is 1 more finding.",
+    );
+  });
+});
+
+describe("accepts", () => {
+  test("any offset from the lowest commit on", () => {
+    const commits = [commit("c1", "n0", { k: 5 }), commit("c2", "n0", { k: 9 })];
+    for (const k of [5, 7, 9, 12]) expect(listWarnings(...commits, list("c3", "n0", { k }))).toEqual([]);
+  });
+
+  test("a node that lacks the commits of another", () => {
+    expect(listWarnings(commit("c1", "n0", { k: 7 }), list("c2", "n1", {}))).toEqual([]);
+  });
+
+  test("a listing that began before the commit was acknowledged", () => {
+    const [request, reply] = list("c2", "n0", {});
+    if (request === undefined || reply === undefined) throw new Error("two messages");
+    expect(listWarnings([request], commit("c1", "n0", { k: 7 }), [reply])).toEqual([]);
+    expect(listWarnings(commit("c1", "n0", { k: 7 }).slice(0, 1), list("c2", "n0", {}))).toEqual([]);
+  });
+});

@@ -1,0 +1,73 @@
+/** Explains the histories on which Maelstrom's own analysis throws, or does not finish. */
+import {
+  findObserver,
+  type LogAnalysis,
+  type LogCase,
+  type MaelstromFailure,
+  type MaelstromFailureKind,
+} from "@gossip-glomers/checkers";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { buildRecordCase, nameReplier } from "./record-case.ts";
+import { keyParam, recordParams } from "./records.ts";
+
+interface FailureReport {
+  readonly severity: Finding["severity"];
+  readonly advice: readonly Phrase[];
+}
+
+const REPORTS: { readonly [Kind in MaelstromFailureKind]: FailureReport } = {
+  phantom: { severity: "error", advice: [] },
+  "negative-offset": { severity: "error", advice: [phrase("advice-count-from-zero")] },
+  "only-empty-polls": { severity: "warning", advice: [phrase("advice-omit-empty-keys")] },
+  "nothing-polled": { severity: "warning", advice: [] },
+};
+
+/** Maelstrom fills a list from 0 to each key's highest offset. From about here on, that takes minutes. */
+const MIN_HUGE_OFFSET = 1_000_000;
+
+export function explainMaelstromFailure(
+  analysis: LogAnalysis,
+  failure: MaelstromFailure,
+): readonly Finding[] {
+  const { kind } = failure;
+  const { severity, advice } = REPORTS[kind];
+  // If a key has records and its polls are empty, the missing records get a finding of their own.
+  const cases = failure.cases.filter(({ key }) => kind !== "only-empty-polls" || !analysis.writerOf.has(key));
+  const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
+  const allAdvice = [phrase("advice-maelstrom-analysis-fails"), ...advice];
+  return buildFindings(analysis.run, kind, severity, explanations, allAdvice);
+}
+
+export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
+  const cases: FindingCase[] = [];
+  for (const [key, { log }] of analysis.orders) {
+    const highest = log.at(-1);
+    if (highest === undefined || highest.offset < MIN_HUGE_OFFSET) continue;
+    const { offset } = highest;
+    const record = { key, value: highest.values[0] ?? null };
+    const headline: Claim = { kind: "record-has-offset", ...recordParams(record), offset };
+    const operations = findObserver(analysis, key, record.value, offset);
+    cases.push(buildRecordCase(analysis, { headline, record, operations }));
+  }
+  cases.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  return buildFindings(analysis.run, "huge-offset", "warning", cases, phrase("advice-avoid-huge-offsets"));
+}
+
+function buildFailureCase(analysis: LogAnalysis, kind: MaelstromFailureKind, logCase: LogCase): FindingCase {
+  const { key, values, offsets = [], operations } = logCase;
+  const record = { key, value: values[0] ?? null };
+  const headlines: { readonly [Kind in MaelstromFailureKind]: Claim } = {
+    phantom: {
+      kind: "unsent-record-polled",
+      ...recordParams(record),
+      node: nameReplier(analysis, operations[0]),
+    },
+    "negative-offset": { kind: "record-has-offset", ...recordParams(record), offset: offsets[0] ?? 0 },
+    "only-empty-polls": { kind: "key-always-polled-empty", key: keyParam(key) },
+    "nothing-polled": { kind: "no-key-polled" },
+  };
+  return buildRecordCase(analysis, { headline: headlines[kind], record, operations });
+}

@@ -1,0 +1,126 @@
+/**
+ * Explains records that a poll should have returned. Maelstrom may count one such record as a skip, a lost
+ * write and an unseen message, but it is one fault, and is reported once.
+ */
+import {
+  type CasesByType,
+  getOrAdd,
+  type LogAnalysis,
+  messagesOf,
+  type Unseen,
+} from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import { findPoll, listPolls, readOffset } from "./exchanges.ts";
+import { explainOmission, type Omission } from "./missing-record-cause.ts";
+import { buildRecordCase, nameClient } from "./record-case.ts";
+import { findSentRecord, type LogRecord, recordParams, type SentRecord, wasPolled } from "./records.ts";
+
+export interface MissingRecord extends SentRecord {
+  /** Maelstrom's name for the first anomaly that has the record. */
+  readonly anomalyType: string;
+  /** The poll that skipped the record, if the anomaly names one. */
+  readonly skippingPoll: Operation | undefined;
+}
+
+/** Failed polls may be the reason why no client saw a record, so a story shows the first few. */
+const MAX_SHOWN_FAILED_POLLS = 4;
+
+/** Lists each record once. Skipped records come first, because the poll that skipped one is good evidence. */
+export function listMissingRecords(
+  analysis: LogAnalysis,
+  anomalies: CasesByType,
+  unseen: Unseen | null,
+): readonly MissingRecord[] {
+  const missing = new Map<string, MissingRecord>();
+  function add(anomalyType: string, record: LogRecord, skippingPoll?: Operation): void {
+    const sent = findSentRecord(analysis, record);
+    if (sent === undefined) return;
+    getOrAdd(missing, `${record.key} ${record.value}`, () => ({ ...sent, anomalyType, skippingPoll }));
+  }
+
+  for (const type of ["int-poll-skip", "poll-skip", "lost-write"]) {
+    for (const { key, values, operations } of anomalies.get(type) ?? [])
+      add(type, { key, value: values[0] ?? null }, type === "lost-write" ? undefined : operations.at(-1));
+  }
+  for (const [key, values] of unseen?.messages ?? []) {
+    for (const value of values) add("unseen", { key, value });
+  }
+
+  const getSkipTime = ({ skippingPoll }: MissingRecord) => skippingPoll?.time ?? Number.MAX_VALUE;
+  return [...missing.values()].sort((a, b) => getSkipTime(a) - getSkipTime(b) || a.send.time - b.send.time);
+}
+
+/** Warns of polls that start after an acknowledged record at the very offset that they asked for. */
+export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Finding[] {
+  const cases: (() => FindingCase)[] = [];
+  for (const { key, offset, pairs, request } of listPolls(analysis.run)) {
+    const firstOffset = readOffset(pairs[0]);
+    if (offset === null || firstOffset === undefined || firstOffset <= offset) continue;
+    const position = analysis.orders.get(key)?.log.find((candidate) => candidate.offset === offset);
+    const record = findSentRecord(analysis, { key, value: position?.values[0] ?? null });
+    if (record !== undefined && record.send.time < request.at)
+      cases.push(() => explainMissingRecord(analysis, record));
+  }
+  const advice = phrase("advice-maelstrom-does-not-notice");
+  return buildFindings(analysis.run, "poll-skips-first", "warning", cases, advice);
+}
+
+export function explainMissingRecord(
+  analysis: LogAnalysis,
+  record: SentRecord & Partial<MissingRecord>,
+): FindingCase {
+  const { run } = analysis;
+  const neverPolled: Claim = { kind: "record-never-polled", ...recordParams(record) };
+  const omission = findOmission(analysis, record);
+  // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
+  const poll = omission?.poll ?? record.skippingPoll;
+  if (poll === undefined) {
+    const failedPolls = run.history.filter(({ type, f }) => type === "info" && f === "poll");
+    return buildRecordCase(analysis, {
+      headline: neverPolled,
+      record,
+      operations: [record.send, ...failedPolls.slice(0, MAX_SHOWN_FAILED_POLLS)],
+      // Only the end of the run shows that no client got the record.
+      at: run.history.at(-1)?.time ?? record.send.time,
+    });
+  }
+
+  const skipped: Claim = {
+    kind: "record-skipped",
+    ...recordParams(record),
+    client: nameClient(analysis, poll),
+  };
+  return buildRecordCase(analysis, {
+    headline: wasPolled(analysis, record) ? skipped : neverPolled,
+    record,
+    operations: [record.send, poll],
+    cause: omission && explainOmission(run, omission),
+    at: record.send.time,
+  });
+}
+
+/**
+ * Finds the first poll that went past a record, because its client never asks for that offset again. If there
+ * is none, finds the last poll that asked for the record after it was acknowledged.
+ */
+function findOmission({ run, completed }: LogAnalysis, record: SentRecord): Omission | undefined {
+  let lastOmission: Omission | undefined;
+  for (const { operation: poll, polls } of completed) {
+    const exchange = findPoll(run, poll.index, String(record.key));
+    if (exchange === undefined || (exchange.offset ?? 0) > record.offset) continue;
+    const polled = messagesOf(polls, record.key) ?? [];
+    if (polled.some(({ value }) => value === record.value)) continue;
+
+    const laterOffsets = polled
+      .flatMap(({ offset }) => offset ?? [])
+      .filter((offset) => offset > record.offset);
+    if (laterOffsets.length > 0) return { record, poll, nextOffset: Math.min(...laterOffsets) };
+
+    if (exchange.request.at >= record.send.time) lastOmission = { record, poll, nextOffset: undefined };
+  }
+  return lastOmission;
+}

@@ -1,0 +1,74 @@
+/**
+ * Explains operations that contradict the order of a log, or the outcome of a send. These anomalies have no
+ * recognisers, because their steps already show the mistake.
+ */
+import type { CasesByType, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import { buildRecordCase, labelRecord, nameClient, nameReplier } from "./record-case.ts";
+import { keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
+
+const WHOLE_RUN: LogRecord = { key: null, value: null };
+
+/** A client got a record after a later one, or got the same record again. */
+export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase): FindingCase {
+  const { key, values, size: distance, operations } = logCase;
+  const [previousValue = null, value = null] = values;
+  const poll = operations.at(-1);
+  const params = { ...recordParams({ key, value }), client: poll ? nameClient(analysis, poll) : "a client" };
+  const headline: Claim =
+    distance === 0
+      ? { kind: "record-polled-again", ...params }
+      : { kind: "record-polled-out-of-order", ...params, previousValue: valueParam(previousValue) };
+  const isWithinOnePoll = operations.length === 1 && distance !== 0;
+  return buildRecordCase(analysis, {
+    headline,
+    // Without a value, the steps show the order of the offsets instead of one record.
+    record: { key, value: null },
+    operations,
+    cause: isWithinOnePoll ? { claims: [], advice: phrase("advice-sort-by-offset") } : undefined,
+    label: labelRecord({ key, value }),
+  });
+}
+
+export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase): FindingCase {
+  const { key, values, operations } = logCase;
+  return buildRecordCase(analysis, {
+    headline: { kind: "send-offsets-decreased", key: keyParam(key) },
+    record: { key, value: values[0] ?? null },
+    operations,
+  });
+}
+
+/** G1a: a poll returned a record whose send had failed. */
+export function explainAbortedRead(analysis: LogAnalysis, { key, values, operations }: LogCase): FindingCase {
+  const record = { key, value: values[0] ?? null };
+  const node = nameReplier(analysis, operations.at(-1));
+  return buildRecordCase(analysis, {
+    headline: { kind: "failed-send-polled", ...recordParams(record), node },
+    record,
+    operations,
+    cause: { claims: [], advice: phrase("advice-failed-send-has-no-effect") },
+  });
+}
+
+/** Reports the smallest dependency cycle, or that the graph is empty because no poll returned a record. */
+export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesByType): readonly Finding[] {
+  const types = [...anomalies.keys()];
+  const type = types.find((name) => name.startsWith("G1c")) ?? types[0] ?? "";
+  const cases = anomalies.get(type) ?? [];
+  const [smallest] = cases.toSorted((a, b) => a.size - b.size);
+  if (smallest === undefined) return [];
+
+  const isEmpty = type === "empty-transaction-graph";
+  const advice = isEmpty ? phrase("advice-maelstrom-calls-invalid") : phrase("advice-operations-form-cycle");
+  const findingCase = buildRecordCase(analysis, {
+    headline: isEmpty ? { kind: "no-sent-record-polled" } : { kind: "record-polled-before-send" },
+    record: WHOLE_RUN,
+    operations: smallest.operations,
+    cause: { claims: [], advice },
+  });
+  return buildFindings(analysis.run, type, "error", [findingCase], [], cases.length - 1);
+}

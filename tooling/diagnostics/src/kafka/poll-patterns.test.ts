@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { LogRun, type Pair } from "../../test/kafka/log-run.ts";
+import { summarize } from "../../test/run-builder.ts";
+
+const LOG: readonly Pair[] = [1, 2, 3, 4].map((value, offset) => [offset, value]);
+
+/** n0 acknowledges all of `LOG`, and then answers three polls with `pairs`. */
+function explainPolls(pairs: readonly Pair[]): readonly string[] {
+  const run = new LogRun();
+  for (const [offset, value] of LOG) run.send("n0", value, offset);
+  const findings = run.poll("n0", pairs).poll("n0", pairs).poll("n0", pairs).diagnose();
+  // Maelstrom cannot analyse some of these histories, and the note about that is not a symptom.
+  return summarize(findings.filter(({ kind }) => kind !== "verdicts-differ"));
+}
+
+test("a correct log has no findings", () => {
+  expect(explainPolls(LOG)).toEqual([]);
+});
+
+test("polls that never return anything are one finding", () => {
+  expect(explainPolls([])).toEqual([
+    "error nothing-polled: No poll ever returned a message, of any key. 3 polls asked a node for messages " +
+      "that it had already acknowledged. Does send really store the message, and where poll looks it up?",
+  ]);
+});
+
+test("swapped pairs are one finding", () => {
+  expect(explainPolls(LOG.map(([offset, value]) => [value, offset]))).toEqual([
+    "error phantom: Polls return each message as [value, offset] instead of [offset, value]. " +
+      "For key 7, n0 returned [1,0] instead of [0,1]. Put the offset first.",
+  ]);
+});
+
+test("offsets that are all shifted by one are one finding", () => {
+  expect(explainPolls(LOG.map(([offset, value]) => [offset + 1, value]))).toEqual([
+    "error inconsistent-offsets: Polls show each message 1 above the offset that its send returned. " +
+      "For key 7, n0 returned [1,1] instead of [0,1]. Send and poll must count offsets from the same start.",
+  ]);
+});
+
+test("a single correct pair rules out a pattern", () => {
+  const swapped = LOG.map(([offset, value]): Pair => (offset === 0 ? [offset, value] : [value, offset]));
+  const shifted = LOG.map(([offset, value]): Pair => [offset === 0 ? offset : offset + 1, value]);
+  expect(explainPolls(swapped).join()).not.toContain("each message as");
+  expect(explainPolls(shifted).join()).not.toContain("Polls show each");
+});

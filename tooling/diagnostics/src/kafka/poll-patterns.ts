@@ -1,0 +1,193 @@
+/**
+ * Recognises mistakes that affect every poll of a run, by comparing all polled pairs with the offsets that
+ * the sends returned. Maelstrom reports such a slip as dozens of unrelated anomalies.
+ *
+ * A pattern must hold without exception. To add one, write a function that returns its case, and call it in
+ * `findPollPattern`.
+ */
+import { bodyField, type Run } from "@gossip-glomers/checkers";
+import { isExactList } from "@gossip-glomers/history";
+import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import type { FindingCase } from "../finding/build-findings.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import {
+  type AcknowledgedExchange,
+  type Exchange,
+  groupExchangesByKey,
+  isAcknowledged,
+  listAcknowledged,
+  listPolls,
+} from "./exchanges.ts";
+
+/** Fewer records or polls may fit a pattern by chance. */
+const MIN_EXAMPLES = 3;
+
+/** One pair of a poll's reply, whose fields are named for what they should hold. */
+interface PolledPair {
+  readonly poll: AcknowledgedExchange;
+  readonly offset: number;
+  readonly value: number;
+}
+
+/** A poll that contradicts a send. */
+interface Example {
+  readonly send: AcknowledgedExchange;
+  readonly poll: AcknowledgedExchange;
+}
+
+interface PairExample extends Example, PolledPair {}
+
+type FindSend = (key: string, value: number) => Exchange | undefined;
+
+export function findPollPattern(run: Run): FindingCase | undefined {
+  const pairs = listPolledPairs(run);
+  if (pairs === undefined) return undefined;
+  if (pairs.length === 0) return explainEmptyPolls(run);
+  const findSend = indexSends(run);
+  return explainSwappedPairs(run, pairs, findSend) ?? explainShiftedOffsets(run, pairs, findSend);
+}
+
+/** No poll returned anything, not even at the node that had acknowledged a record that it asked for. */
+function explainEmptyPolls(run: Run): FindingCase | undefined {
+  const examples: Example[] = [];
+  for (const key of groupExchangesByKey(run).keys()) {
+    const sends = listAcknowledged(run, "send", key);
+    for (const poll of listAcknowledged(run, "poll", key)) {
+      const send = sends.find((candidate) => isDueAtSameNode(candidate, poll));
+      if (send !== undefined) examples.push({ send, poll });
+    }
+  }
+  // The last poll is the best example, because the node has had the most time.
+  const last = examples.sort((a, b) => a.poll.request.id - b.poll.request.id).at(-1);
+  const pollCount = new Set(examples.map(({ poll }) => poll.request)).size;
+  if (last === undefined || pollCount < MIN_EXAMPLES) return undefined;
+
+  return buildPatternCase(run, last, phrase("polled-nothing", { key: last.poll.key }), {
+    headline: { kind: "all-polls-empty" },
+    claims: [{ kind: "polls-asked-for-acknowledged-records", pollCount }],
+    advice: phrase("advice-send-and-poll-share-log"),
+  });
+}
+
+function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
+  if (send.offset === null || send.node !== poll.node) return false;
+  return send.reply.id < poll.request.id && send.offset >= (poll.offset ?? 0);
+}
+
+/** Every pair agrees with a send if it is read as `[value, offset]`. */
+function explainSwappedPairs(
+  run: Run,
+  pairs: readonly PolledPair[],
+  findSend: FindSend,
+): FindingCase | undefined {
+  const examples: PairExample[] = [];
+  for (const pair of pairs) {
+    const send = findSend(pair.poll.key, pair.offset);
+    if (send === undefined) return undefined;
+    if (!isAcknowledged(send)) continue;
+    if (send.offset !== pair.value) return undefined;
+    const isAlsoRightAsItIs = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
+    if (!isAlsoRightAsItIs) examples.push({ ...pair, send });
+  }
+  const [first] = examples;
+  if (first === undefined || countRecords(examples) < MIN_EXAMPLES) return undefined;
+
+  return buildPatternCase(run, first, quotePair(first), {
+    headline: { kind: "all-pairs-swapped" },
+    claims: [describePair(first)],
+    advice: phrase("advice-offset-comes-first"),
+  });
+}
+
+/** Every polled offset differs by the same amount from the one that the send returned. */
+function explainShiftedOffsets(
+  run: Run,
+  pairs: readonly PolledPair[],
+  findSend: FindSend,
+): FindingCase | undefined {
+  const examples: PairExample[] = [];
+  const shifts = new Set<number>();
+  for (const pair of pairs) {
+    const send = findSend(pair.poll.key, pair.value);
+    if (send === undefined) return undefined;
+    if (!isAcknowledged(send) || send.offset === null) continue;
+    shifts.add(pair.offset - send.offset);
+    examples.push({ ...pair, send });
+  }
+  const [first] = examples;
+  const [shift = 0] = shifts;
+  if (first === undefined || shifts.size > 1 || shift === 0) return undefined;
+  if (countRecords(examples) < MIN_EXAMPLES) return undefined;
+
+  return buildPatternCase(run, first, quotePair(first), {
+    headline: { kind: "all-offsets-shifted", shift },
+    claims: [describePair(first)],
+    advice: phrase("advice-count-offsets-alike"),
+  });
+}
+
+/** Returns undefined if any entry is not a pair of numbers. Then no pattern can hold for all of them. */
+function listPolledPairs(run: Run): readonly PolledPair[] | undefined {
+  const pairs: PolledPair[] = [];
+  for (const poll of listPolls(run)) {
+    for (const pair of poll.pairs) {
+      const [offset, value] = isExactList(pair) ? pair : [];
+      if (typeof offset !== "number" || typeof value !== "number") return undefined;
+      pairs.push({ poll, offset, value });
+    }
+  }
+  return pairs;
+}
+
+function indexSends(run: Run): FindSend {
+  const sends = new Map<string, Exchange>();
+  for (const exchange of [...groupExchangesByKey(run).values()].flat()) {
+    if (exchange.type === "send")
+      sends.set(`${exchange.key} ${bodyField(exchange.request, "msg")}`, exchange);
+  }
+  return (key, value) => sends.get(`${key} ${value}`);
+}
+
+function countRecords(examples: readonly Example[]): number {
+  return new Set(examples.map(({ send }) => send)).size;
+}
+
+function describePair({ send, poll, offset, value }: PairExample): Claim {
+  return {
+    kind: "pair-differs-from-send",
+    node: poll.reply.src,
+    key: poll.key,
+    pair: bodyValue([offset, value]),
+    expected: bodyValue([send.offset, bodyField(send.request, "msg") ?? null]),
+  };
+}
+
+function quotePair({ poll, offset, value }: PolledPair): Phrase {
+  return phrase("polled-pair", { key: poll.key, pair: bodyValue([offset, value]) });
+}
+
+/** @param content what the example's poll returned */
+function buildPatternCase(
+  run: Run,
+  { send, poll }: Example,
+  content: Phrase,
+  pattern: Pick<ClaimedCase, "headline" | "claims" | "advice">,
+): FindingCase {
+  const pollReply = phrase("step-poll-reply", {
+    node: poll.reply.src,
+    client: poll.request.src,
+    fromOffset: poll.offset,
+    content,
+  });
+  return buildCase({
+    ...pattern,
+    steps: [
+      messageStep(run, send.request),
+      messageStep(run, send.reply),
+      messageStep(run, poll.reply, { phrase: pollReply, isWrong: true }),
+    ],
+    at: poll.reply.at,
+  });
+}

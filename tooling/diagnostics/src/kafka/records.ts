@@ -1,0 +1,61 @@
+/**
+ * Records, and how they appear in a phrase's params.
+ *
+ * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids that
+ * word, because here a message is what travels through the network.
+ */
+import { abbreviate, datumOf, type Identity, type LogAnalysis, messagesOf } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { historyValue, type Operand } from "../wording/phrase.ts";
+
+/** Clients never send the same value to a key twice, so these two fields identify a record. */
+export interface LogRecord {
+  readonly key: Identity;
+  readonly value: Identity;
+}
+
+export interface SentRecord extends LogRecord {
+  /** The offset that the send returned. If its outcome is unknown, the offset at which polls show the record. */
+  readonly offset: number;
+  /** The completion of the send. */
+  readonly send: Operation;
+}
+
+export interface RecordParams {
+  readonly key: string;
+  readonly value: Operand;
+}
+
+const MAX_PARAM_CHARS = 20;
+
+/** Returns undefined if no client sent the record, or if its offset is unknown. */
+export function findSentRecord(analysis: LogAnalysis, { key, value }: LogRecord): SentRecord | undefined {
+  const writer = analysis.writerOf.get(key)?.get(value);
+  if (writer === undefined) return undefined;
+  const acknowledged = messagesOf(writer.sends, key)?.find((sent) => sent.value === value);
+  const order = analysis.orders.get(key);
+  const offset = acknowledged?.offset ?? order?.log[order.indexOf.get(value) ?? -1]?.offset;
+  return offset === undefined ? undefined : { key, value, offset, send: writer.operation };
+}
+
+/** Whether any acknowledged poll returned the record. */
+export function wasPolled(analysis: LogAnalysis, { key, value }: LogRecord): boolean {
+  return analysis.acknowledgedReads.get(key)?.has(value) === true;
+}
+
+export function recordParams({ key, value }: LogRecord): RecordParams {
+  return { key: keyParam(key), value: valueParam(value) };
+}
+
+/** Abbreviates a key. A short string has no quotation marks. */
+export function keyParam(key: Identity): string {
+  const datum = datumOf(key);
+  const isShortString = typeof datum === "string" && datum.length < MAX_PARAM_CHARS;
+  return isShortString ? datum : abbreviate(datum, MAX_PARAM_CHARS);
+}
+
+/** Strings and numbers are abbreviated like keys. The renderer prints any other value in its own notation. */
+export function valueParam(value: Identity): Operand {
+  const datum = datumOf(value);
+  return typeof datum === "string" || typeof datum === "number" ? keyParam(value) : historyValue(datum);
+}

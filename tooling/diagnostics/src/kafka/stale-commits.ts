@@ -1,0 +1,98 @@
+/**
+ * Warns of a node that still lists an old offset long after a higher one was committed. Either it keeps only the
+ * first commit of a key, or it never learns of the commits on other nodes.
+ *
+ * Maelstrom sets no deadline for replicating a commit, so the warning is given only for a run without faults.
+ */
+import type { Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
+import {
+  type AcknowledgedExchange,
+  type Exchange,
+  groupExchangesByKey,
+  isAcknowledged,
+} from "./exchanges.ts";
+import { estimateSettlingTime } from "./settling-time.ts";
+
+interface StaleListing {
+  readonly listing: AcknowledgedExchange;
+  /** A commit that the listing should reflect. */
+  readonly commit: AcknowledgedExchange;
+}
+
+/** Returns one warning for each such node. */
+export function explainStaleCommits(run: Run): readonly Finding[] {
+  const settlingTime = estimateSettlingTime(run);
+  if (settlingTime === null) return [];
+  const stale = [...groupExchangesByKey(run).values()].flatMap((exchanges) =>
+    findStaleListings(exchanges, settlingTime),
+  );
+  stale.sort((a, b) => a.listing.reply.id - b.listing.reply.id);
+  const getNode = ({ listing }: StaleListing) => listing.node;
+  const explain = (found: StaleListing) => buildStaleListingCase(run, found);
+  return buildFindingsByNode(run, "stale-commit", "warning", stale, getNode, explain);
+}
+
+/** @param exchanges those of one key */
+function findStaleListings(
+  exchanges: readonly Exchange[],
+  settlingTime: Nanoseconds,
+): readonly StaleListing[] {
+  const commits = exchanges.filter(({ type }) => type === "commit_offsets");
+  const acknowledged = commits.filter(isAcknowledged);
+  const stale: StaleListing[] = [];
+  for (const listing of exchanges) {
+    if (listing.type !== "list_committed_offsets" || !isAcknowledged(listing)) continue;
+    const commitsOfListedOffset = commits.filter(
+      ({ offset, request }) => offset === listing.offset && request.id < listing.reply.id,
+    );
+    const commit = acknowledged.find(
+      (candidate) =>
+        candidate.reply.at + settlingTime <= listing.request.at &&
+        (candidate.offset ?? 0) > (listing.offset ?? -1) &&
+        commitsOfListedOffset.every((listed) => supersedes(candidate, listed, settlingTime)),
+    );
+    if (commit !== undefined) stale.push({ listing, commit });
+  }
+  return stale;
+}
+
+/** Consumers commit in any order, so a commit replaces another only if it was clearly made later. */
+function supersedes(commit: Exchange, earlier: Exchange, settlingTime: Nanoseconds): boolean {
+  const margin = earlier.node === commit.node ? 0 : settlingTime;
+  return earlier.reply !== undefined && earlier.reply.at + margin < commit.request.at;
+}
+
+function buildStaleListingCase(run: Run, { listing, commit }: StaleListing): FindingCase {
+  const { node, key, reply } = listing;
+  const context = [commit.request, commit.reply, listing.request];
+  const messages = [...context, reply].map(({ id }) => id);
+  return buildCase({
+    headline: {
+      kind: "stale-commit-listed",
+      node,
+      key,
+      listedOffset: listing.offset,
+      committedOffset: commit.offset ?? 0,
+      age: listing.request.at - commit.reply.at,
+      messages,
+    },
+    claims: [{ kind: "commit-acknowledged", node: commit.node, messages }],
+    advice: [
+      phrase(commit.node === node ? "advice-later-commit-replaces" : "advice-share-commits"),
+      phrase("advice-maelstrom-does-not-notice"),
+    ],
+    steps: [
+      ...context.map((message) => messageStep(run, message)),
+      messageStep(run, reply, { isWrong: true, isGuilty: true }),
+    ],
+    at: reply.at,
+    node,
+    operations: [],
+  });
+}

@@ -1,0 +1,95 @@
+/**
+ * Warns of a node whose polls never catch up with the records that other nodes acknowledged.
+ *
+ * Maelstrom is satisfied if any one poll returns a record, so a node that serves polls from an outdated copy
+ * passes. A correct node may lag too, and may return only a part of what it has. So all of this must hold:
+ *
+ * - The run has no faults.
+ * - Long after the acknowledgement, the node was polled for the record, and returned nothing for any key.
+ * - The node never returned the record, although clients keep polling at the end of a run.
+ */
+import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { listPhrases, phrase } from "../wording/phrase.ts";
+import { type AcknowledgedExchange, listAcknowledged, listPolls, readOffset } from "./exchanges.ts";
+import { explainLocalPoll } from "./replication.ts";
+import { estimateSettlingTime } from "./settling-time.ts";
+
+interface StalePoll {
+  readonly poll: AcknowledgedExchange;
+  /** The send of the first record that the poll should have returned. */
+  readonly send: AcknowledgedExchange;
+}
+
+/** Returns one warning for each such node, with one case for each key. */
+export function explainStalePolls(run: Run): readonly Finding[] {
+  const settlingTime = estimateSettlingTime(run);
+  if (settlingTime === null) return [];
+  const polls = listPolls(run);
+  const nonEmptyReplies = new Set(polls.filter(({ pairs }) => pairs.length > 0).map(({ reply }) => reply));
+  const stale: StalePoll[] = [];
+  for (const pollsOfKey of groupBy(polls, ({ node, key }) => `${node} ${key}`).values()) {
+    const found = findStalePoll(run, pollsOfKey, nonEmptyReplies, settlingTime);
+    if (found !== undefined) stale.push(found);
+  }
+  const getNode = ({ poll }: StalePoll) => poll.node;
+  const explain = (found: StalePoll) => buildStalePollCase(run, found);
+  return buildFindingsByNode(run, "stale-poll", "warning", stale, getNode, explain);
+}
+
+/** @param polls those of one key at one node; the last is examined */
+function findStalePoll(
+  run: Run,
+  polls: readonly AcknowledgedExchange[],
+  nonEmptyReplies: ReadonlySet<SendEvent>,
+  settlingTime: Nanoseconds,
+): StalePoll | undefined {
+  const poll = polls.at(-1);
+  if (poll === undefined || nonEmptyReplies.has(poll.reply)) return undefined;
+  const overdue = listAcknowledged(run, "send", poll.key).filter(
+    ({ node, offset, reply }) =>
+      node !== poll.node &&
+      (offset ?? -1) >= (poll.offset ?? 0) &&
+      reply.at + settlingTime <= poll.request.at,
+  );
+  if (overdue.length === 0) return undefined;
+  const returnedOffsets = new Set(polls.flatMap(({ pairs }) => pairs.map(readOffset)));
+  const send = overdue.find(({ offset }) => offset !== null && !returnedOffsets.has(offset));
+  return send && { poll, send };
+}
+
+function buildStalePollCase(run: Run, { poll, send }: StalePoll): FindingCase {
+  const { node, key } = poll;
+  const record = { key, value: String(bodyField(send.request, "msg")) };
+  const emptyPoll: Claim = {
+    kind: "poll-empty-long-after-send",
+    sendNode: send.node,
+    age: poll.request.at - send.reply.at,
+    messages: [send.request.id, poll.request.id],
+  };
+  const localPoll = explainLocalPoll(run, poll.request, poll.reply);
+  const pollReply = phrase("step-poll-reply", {
+    node: poll.reply.src,
+    client: poll.request.src,
+    fromOffset: poll.offset,
+    content: phrase("polled-nothing", { key }),
+  });
+  return buildCase({
+    headline: { kind: "record-never-polled-at-node", node, ...record },
+    claims: [emptyPoll, ...(localPoll?.claims ?? [])],
+    advice: [...listPhrases(localPoll?.advice), phrase("advice-maelstrom-does-not-notice")],
+    steps: [
+      messageStep(run, send.request),
+      messageStep(run, send.reply),
+      messageStep(run, poll.reply, { phrase: pollReply, isWrong: true, isGuilty: true }),
+    ],
+    label: phrase("label-record", record),
+    at: poll.reply.at,
+    node,
+  });
+}

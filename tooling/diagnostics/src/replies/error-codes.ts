@@ -1,0 +1,67 @@
+/**
+ * Warns of error replies whose code is missing, is not an integer, or is unknown to Maelstrom.
+ *
+ * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas with
+ * `"code": "22"`, its history allows almost anything, and the verdict says little.
+ */
+import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
+import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+
+const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
+
+/** Maelstrom reserves the codes from 0 up to this one. Nodes may use all others as they like. */
+const MAX_RESERVED_CODE = 999;
+
+/** Limits a quoted code, so that it fits into a headline. */
+const MAX_QUOTED_WORDS = 3;
+
+/** Returns one warning for each node that sent such errors to clients. */
+export function explainInvalidErrorCodes(run: Run): readonly Finding[] {
+  const replies = [...run.messages.values()].filter(
+    (message) => isErrorToClient(message) && !hasValidCode(message),
+  );
+  const getNode = ({ src }: SendEvent) => src;
+  const explain = (reply: SendEvent) => buildInvalidCodeCase(run, reply);
+  return buildFindingsByNode(run, "unreadable-error", "warning", replies, getNode, explain);
+}
+
+function isErrorToClient(message: SendEvent): boolean {
+  return isClient(message.dest) && !isClient(message.src) && typeOf(message) === "error";
+}
+
+function hasValidCode(reply: SendEvent): boolean {
+  const code = bodyField(reply, "code");
+  // A float such as 11.0 is an object in a trace, so it fails this test, as it does in Maelstrom.
+  if (typeof code !== "number" && typeof code !== "bigint") return false;
+  return MAELSTROM_CODES.has(Number(code)) || code < 0 || code > MAX_RESERVED_CODE;
+}
+
+function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
+  const json = truncateLine(printExactJson(reply.body));
+  return buildCase({
+    headline: describeCode(reply),
+    advice: phrase("advice-use-known-error-code"),
+    steps: [messageStep(run, reply, { isWrong: true, isGuilty: true })],
+    at: reply.at,
+    node: reply.src,
+    operations: [],
+    messages: [reply.id],
+    details: [phrase("detail-message", { messageId: reply.id, json })],
+  });
+}
+
+function describeCode(reply: SendEvent): Claim {
+  const node = reply.src;
+  const messages = [reply.id];
+  const code = bodyField(reply, "code");
+  if (code === undefined) return { kind: "error-code-missing", node, messages };
+  const excerpt = firstWords(printExactJson(code), MAX_QUOTED_WORDS);
+  return { kind: "error-code-unknown", node, excerpt, messages };
+}

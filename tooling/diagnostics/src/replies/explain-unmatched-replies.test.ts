@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { formatStory } from "../../test/format-story.ts";
+import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { explainUnmatchedReplies } from "./explain-unmatched-replies.ts";
+
+/** Returns the verified stories about one reply to an echo request. */
+function explain(...reply: ScriptedMessage): readonly string[] {
+  const run = runFromMessages(["c1", "n0", echo(1)], reply);
+  const findings = explainUnmatchedReplies(run);
+  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
+  return findings.map(formatStory);
+}
+
+test("quotes an in_reply_to that is a string, and names the right one", () => {
+  expect(explain("n0", "c1", echoOk("1"))).toEqual([
+    `n0 answered an echo request with in_reply_to as a string, "1".
+It must be 1, the msg_id of the request. The client drops such an answer and keeps waiting.
+0.000 request: c1 sends n0 "echo"
+0.001 answer: n0 answers, in_reply_to "1" ✗ ←`,
+  ]);
+});
+
+test("recognises a reply that refers to its own msg_id", () => {
+  expect(explain("n0", "c1", { ...echoOk(4), msg_id: 4 })[0]).toContain(
+    "4 is the msg_id of the answer itself.",
+  );
+});
+
+test.each<[what: string, reply: ScriptedMessage, headline: string]>([
+  ["another number", ["n0", "c1", echoOk(7)], "n0 answered an echo request with the wrong in_reply_to, 7."],
+  ["no number", ["n0", "c1", { type: "echo_ok" }], "n0 answered an echo request without in_reply_to."],
+  ["another receiver", ["n0", "n0", echoOk(1)], "n0 sent c1's answer to n0."],
+  [
+    "src and dest as in the request",
+    ["c1", "n0", echoOk(1)],
+    "n0 answered an echo request without swapping src and dest.",
+  ],
+])("names the mistake of a reply with %s", (_, reply, headline) => {
+  expect(explain(...reply)[0]?.split("\n")[0]).toBe(headline);
+});
+
+test("gives one warning for each node, with a count and the first messages", () => {
+  const messages = Array.from({ length: 7 }, (_, i) => [
+    ["c1", "n0", echo(i + 1)] as const,
+    ["n0", "c1", { type: "echo_ok" }] as const,
+  ]).flat();
+  const findings = explainUnmatchedReplies(
+    runFromMessages(...messages, ["c2", "n1", echo(1)], ["n1", "c2", echoOk(null)]),
+  );
+  expect(findings).toMatchObject([
+    { kind: "unheard-answer", severity: "warning", node: "n0", at: 1_000_000, story: { count: 7 } },
+    { node: "n1", messages: [14, 15], story: { count: 1 } },
+  ]);
+  expect(findings[0]?.details).toHaveLength(4);
+  expect(findings[0]?.details[0]).toBe('message 1: {"src":"n0","dest":"c1","body":{"type":"echo_ok"}}');
+});

@@ -1,0 +1,83 @@
+/** Says what is wrong with each reply that unmatched-replies.ts finds. */
+import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
+import { printExactJson } from "@gossip-glomers/history";
+import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { bodyValue, phrase } from "../wording/phrase.ts";
+import { findUnmatchedReplies, type UnmatchedReply } from "./unmatched-replies.ts";
+
+type Mismatch = Pick<ClaimedCase, "headline" | "claims" | "advice">;
+
+/** Limits a quoted `in_reply_to`, so that it fits into a headline. */
+const MAX_QUOTED_WORDS = 3;
+
+/** Returns one warning for each node that sent such replies. */
+export function explainUnmatchedReplies(run: Run): readonly Finding[] {
+  const getNode = ({ request }: UnmatchedReply) => request.dest;
+  const explain = (unmatched: UnmatchedReply) => buildUnmatchedCase(run, unmatched);
+  return buildFindingsByNode(run, "unheard-answer", "warning", findUnmatchedReplies(run), getNode, explain);
+}
+
+function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
+  const { request, reply } = unmatched;
+  const { src, dest, body } = reply;
+  const isMisaddressed = src !== request.dest || dest !== request.src;
+  const inReplyTo = bodyField(reply, "in_reply_to");
+  const replyPhrase = phrase("step-unmatched-reply", {
+    node: src,
+    to: dest === request.src ? null : dest,
+    inReplyTo: inReplyTo === undefined ? null : bodyValue(inReplyTo),
+  });
+  const completion = [...run.operationEvents.values()].find(
+    (event) => event.request === request.id && event.op.type !== "invoke",
+  );
+  const json = truncateLine(printExactJson({ src, dest, body }));
+  return buildCase({
+    ...(isMisaddressed ? describeWrongAddress(unmatched) : describeWrongInReplyTo(unmatched)),
+    steps: [
+      messageStep(run, request),
+      messageStep(run, reply, { phrase: replyPhrase, isWrong: true, isGuilty: true }),
+    ],
+    at: reply.at,
+    node: request.dest,
+    operations: completion === undefined ? [] : [completion.op.index],
+    messages: [request.id, reply.id],
+    details: [phrase("detail-message", { messageId: reply.id, json })],
+  });
+}
+
+function describeWrongAddress({ request, reply }: UnmatchedReply): Mismatch {
+  const node = request.dest;
+  const messages = [request.id, reply.id];
+  const headline: Claim =
+    reply.src === node
+      ? { kind: "reply-misaddressed", node, client: request.src, to: reply.dest, messages }
+      : { kind: "reply-addresses-not-swapped", node, type: typeOf(request), messages };
+  return { headline, advice: [phrase("advice-swap-src-and-dest"), phrase("advice-client-drops-reply")] };
+}
+
+function describeWrongInReplyTo(unmatched: UnmatchedReply): Mismatch {
+  const { request, reply, msgId } = unmatched;
+  const headline = classifyInReplyTo(unmatched);
+  const expected: Claim = { kind: "request-has-msg-id", msgId, messages: [request.id] };
+  const ownMsgId = bodyField(reply, "msg_id");
+  if (typeof ownMsgId !== "number" || bodyField(reply, "in_reply_to") !== ownMsgId)
+    return { headline, claims: [expected], advice: phrase("advice-client-drops-reply") };
+
+  const selfReference: Claim = { kind: "reply-refers-to-itself", msgId: ownMsgId, messages: [reply.id] };
+  return { headline, claims: [expected, selfReference], advice: phrase("advice-msg-id-overwritten") };
+}
+
+function classifyInReplyTo({ request, reply, msgId }: UnmatchedReply): Claim {
+  const exchange = { node: request.dest, type: typeOf(request), messages: [request.id, reply.id] };
+  const inReplyTo = bodyField(reply, "in_reply_to");
+  if (inReplyTo === undefined) return { kind: "in-reply-to-missing", ...exchange };
+
+  const excerpt = firstWords(printExactJson(inReplyTo), MAX_QUOTED_WORDS);
+  const isIdAsString = typeof inReplyTo === "string" && Number(inReplyTo) === msgId;
+  return { kind: isIdAsString ? "in-reply-to-is-string" : "in-reply-to-wrong", ...exchange, excerpt };
+}

@@ -1,0 +1,197 @@
+/**
+ * Explains why an operation did not succeed: the node replied with an error, was down or paused, waited for a
+ * call that never returned, or was kept busy by a failing cas.
+ */
+import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
+import {
+  isClient,
+  isVector,
+  type Nanoseconds,
+  type Operation,
+  type SendEvent,
+} from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+import { operationMessageIds } from "../evidence/operations.ts";
+import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { type Cause, cause } from "../finding/cause.ts";
+import { describeError } from "../steps/describe-operation.ts";
+import { faultSteps } from "../steps/fault-steps.ts";
+import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
+import type { Step } from "../story.ts";
+import type { Claim, ClaimOf } from "../wording/claim.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { CallOutcome } from "./claims.ts";
+
+interface CauseWithSteps extends Cause {
+  readonly steps: readonly Step[];
+}
+
+/** A call to a peer or service that was lost, or got no reply in time. */
+export interface UnansweredCall {
+  readonly claims: readonly [ClaimOf<"call-unanswered">];
+  readonly steps: readonly Step[];
+}
+
+/** The nemesis records a kill when it is complete. The node is down up to this much earlier. */
+export const MAX_KILL_DELAY_NS: Nanoseconds = 5e8;
+
+/** Fewer failed attempts need not take long. */
+const MIN_FAILED_CAS_COUNT = 10;
+
+/** Explains the first of several operations that failed. The caller adds a headline about all of them. */
+export function explainFirstFailure(run: Run, completion: Operation): Omit<ClaimedCase, "headline"> {
+  const { index, time, f } = completion;
+  const node = run.operationEvents.get(index)?.node;
+  const firstToFail: Claim = { kind: "first-to-fail", type: f, ...(node === undefined ? {} : { node }) };
+  const explanation = explainFailedOperation(run, completion);
+  return {
+    ...explanation,
+    claims: [firstToFail, ...explanation.claims],
+    at: time,
+    operations: [index],
+    messages: operationMessageIds(run, index),
+  };
+}
+
+export function explainFailedOperation(run: Run, completion: Operation): CauseWithSteps {
+  const { request, reply } = exchangeOf(run, completion.index);
+  // Without a trace the node is unknown. "It" then refers to the operation in the sentence before.
+  const node = run.operationEvents.get(completion.index)?.node ?? "It";
+  const steps = [requestStep(run, completion), replyStep(run, completion, { isWrong: true })];
+
+  const outcome = describeErrorOutcome(run, completion);
+  if (outcome !== null) {
+    const advice = listServiceCalls(run).some(failedToCreateKey)
+      ? phrase("advice-lww-kv-never-creates")
+      : undefined;
+    return { ...cause({ kind: "replied-with-failure", node: reply?.src ?? node, outcome }, advice), steps };
+  }
+
+  const drop = run.drops.get(request?.id ?? -1);
+  if (drop?.reason === "down") {
+    const kill = faultSteps(run, 0, drop.at + MAX_KILL_DELAY_NS).findLast(
+      (step) => step.role === "killed" && step.node === node,
+    );
+    const killSteps = kill === undefined ? [] : [{ ...kill, isGuilty: true }];
+    return { claims: [{ kind: "was-down", node }], steps: [...killSteps, ...steps] };
+  }
+
+  const lastFault = faultSteps(run, 0, completion.time).findLast((step) => step.node === node);
+  if (lastFault?.phrase.id === "step-paused") {
+    return {
+      claims: [{ kind: "was-paused", node, at: lastFault.at }],
+      steps: [{ ...lastFault, isGuilty: true }, ...steps],
+    };
+  }
+
+  const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);
+  if (call !== null) return { claims: call.claims, steps: [...steps, ...call.steps] };
+  if (completion.type !== "info" && !isTimeout(run, completion))
+    return { ...cause({ kind: "failed-without-reason", node }), steps };
+  const contention = request && findCasContention(run, request, completion.time);
+  return { ...(contention ?? cause({ kind: "sent-no-reply", node })), steps };
+}
+
+function failedToCreateKey(call: ServiceCall): boolean {
+  return bodyField(call.request, "create_if_not_exists") === true && isKeyMissing(call);
+}
+
+function isKeyMissing({ reply }: ServiceCall): boolean {
+  return bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
+}
+
+/** Finds many failed cas attempts of a node while a request was open. They may be for other clients. */
+export function findCasContention(run: Run, request: SendEvent, until: Nanoseconds): Cause | undefined {
+  const node = request.dest;
+  const since = run.deliveries.get(request.id) ?? Number.POSITIVE_INFINITY;
+  const allFailed = listServiceCalls(run)
+    .filter((call) => call.node === node && call.type === "cas" && !call.isOk)
+    .filter((call) => call.request.at >= since && call.reply.at <= until);
+  const service = allFailed[0]?.service ?? "";
+  const failed = allFailed.filter((call) => call.service === service);
+  if (failed.length < MIN_FAILED_CAS_COUNT) return undefined;
+  const isMissing = failed.every(isKeyMissing);
+  return cause(
+    {
+      kind: "cas-kept-failing",
+      node,
+      service,
+      count: failed.length,
+      isKeyMissing: isMissing,
+      messages: [request.id],
+    },
+    isMissing ? phrase("advice-write-key-first") : adviseOnStaleCas(service),
+  );
+}
+
+function adviseOnStaleCas(service: string): Phrase {
+  if (service === "lin-kv") return phrase("advice-read-before-each-try");
+  return phrase("advice-cas-needs-newest-value", { service });
+}
+
+/** A verb phrase such as `answered "cas is not supported yet"`, or null if the operation got no error reply. */
+export function describeErrorOutcome(run: Run, completion: Operation): Phrase | null {
+  const { error = null, exception } = completion;
+  if (isTimeout(run, completion)) return null;
+  if (exception !== undefined) {
+    const reply = findErrorReply(run, completion);
+    if (reply !== null) return phrase("outcome-error-reply", reply);
+    const isMalformed = classifyFailure(run, completion) === "malformed-reply";
+    return phrase(isMalformed ? "outcome-malformed-reply" : "outcome-unusable-reply");
+  }
+  // An error reply is recorded as `[:temporarily-unavailable "try later"]`.
+  const [name = null, text] = isVector(error) ? error : [];
+  if (name === null) return null;
+  if (typeof text === "string" && text.trim() !== "")
+    return phrase("outcome-error-text", { text: truncateLine(text) });
+  return phrase("outcome-error-name", { error: describeError(error) });
+}
+
+/**
+ * Finds the first call that a node made for a request and that had not returned by `until`. A call certainly
+ * belongs to the request only if the node sent it before it received anything else.
+ */
+export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
+  const journal = Journal.of(run);
+  const node = request.dest;
+  const arrival = journal.arrivalPosition(request);
+  const nextInput = journal.deliveriesTo(node).find(({ position }) => position > arrival);
+  const call = journal
+    .sentBetween(node, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
+    .filter(({ at, dest }) => at <= until && !isClient(dest) && dest !== node)
+    .find((message) => isUnansweredAt(run, message, until));
+  if (call === undefined) return null;
+
+  const reply = journal.replyTo(call);
+  const callDrop = run.drops.get(call.id);
+  const replyDrop = run.drops.get(reply?.id ?? -1);
+  let outcome: CallOutcome = "no-reply";
+  if (callDrop !== undefined) outcome = "request-lost";
+  else if (replyDrop !== undefined) outcome = "reply-lost";
+  const messages = reply !== undefined && replyDrop !== undefined ? [call, reply] : [call];
+  const claim: ClaimOf<"call-unanswered"> = {
+    kind: "call-unanswered",
+    node,
+    callee: call.dest,
+    type: typeOf(call),
+    outcome,
+    reason: (callDrop ?? replyDrop)?.reason ?? null,
+    messages: messages.map(({ id }) => id),
+  };
+  const steps = messages.map((message) =>
+    messageStep(run, message, message === messages.at(-1) ? { isGuilty: true } : {}),
+  );
+  return { claims: [claim], steps };
+}
+
+function isUnansweredAt(run: Run, message: SendEvent, time: Nanoseconds): boolean {
+  if (!run.deliveries.has(message.id)) return true;
+  const journal = Journal.of(run);
+  const reply = journal.replyTo(message);
+  // A message without a msg_id expects no reply.
+  if (reply === undefined) return bodyField(message, "msg_id") !== undefined;
+  return journal.timeAt(journal.arrivalPosition(reply)) > time;
+}

@@ -1,0 +1,118 @@
+/**
+ * Finds replies that no client could match to its request. Either `in_reply_to` is missing, is a string or
+ * names another request, or `src` or `dest` is wrong. Maelstrom drops such a reply silently (MAELSTROM.md 7.1),
+ * so in its results a node that writes `"in_reply_to": "1"` looks like a slow one.
+ *
+ * The search uses only messages, so it also works on a journal of the real Maelstrom.
+ */
+import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import { type ExactJson, isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+
+interface ClientRequest {
+  readonly request: SendEvent;
+  readonly msgId: number;
+}
+
+/** A request that timed out although its node replied. */
+export interface UnmatchedReply extends ClientRequest {
+  /** The first message that was meant as the reply. */
+  readonly reply: SendEvent;
+}
+
+/** Groups all replies of a run by their receiver and `in_reply_to`. */
+class ReplyIndex {
+  readonly #replies = new Map<string, SendEvent[]>();
+
+  constructor(messages: readonly SendEvent[]) {
+    for (const message of messages) {
+      const inReplyTo = bodyField(message, "in_reply_to");
+      if (inReplyTo !== undefined) this.#getGroup(message.dest, inReplyTo).push(message);
+    }
+  }
+
+  /** Whether the client got a reply that it could match. Any node may reply for the one that was asked. */
+  isAnswered({ request, msgId }: ClientRequest): boolean {
+    return this.#getGroup(request.src, msgId).some(({ id, src }) => id > request.id && src !== request.src);
+  }
+
+  /** Whether a reply is the first with its receiver and `in_reply_to`. */
+  isFirst(reply: SendEvent): boolean {
+    return this.#getGroup(reply.dest, bodyField(reply, "in_reply_to") ?? null)[0] === reply;
+  }
+
+  #getGroup(receiver: string, inReplyTo: ExactJson): SendEvent[] {
+    return getOrAdd(this.#replies, `${receiver} ${printExactJson(inReplyTo)}`, (): SendEvent[] => []);
+  }
+}
+
+/** In the order of the requests. */
+export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = perRun((run) => {
+  const messages = [...run.messages.values()];
+  const index = new ReplyIndex(messages);
+  const requests = listClientRequests(messages);
+  const attributed = new Set<SendEvent>();
+  const unmatched: UnmatchedReply[] = [];
+  for (const pending of requests) {
+    if (index.isAnswered(pending)) continue;
+    const { id, src: client } = pending.request;
+    // A client that sends its next request has stopped waiting.
+    const next = requests.find(({ request }) => request.src === client && request.id > id);
+    const endId = next?.request.id ?? Number.POSITIVE_INFINITY;
+    const reply = messages.find((message) => {
+      if (message.id <= id || message.id >= endId) return false;
+      // Several clients may wait with the same msg_id, but a misaddressed reply was meant for only one.
+      if (message.dest !== client && attributed.has(message)) return false;
+      return isMeantAsReply(run, index, message, pending);
+    });
+    if (reply === undefined) continue;
+    attributed.add(reply);
+    unmatched.push({ ...pending, reply });
+  }
+  return unmatched;
+});
+
+function listClientRequests(messages: readonly SendEvent[]): readonly ClientRequest[] {
+  const requests: ClientRequest[] = [];
+  for (const request of messages) {
+    if (!isClient(request.src) || bodyField(request, "in_reply_to") !== undefined) continue;
+    const msgId = bodyField(request, "msg_id");
+    if (typeof msgId === "number") requests.push({ request, msgId });
+  }
+  return requests;
+}
+
+function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending: ClientRequest): boolean {
+  const { request, msgId } = pending;
+  const inReplyTo = bodyField(message, "in_reply_to");
+  // Clients send no replies, so the node wrote this one and did not swap src and dest.
+  if (message.src === request.src) return message.dest === request.dest && inReplyTo === msgId;
+  if (message.src !== request.dest) return false;
+
+  const hasReplyType = typeOf(message) === "error" || typeOf(message) === `${typeOf(request)}_ok`;
+  if (message.dest === request.src) {
+    if (inReplyTo === undefined) return hasReplyType;
+    const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
+    const isMerelyLate = isForEarlierRequest && index.isFirst(message);
+    return !isMerelyLate;
+  }
+
+  // The cheap tests come first. In a message storm, the search below would otherwise take minutes.
+  if (inReplyTo !== msgId || !hasReplyType || echoesAnotherRequest(message, request)) return false;
+  const isExpectedByReceiver = index.isFirst(message) && hadReceiverAsked(run, message, msgId);
+  return !isExpectedByReceiver;
+}
+
+/** Among clients that wait with the same msg_id, only an echo shows for which one a reply was meant. */
+function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
+  const echo = bodyField(reply, "echo") ?? null;
+  return echo !== null && printExactJson(echo) !== printExactJson(bodyField(request, "echo") ?? null);
+}
+
+/** Whether the receiver of a reply had sent a request with that msg_id, to any node. */
+function hadReceiverAsked(run: Run, reply: SendEvent, msgId: number): boolean {
+  const request = Journal.of(run)
+    .sentBy(reply.dest)
+    .findLast((message) => message.id < reply.id && bodyField(message, "msg_id") === msgId);
+  return request !== undefined && typeOf(request) !== typeOf(reply);
+}

@@ -1,0 +1,217 @@
+/** Proofs of the causes of anomalies in Kafka-style logs. */
+import type { KAFKA_CAUSE_CLAIMS } from "../../src/kafka/claims.ts";
+import type { BodyValue } from "../../src/wording/phrase.ts";
+import { findSend, listPolls, listSends, type RawPoll, type RawSend, returnsValue } from "./kafka-trace.ts";
+import type { ProofsOf } from "./proof.ts";
+import {
+  containsNumber,
+  isClient,
+  isOnLink,
+  NEVER,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "./raw-trace.ts";
+import { pair } from "./transaction-messages.ts";
+
+export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
+  "polls-asked-for-acknowledged-records": ({ pollCount }, raw) => {
+    const polls = listPolls(raw).filter((poll) =>
+      listSends(raw, poll.key).some((send) => send.request.dest === poll.request.dest && isDue(send, poll)),
+    );
+    return new Set(polls.map(({ request }) => request)).size === pollCount;
+  },
+
+  "pair-differs-from-send": ({ node, key, pair: polledPair, expected }, raw) => {
+    const wasReturned = listPolls(raw, key).some(
+      ({ reply, records }) =>
+        reply.src === node && records.some(({ offset, value }) => polledPair.json === `[${offset},${value}]`),
+    );
+    const wasSent = listSends(raw, key).some(({ offset, value }) => expected.json === `[${offset},${value}]`);
+    return wasReturned && wasSent && polledPair.json !== expected.json;
+  },
+
+  "offsets-assigned-independently": ({ nodes, key }, raw) => {
+    const [offsets = [], otherOffsets = []] = nodes.map((node) =>
+      listSends(raw, key)
+        .filter((send) => send.request.dest === node && !gotReplyMeanwhile(raw, send))
+        .flatMap(({ offset }) => offset ?? []),
+    );
+    return nodes.length === 2 && offsets.some((offset) => otherOffsets.includes(offset));
+  },
+
+  "sends-overlapped": (claim, raw) => {
+    const send = findSend(raw, claim);
+    const nextSend = findSend(raw, { key: claim.key, value: claim.nextValue });
+    if (send === undefined || nextSend === undefined) return false;
+    const end = send.reply?.sent ?? NEVER;
+    const nextArrivals = listArrivals(raw, claim.node, nextSend);
+    return listArrivals(raw, claim.node, send).some((start) =>
+      nextArrivals.some((arrival) => start < arrival && arrival < end),
+    );
+  },
+
+  "record-forwarded-again": (claim, raw) => {
+    const send = findSend(raw, claim);
+    const forwards = [raw.message(claim, 0), raw.message(claim, -1)];
+    const isForward = (message: RawMessage) =>
+      isOnLink(message, claim.node, claim.to) && message.arrived !== NEVER && mayCarry(message, send);
+    return forwards[0] !== forwards[1] && forwards.every(isForward);
+  },
+
+  "poll-starts-early": ({ key, fromOffset, firstOffset }, raw) =>
+    listPolls(raw, key).some(
+      (poll) => poll.fromOffset === fromOffset && poll.records[0]?.offset === firstOffset,
+    ),
+
+  // Cites the reply to the update that was overwritten, the reply to the later cas, and the write.
+  "counter-moved-back": (claim, raw) => {
+    const write = raw.message(claim, 2);
+    const cas = findRequest(raw, raw.message(claim, 1));
+    const updates = raw
+      .to(claim.service)
+      .filter(({ body }) => equalsParam(body.key, claim.serviceKey))
+      .filter((request) => /^(write|cas)_ok$/.test(raw.replyTo(request)?.body.type))
+      .sort((a, b) => a.arrived - b.arrived);
+    const writeIndex = updates.indexOf(write);
+    const overwritten = updates[writeIndex - 1];
+    if (overwritten === undefined || cas === undefined || updates.indexOf(cas) < writeIndex) return false;
+    const before = overwritten.body.to ?? overwritten.body.value;
+    return (
+      write.src === claim.node &&
+      write.body.value < before &&
+      equalsParam(before, claim.from) &&
+      equalsParam(write.body.value, claim.to) &&
+      cas.src === claim.casNode &&
+      equalsParam(cas.body.to, claim.casValue)
+    );
+  },
+
+  "offset-cas-failed": (claim, raw) => {
+    const reply = raw.message(claim, 0);
+    const cas = findRequest(raw, reply);
+    const isRefusal = isOnLink(reply, claim.service, claim.node) && reply.body.type === "error";
+    return isRefusal && cas?.body.type === "cas" && equalsParam(cas.body.to, claim.to);
+  },
+
+  // Cites the replies to the failed cas, to the later one, and to the client.
+  "later-cas-succeeded": (claim, raw) => {
+    const failure = raw.message(claim, 0);
+    const success = raw.message(claim, 1);
+    const cas = findRequest(raw, success);
+    if (cas === undefined || cas.src !== failure.dest || cas.sent < failure.sent) return false;
+    const isSuccess = success.body.type === "cas_ok" && equalsParam(cas.body.to, claim.to);
+    return isSuccess && raw.message(claim, 2).body.offset === claim.offset;
+  },
+
+  // Cites the message with the record, and the poll's request to the node that served it.
+  "poll-passed-pending-record": (claim, raw) => {
+    const carrier = raw.message(claim, 0);
+    const request = raw.message(claim, 1);
+    const completedAt = { received: carrier.arrived, acknowledged: raw.replyTo(carrier)?.sent ?? NEVER };
+    const wasPending = carrier.dest === claim.holder && request.arrived < completedAt[claim.stage];
+    const wentPastRecord = listPolls(raw, claim.key).some(
+      (poll) =>
+        isOpenAt(poll, request.arrived) &&
+        poll.fromOffset <= claim.offset &&
+        claim.offset < claim.nextOffset &&
+        poll.records.some(({ offset }) => offset === claim.nextOffset) &&
+        poll.records.every(({ offset }) => offset !== claim.offset),
+    );
+    return request.dest === claim.node && wasPending && wentPastRecord;
+  },
+
+  "record-left-out": (claim, raw) => {
+    const { node, key, value, age } = claim;
+    const receiptTimes = listArrivals(raw, node, findSend(raw, claim)).map((position) =>
+      raw.timeAt(position),
+    );
+    // The request may be the client's, or one that another node forwarded.
+    const requests = raw
+      .to(node)
+      .filter(({ arrived }) => receiptTimes.includes(raw.timeAt(arrived) - age))
+      .filter((request) => !raw.replyTo(request)?.values.includes(pair(key, value)));
+    return listPolls(raw, key).some(
+      (poll) => !returnsValue(poll, value) && requests.some(({ arrived }) => isOpenAt(poll, arrived)),
+    );
+  },
+
+  "record-lost-in-transit": ({ node, to, key, value, attemptCount }, raw) => {
+    const attempts = raw
+      .to(to)
+      .filter(({ src, values }) => src === node && values.includes(pair(key, value)));
+    return attempts.length === attemptCount && attempts.every(({ arrived }) => arrived === NEVER);
+  },
+
+  "all-polls-start-late": ({ count }, raw) => {
+    const nonEmpty = listPolls(raw).filter(({ records }) => records.length > 0);
+    const startsLate = ({ fromOffset, records }: RawPoll) => records[0]?.offset === fromOffset + 1;
+    return nonEmpty.length === count && nonEmpty.every(startsLate);
+  },
+
+  "poll-served-locally": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    const askedAnybody = raw.messages.some(
+      ({ src, dest, sent }) =>
+        src === claim.node && !isClient(dest) && request.arrived < sent && sent < reply.sent,
+    );
+    return request.body.type === "poll" && request.dest === claim.node && !askedAnybody;
+  },
+
+  // Cites the requests of the send and of the poll.
+  "poll-empty-long-after-send": (claim, raw) => {
+    const send = listSends(raw).find(({ request }) => request === raw.message(claim, 0));
+    if (send?.reply === undefined || send.request.dest !== claim.sendNode) return false;
+    const poll = listPolls(raw, send.key).find(({ request }) => request === raw.message(claim, 1));
+    if (poll === undefined || poll.records.length > 0 || !isDue(send, poll)) return false;
+    return raw.timeAt(poll.request.sent) - raw.timeAt(send.reply.sent) === claim.age;
+  },
+
+  "commit-acknowledged": (claim, raw) => {
+    const { src, body } = raw.message(claim, 1);
+    return src === claim.node && body.type === "commit_offsets_ok";
+  },
+};
+
+/** The positions at which a node received messages that may carry a record, from a client or a peer. */
+export function listArrivals(raw: RawTrace, node: string, send: RawSend | undefined): readonly number[] {
+  const carriers = raw.to(node).filter((message) => mayCarry(message, send));
+  return carriers.map(({ arrived }) => arrived);
+}
+
+/** Whether a message has both the key and the value of a record, under any field names. */
+function mayCarry({ body, sent }: RawMessage, send: RawSend | undefined): boolean {
+  if (send === undefined || sent < send.request.sent) return false;
+  return containsNumber(body, send.key) && containsNumber(body, send.value);
+}
+
+/** Whether a poll asked for a record after it had been acknowledged. */
+function isDue({ offset, reply }: RawSend, poll: RawPoll): boolean {
+  return offset !== undefined && offset >= poll.fromOffset && (reply?.sent ?? NEVER) < poll.request.sent;
+}
+
+function isOpenAt({ request, reply }: RawPoll, position: number): boolean {
+  return request.arrived <= position && position < reply.sent;
+}
+
+/** Whether a peer or a service answered a request that the node made while it handled a send. */
+function gotReplyMeanwhile(raw: RawTrace, { request, reply }: RawSend): boolean {
+  return raw.messages.some((call) => {
+    if (call.src !== request.dest || isClient(call.dest) || call.sent < request.arrived) return false;
+    return (raw.replyTo(call)?.arrived ?? NEVER) < (reply?.sent ?? NEVER);
+  });
+}
+
+function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | undefined {
+  return raw
+    .to(reply.src)
+    .findLast(
+      ({ src, body, sent }) =>
+        src === reply.dest && body.msg_id === reply.body.in_reply_to && sent < reply.sent,
+    );
+}
+
+function equalsParam(value: unknown, param: BodyValue): boolean {
+  return toJson(value) === param.json;
+}

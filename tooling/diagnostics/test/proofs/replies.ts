@@ -1,0 +1,232 @@
+/** Proofs of the claims about failed operations and unusable replies. */
+import { type Operation, type OperationEvent, printExactJson } from "@gossip-glomers/history";
+import { errorDefinition } from "@gossip-glomers/protocol";
+import type { ErrorReply } from "../../src/exceptions/client-failure.ts";
+import type { REPLY_CLAIMS } from "../../src/replies/claims.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
+import { truncateLine } from "../../src/wording/excerpts.ts";
+import type { Phrase } from "../../src/wording/phrase.ts";
+import { exempting, type ProofsOf } from "./proof.ts";
+import {
+  isOnLink,
+  isQuotationOf,
+  listCompletions,
+  NEVER,
+  type RawMessage,
+  type RawTrace,
+} from "./raw-trace.ts";
+
+const KEY_DOES_NOT_EXIST = 20;
+const NOT_WORDED = "The sentence does not depend on it.";
+
+export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
+  "never-succeeded": ({ type, attemptCount }, raw) => {
+    const attempts = listCompletions(raw).filter(({ op }) => op.f === type);
+    return attempts.length === attemptCount && attempts.every(({ op }) => op.type !== "ok");
+  },
+
+  "too-few-succeeded": ({ failedCount, totalCount, requiredShare }, raw) => {
+    const invocations = raw.events.filter(
+      (event) => event.kind === "op" && event.op.type === "invoke" && event.op.process !== "nemesis",
+    );
+    const okCount = listCompletions(raw).filter(({ op }) => op.type === "ok").length;
+    const areCountsRight = invocations.length === totalCount && okCount === totalCount - failedCount;
+    return areCountsRight && okCount / totalCount < requiredShare && requiredShare <= 1;
+  },
+
+  "first-to-fail": ({ type, node }, raw) => {
+    const first = listCompletions(raw).find(({ op }) => op.type !== "ok" && op.f === type);
+    return first !== undefined && first.node === node;
+  },
+
+  "call-unanswered": (claim, raw) => {
+    const call = raw.message(claim, 0);
+    const last = raw.message(claim, -1);
+    const dropReasons = raw.events.flatMap((event) =>
+      event.kind === "drop" && event.id === last.id ? event.reason : [],
+    );
+    const isReasonRight =
+      claim.reason === null ? dropReasons.length === 0 : dropReasons.includes(claim.reason);
+    const isCall = isOnLink(call, claim.node, claim.callee) && claim.type === (call.body.type ?? "");
+    if (!isCall || !isReasonRight) return false;
+
+    const reply = raw.replyTo(call);
+    if (claim.outcome === "request-lost") return call.arrived === NEVER;
+    if (claim.outcome === "reply-lost") return last === reply;
+    // A reply may still arrive after the client has timed out.
+    const repliedAt = raw.timeAt(reply?.arrived ?? NEVER);
+    const hadTimedOut = (event: OperationEvent) => event.reply === undefined && event.op.time <= repliedAt;
+    return claim.outcome === "no-reply" && listCompletions(raw).some(hadTimedOut);
+  },
+
+  "cas-kept-failing": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const errors = raw
+      .to(claim.node)
+      .filter(({ src, body }) => src === claim.service && body.type === "error")
+      .filter(({ arrived }) => arrived > request.arrived)
+      .slice(0, claim.count);
+    const isKeyMissing = errors.every(({ body }) => body.code === KEY_DOES_NOT_EXIST);
+    return errors.length === claim.count && claim.isKeyMissing === isKeyMissing;
+  },
+
+  "was-down": ({ node }, raw) =>
+    raw.events.some(
+      (event) =>
+        event.kind === "drop" && event.reason === "down" && findMessage(raw, event.id)?.dest === node,
+    ),
+
+  "was-paused": ({ node, at }, raw) =>
+    raw.events.some((event) => {
+      if (event.kind !== "op" || event.op.f !== "pause" || event.at !== at) return false;
+      return event.op.value instanceof Map && event.op.value.has(node);
+    }),
+
+  "replied-with-failure": exempting(
+    { "outcome.params.isAbridged": NOT_WORDED },
+    ({ node, outcome }: ClaimOf<"replied-with-failure">, raw) =>
+      listOutcomes(raw, node).some(
+        ({ op, reply }) => op.type !== "ok" && describesFailure(outcome, op, reply),
+      ),
+  ),
+
+  "failed-without-reason": ({ node }, raw) =>
+    listOutcomes(raw, node).some(({ op }) => op.type === "fail" && !Array.isArray(op.error)),
+
+  "sent-no-reply": ({ node }, raw) => listOutcomes(raw, node).some(({ reply }) => reply === undefined),
+
+  "request-timed-out": ({ node, type, time }, raw) =>
+    listOutcomes(raw, node).some(({ op, reply }) => {
+      if (reply !== undefined || op.f !== type) return false;
+      const invocation = raw.events.findLast(
+        (event) => event.kind === "op" && event.op.process === op.process && event.op.index < op.index,
+      );
+      return invocation !== undefined && op.time - invocation.at === time;
+    }),
+
+  "replied-with-unexpected-error": exempting(
+    { "error.isAbridged": NOT_WORDED },
+    ({ node, type, error }: ClaimOf<"replied-with-unexpected-error">, raw) =>
+      listOutcomes(raw, node).some(({ op, reply }) => op.f === type && quotesError(error, reply)),
+  ),
+
+  "ended-in-exception": ({ node, type }, raw) =>
+    listOutcomes(raw, node).some(({ op }) => op.f === type && op.exception !== undefined),
+
+  "client-reported": ({ node, excerpt }, raw) =>
+    listOutcomes(raw, node).some(
+      ({ op }) => op.exception !== undefined && isQuotationOf(excerpt, op.exception.message),
+    ),
+
+  "init-reply-has-wrong-src": (claim, raw) => {
+    const init = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    const isInit = init.dest === claim.node && init.body.type === "init";
+    return isInit && isOnLink(reply, claim.src, init.src) && claim.src !== claim.node;
+  },
+
+  "reply-addresses-not-swapped": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    const isRequest = request.dest === claim.node && request.body.type === claim.type;
+    return isRequest && isOnLink(reply, request.src, request.dest);
+  },
+
+  "reply-misaddressed": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    return (
+      isOnLink(request, claim.client, claim.node) &&
+      isOnLink(reply, claim.node, claim.to) &&
+      claim.to !== claim.client &&
+      reply.body.in_reply_to === request.body.msg_id
+    );
+  },
+
+  "in-reply-to-missing": (claim, raw) =>
+    citesExchange(claim, raw) && raw.message(claim, 1).body.in_reply_to === undefined,
+
+  "in-reply-to-is-string": (claim, raw) => {
+    const inReplyTo = raw.message(claim, 1).body.in_reply_to;
+    return citesExchange(claim, raw) && typeof inReplyTo === "string" && quotesJson(claim.excerpt, inReplyTo);
+  },
+
+  "in-reply-to-wrong": (claim, raw) => {
+    const inReplyTo = raw.message(claim, 1).body.in_reply_to;
+    const isWrong = inReplyTo !== raw.message(claim, 0).body.msg_id;
+    return citesExchange(claim, raw) && isWrong && quotesJson(claim.excerpt, inReplyTo);
+  },
+
+  "request-has-msg-id": (claim, raw) => raw.message(claim, 0).body.msg_id === claim.msgId,
+
+  "reply-refers-to-itself": (claim, raw) => {
+    const { body } = raw.message(claim, 0);
+    return body.msg_id === claim.msgId && body.in_reply_to === claim.msgId;
+  },
+
+  "error-code-missing": (claim, raw) => {
+    const { src, body } = raw.message(claim, 0);
+    return src === claim.node && body.type === "error" && body.code === undefined;
+  },
+
+  "error-code-unknown": (claim, raw) => {
+    const { src, body } = raw.message(claim, 0);
+    const isKnown = typeof body.code === "number" && errorDefinition(body.code).name !== "unknown";
+    return src === claim.node && body.type === "error" && !isKnown && quotesJson(claim.excerpt, body.code);
+  },
+};
+
+interface Outcome {
+  readonly op: Operation;
+  readonly reply: RawMessage | undefined;
+}
+
+/** The completed operations to which a node replied, or which it was sent and no node replied to. */
+function listOutcomes(raw: RawTrace, node: string): readonly Outcome[] {
+  const outcomes: Outcome[] = [];
+  for (const event of listCompletions(raw)) {
+    const reply = findMessage(raw, event.reply);
+    if ((reply?.src ?? event.node) === node) outcomes.push({ op: event.op, reply });
+  }
+  return outcomes;
+}
+
+function findMessage(raw: RawTrace, id: number | undefined): RawMessage | undefined {
+  return id === undefined ? undefined : raw.message({ messages: [id] }, 0);
+}
+
+function describesFailure(outcome: Phrase, op: Operation, reply: RawMessage | undefined): boolean {
+  const [name, text] = Array.isArray(op.error) ? op.error : [];
+  switch (outcome.id) {
+    case "outcome-error-reply":
+      return quotesError(outcome.params, reply);
+    case "outcome-error-text":
+      return typeof text === "string" && outcome.params.text === truncateLine(text);
+    case "outcome-error-name":
+      return outcome.params.error === name?.name;
+    case "outcome-malformed-reply":
+    case "outcome-unusable-reply":
+      return op.exception !== undefined;
+    default:
+      return false;
+  }
+}
+
+function quotesError({ code, name, text }: ErrorReply, reply: RawMessage | undefined): boolean {
+  if (reply?.body.type !== "error" || code !== String(reply.body.code)) return false;
+  const isNameRight = name === null || name === errorDefinition(reply.body.code).name;
+  return isNameRight && (text === null || isQuotationOf(text, String(reply.body.text)));
+}
+
+function quotesJson(excerpt: string, field: RawMessage["body"]): boolean {
+  return isQuotationOf(excerpt, printExactJson(field));
+}
+
+/** Whether a claim cites a request of its type, and then a message from its node back to that client. */
+function citesExchange(
+  claim: ClaimOf<"in-reply-to-missing" | "in-reply-to-is-string" | "in-reply-to-wrong">,
+  raw: RawTrace,
+): boolean {
+  const request = raw.message(claim, 0);
+  return request.body.type === claim.type && isOnLink(raw.message(claim, 1), claim.node, request.src);
+}
