@@ -62,8 +62,8 @@ function Limits({ limits, hasPartition }: Pick<TaskProps, "limits" | "hasPartiti
       </ul>
       {showsLatency && (
         <p class="aside">
-          These times end at the last read that missed the number. A node is read only now and then, so they
-          can be shorter than the number’s travel time.
+          The challenge cannot see a number arrive. It only sees the last read that still missed it, which is
+          earlier. So these times can be shorter than a message takes.
         </p>
       )}
       {hasPartition && hasOfficialLimits && (

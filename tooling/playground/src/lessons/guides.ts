@@ -70,7 +70,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "Pass a number on the first time that you see it, and ignore it after that. Then every node passes it on exactly once.",
     },
     api: {
-      text: "`node.send` sends a message. Nodes may send each other the same request that clients send, so one handler serves both.",
+      text: "`node.send` takes a receiver, a message type and the content. `broadcast.broadcast` is the type of a client’s broadcast. Nodes may send each other the same request that clients send, so one handler serves both.",
       code: "node.send(neighbours[0], broadcast.broadcast, { message });",
     },
     solution: {
@@ -121,7 +121,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
   },
   "3e": {
     question: {
-      text: "About 50 numbers arrive each second. Does a message with ten numbers count more than a message with one?",
+      text: "Each node gets about two numbers a second. Does a message with two numbers count more than a message with one?",
     },
     idea: {
       text: "Do not send a number immediately. Collect numbers for a while, and then send them together. The longer you wait, the fewer messages you need, and the later they arrive.",
@@ -146,7 +146,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "A write that is based on a read is right only if nothing has changed since that read. No node can check that, as the answer would again be old when it arrives. The store must do it: write only if the value is still the one that was read, and otherwise start over.",
     },
     api: {
-      text: "`store.cas` is such a conditional write. `store.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
+      text: "`store.cas` (compare-and-set) is such a conditional write. `store.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
       code: 'await store.update("visits", (visits = 0) => visits + 1);',
     },
     solution: {
