@@ -1,7 +1,8 @@
 /**
  * Pairs the clients' requests with their replies, and splits them by key.
  *
- * The history omits the offset from which a poll starts, and all commits. So these are read from the messages.
+ * The history omits the offset from which a poll starts, and all commits. So these are read from the
+ * messages.
  */
 import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
@@ -26,7 +27,10 @@ export interface Exchange {
   readonly request: SendEvent;
   /** Undefined if there was no reply, or an error. The request may have taken effect anyway. */
   reply?: SendEvent;
-  /** The request's offset for a poll or a commit, and the reply's for a send or a listing. Null if it has none. */
+  /**
+   * The request's offset for a poll or a commit, and the reply's for a send or a listing. Null if it has
+   * none.
+   */
   offset: number | null;
   /** The `[offset, value]` pairs that a poll returned. A faulty node may return any JSON instead. */
   pairs: readonly ExactJson[];

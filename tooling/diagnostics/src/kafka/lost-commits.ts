@@ -1,9 +1,9 @@
 /**
- * Warns of a node that acknowledges a commit, and later lists no offset for that key, or one below all that were
- * ever committed there.
+ * Warns of a node that acknowledges a commit, and later lists no offset for that key, or one below all that
+ * were ever committed there.
  *
- * A node is compared only with itself, because no deadline is set for replicating a commit. Listed offsets may
- * also decrease, because two consumers of a key can commit in any order.
+ * A node is compared only with itself, because no deadline is set for replicating a commit. Listed offsets
+ * may also decrease, because two consumers of a key can commit in any order.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { buildCase } from "../finding/build-case.ts";

@@ -1,9 +1,9 @@
 /**
  * Recognises how nodes misuse a key-value service when they assign offsets.
  *
- * There are two usual designs. The service holds either a counter for each key, or the whole log as a list. In
- * both, an update *reserves* a length: the counter's new value, or the length of the new list. That length is
- * the record's offset if the node counts from 1, and one more if it counts from 0.
+ * There are two usual designs. The service holds either a counter for each key, or the whole log as a list.
+ * In both, an update *reserves* a length: the counter's new value, or the length of the new list. That length
+ * is the record's offset if the node counts from 1, and one more if it counts from 0.
  */
 import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
@@ -78,7 +78,9 @@ export function explainOffsetOfFailedCas(send: HandledSend): Cause | undefined {
     : cause(describeFailedCas(failed), phrase("advice-offset-from-successful-cas"));
 }
 
-/** The send retried a failed cas and stored the record further on, but returned the offset of the failed one. */
+/**
+ * The send retried a failed cas and stored the record further on, but returned the offset of the failed one.
+ */
 export function explainOffsetOfFirstAttempt(
   run: Run,
   send: HandledSend,

@@ -1,4 +1,6 @@
-/** Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause. */
+/**
+ * Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause.
+ */
 import { type LogAnalysis, type Message, messagesOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";

@@ -1,8 +1,8 @@
 /**
  * Records, and how they appear in a phrase's params.
  *
- * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids that
- * word, because here a message is what travels through the network.
+ * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids
+ * that word, because here a message is what travels through the network.
  */
 import { abbreviate, datumOf, type Identity, type LogAnalysis, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
@@ -15,7 +15,9 @@ export interface LogRecord {
 }
 
 export interface SentRecord extends LogRecord {
-  /** The offset that the send returned. If its outcome is unknown, the offset at which polls show the record. */
+  /**
+   * The offset that the send returned. If its outcome is unknown, the offset at which polls show the record.
+   */
   readonly offset: number;
   /** The completion of the send. */
   readonly send: Operation;

@@ -47,7 +47,9 @@ export function findStoringCall(run: Run, { key, value, send }: SentRecord): Ser
   });
 }
 
-/** Recognises a node that served a poll from its own state: it sent nothing to any peer or service meanwhile. */
+/**
+ * Recognises a node that served a poll from its own state: it sent nothing to any peer or service meanwhile.
+ */
 export function explainLocalPoll(run: Run, request: SendEvent, reply: SendEvent): Cause | undefined {
   const node = request.dest;
   const journal = Journal.of(run);

@@ -1,6 +1,6 @@
 /**
- * Warns of a node that still lists an old offset long after a higher one was committed. Either it keeps only the
- * first commit of a key, or it never learns of the commits on other nodes.
+ * Warns of a node that still lists an old offset long after a higher one was committed. Either it keeps only
+ * the first commit of a key, or it never learns of the commits on other nodes.
  *
  * Maelstrom sets no deadline for replicating a commit, so the warning is given only for a run without faults.
  */

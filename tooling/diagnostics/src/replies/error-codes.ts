@@ -1,8 +1,8 @@
 /**
  * Warns of error replies whose code is missing, is not an integer, or is unknown to Maelstrom.
  *
- * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas with
- * `"code": "22"`, its history allows almost anything, and the verdict says little.
+ * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas
+ * with `"code": "22"`, its history allows almost anything, and the verdict says little.
  */
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";

@@ -132,7 +132,9 @@ function adviseOnStaleCas(service: string): Phrase {
   return phrase("advice-cas-needs-newest-value", { service });
 }
 
-/** A verb phrase such as `answered "cas is not supported yet"`, or null if the operation got no error reply. */
+/**
+ * A verb phrase such as `answered "cas is not supported yet"`, or null if the operation got no error reply.
+ */
 export function describeErrorOutcome(run: Run, completion: Operation): Phrase | null {
   const { error = null, exception } = completion;
   if (isTimeout(run, completion)) return null;

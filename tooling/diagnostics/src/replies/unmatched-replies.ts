@@ -1,7 +1,7 @@
 /**
  * Finds replies that no client could match to its request. Either `in_reply_to` is missing, is a string or
- * names another request, or `src` or `dest` is wrong. Maelstrom drops such a reply silently (MAELSTROM.md 7.1),
- * so in its results a node that writes `"in_reply_to": "1"` looks like a slow one.
+ * names another request, or `src` or `dest` is wrong. Maelstrom drops such a reply silently (MAELSTROM.md
+ * 7.1), so in its results a node that writes `"in_reply_to": "1"` looks like a slow one.
  *
  * The search uses only messages, so it also works on a journal of the real Maelstrom.
  */
