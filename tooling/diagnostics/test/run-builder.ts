@@ -34,6 +34,7 @@ export class RunBuilder {
   #now = 0;
   #messageCount = 0;
   #operationCount = 0;
+  readonly #downNodes = new Set<string>();
 
   wait(ms: number): this {
     this.#now += ms * NS_PER_MS;
@@ -83,6 +84,17 @@ export class RunBuilder {
     this.events.push({ kind: "op", at: this.#now, op });
   }
 
+  /** Clients' requests to the node are dropped until `start`. */
+  kill(node: string): void {
+    this.nemesis("kill", new Map([[node, keyword("killed")]]));
+    this.#downNodes.add(node);
+  }
+
+  start(node: string): void {
+    this.nemesis("start", new Map([[node, keyword("started")]]));
+    this.#downNodes.delete(node);
+  }
+
   /** A new client sends a request. */
   call(node: string, body: ExactRecord & { readonly type: string }, value: Datum = null): Call {
     this.wait(1);
@@ -98,7 +110,10 @@ export class RunBuilder {
     };
     const request = this.#messageCount;
     this.events.push({ kind: "op", at: this.#now, op: invocation, client, node, request });
-    this.send(client, node, { ...body, msg_id: 1 });
+    this.sendInFlight(client, node, { ...body, msg_id: 1 });
+    if (this.#downNodes.has(node))
+      this.events.push({ kind: "drop", at: this.#now, id: request, reason: "down" });
+    else this.deliver(request);
     return { invocation, client, node, request, msgId: 1 };
   }
 

@@ -22,10 +22,13 @@ import {
   listSuppliers,
   stateNoRewrite,
 } from "./describe-conflict.ts";
-import { findMinimalConflict } from "./minimal-conflict.ts";
+import { findMinimalConflict, findUnreachablePair } from "./minimal-conflict.ts";
 import { findMissedUpdate } from "./missed-update.ts";
 import { listRegisterCalls, type RegisterCall } from "./operations.ts";
 import { listCauseSteps, listConflictSteps } from "./steps.ts";
+
+/** If no small conflict is found, the diagram shows this many of the latest confirmed updates. */
+const MAX_RECENT_UPDATES = 3;
 
 export interface ExplainedConflict extends FindingCase {
   readonly hasCause: boolean;
@@ -49,19 +52,21 @@ export function explainConflict(run: Run, key: Datum, blockedIndex: number): Exp
   if (blocked === undefined) {
     return { headline: phrase("key-not-linearizable", { key: formatValue(key) }), hasCause: false };
   }
-  const calls = findMinimalConflict(possible, blocked) ?? [blocked];
+  const calls = findMinimalConflict(possible, blocked) ?? findUnreachablePair(possible, blocked) ?? [blocked];
   const failure = findFailureThatResolves(run, history, calls);
   if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
 
   const conflict = { history, partners: calls.slice(0, -1), blocked };
-  return presentConflict(run, diagnoseConflict(run, conflict) ?? { conflict, wrong: blocked });
+  const diagnosis = diagnoseConflict(run, conflict) ?? diagnoseRestart(run, conflict);
+  return presentConflict(run, diagnosis ?? { conflict, wrong: blocked });
 }
 
 function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ExplainedConflict {
   const calls = [...conflict.partners, conflict.blocked];
   // If the headline says that every update to the value failed, the diagram shows the last of them.
   const extra = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;
-  const shown = extra === undefined || calls.includes(extra) ? calls : [extra, ...calls];
+  const witnesses = [...listWitnesses(conflict), conflict.blocked];
+  const shown = extra === undefined || witnesses.includes(extra) ? witnesses : [extra, ...witnesses];
   const explained = buildCase({
     headline: describeConflict(run, conflict),
     claims: cause?.claims ?? stateNoRewrite(conflict),
@@ -75,6 +80,34 @@ function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis
     operations: calls.map(({ end }) => end.index),
   });
   return { ...explained, hasCause: cause !== undefined };
+}
+
+/** The operations that contradict the blocked one. If they are unknown, the latest results stand for them. */
+function listWitnesses(conflict: Conflict): readonly RegisterCall[] {
+  const { history, partners, blocked } = conflict;
+  if (partners.length > 0 || isNeverWritten(conflict)) return partners;
+  const confirmed = history.filter(
+    (call) => call !== blocked && call.outcome === "ok" && call.invokedAt < blocked.completedAt,
+  );
+  const updates = confirmed.filter(({ written }) => written !== undefined).slice(-MAX_RECENT_UPDATES);
+  return [...new Set([...updates, ...confirmed.slice(-1)])];
+}
+
+/**
+ * Finds a kill between two operations that saw different values, at the node that executed the later one. This
+ * needs no proof of which update was lost, which timed-out updates often make impossible.
+ */
+function diagnoseRestart(run: Run, conflict: Conflict): Diagnosis | undefined {
+  const latestFirst = [conflict.blocked, ...listWitnesses(conflict).toReversed()];
+  for (const stale of latestFirst) {
+    if (stale.expected === undefined) continue;
+    for (const { completedAt, written, expected, end } of latestFirst) {
+      if (completedAt > stale.invokedAt || isSameDatum(written ?? expected, stale.expected)) continue;
+      const cause = explainRestart(run, nameHandler(run, stale.end), end.time, stale.end.time);
+      if (cause !== undefined) return { conflict, cause, wrong: stale };
+    }
+  }
+  return undefined;
 }
 
 function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {

@@ -2,7 +2,7 @@
 import { type RegisterOp, searchLinearization } from "@gossip-glomers/checkers";
 import { randomFrom } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import { findMinimalConflict } from "./minimal-conflict.ts";
+import { findMinimalConflict, findUnreachablePair } from "./minimal-conflict.ts";
 
 /** Returns reads, writes and cas operations that overlap at random and find random values. */
 function generateOps(seed: number): readonly RegisterOp[] {
@@ -48,4 +48,25 @@ test("a conflict has no linearization, whichever other writes took effect", () =
     expect(isLinearizableWithAny(conflict, suppliers), `seed ${seed}`).toBe(false);
   }
   expect(conflictCount).toBeGreaterThan(10);
+});
+
+test("an unreachable pair has no linearization, whichever other operations took effect", () => {
+  let pairCount = 0;
+  for (let seed = 0; seed < 200; seed++) {
+    const ops = generateOps(seed);
+    const blocked = ops.at(-1);
+    const [partner] = (blocked && findUnreachablePair(ops, blocked)) ?? [];
+    if (blocked === undefined || partner === undefined) continue;
+    pairCount++;
+
+    // The partner counts as a write, so that it needs no supplier itself.
+    const start = { ...partner, expected: undefined, written: partner.written ?? partner.expected };
+    const others = ops.filter((op) => op !== partner && op !== blocked);
+    for (let subset = 0; subset < 2 ** others.length; subset++) {
+      const chosen = others.filter((_, index) => (subset >> index) % 2 === 1);
+      const { valid } = searchLinearization([start, ...chosen, blocked], { configurations: 100_000 });
+      expect(valid, `seed ${seed}`).toBe(false);
+    }
+  }
+  expect(pairCount).toBeGreaterThan(10);
 });

@@ -4,6 +4,9 @@
  * The checker proves that the whole history has no linearization, but its proof would fill pages. A *conflict*
  * is a small set of operations that has no linearization even if any other operation may *supply* a value that
  * one of them found. The search tries all small sets of recent operations, smallest first.
+ *
+ * That test is generous: it lets a cas supply its value whatever the register held. A timed-out cas stays a
+ * supplier for ever, so `findUnreachablePair` adds a test for pairs that respects each cas's precondition.
  */
 import { getOrAdd, type Identity, identityOf, isSameDatum, type RegisterOp } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
@@ -46,6 +49,43 @@ export function findMinimalConflict<Op extends RegisterOp>(
     }
   }
   return null;
+}
+
+/**
+ * Returns an earlier operation and `blocked`, if no chain of updates leads from the value that the first left
+ * behind to the one that `blocked` found. It takes the same arguments as `findMinimalConflict`.
+ */
+export function findUnreachablePair<Op extends RegisterOp>(
+  ops: readonly Op[],
+  blocked: Op,
+): readonly Op[] | null {
+  if (blocked.expected === undefined) return null;
+  const target = identityOf(blocked.expected);
+  const others = ops.filter((op) => op !== blocked && op.invokedAt < blocked.completedAt);
+  const partner = others
+    .filter(({ completedAt }) => completedAt < blocked.invokedAt)
+    .sort((a, b) => b.invokedAt - a.invokedAt)
+    .slice(0, Math.max(...WINDOW_SIZES))
+    .sort((a, b) => rankPartner(a, blocked) - rankPartner(b, blocked))
+    .find((candidate) => {
+      const start = candidate.written === undefined ? candidate.expected : candidate.written;
+      const later = others.filter((op) => op !== candidate && op.completedAt > candidate.invokedAt);
+      return start !== undefined && !findReachableValues(start, later).has(target);
+    });
+  return partner === undefined ? null : [partner, blocked];
+}
+
+/** The values to which `ops`, in any order, can take a register that holds `start`. */
+function findReachableValues(start: Datum, ops: readonly RegisterOp[]): ReadonlySet<Identity> {
+  const reachable = new Set([identityOf(start)]);
+  // Breadth-first search: the loop also reaches the values that it adds.
+  for (const value of reachable) {
+    for (const { expected, written } of ops) {
+      const isEnabled = expected === undefined || identityOf(expected) === value;
+      if (isEnabled && written !== undefined) reachable.add(identityOf(written));
+    }
+  }
+  return reachable;
 }
 
 /** Whether `subset` has a linearization if any of `ops` may supply the values that it found. */

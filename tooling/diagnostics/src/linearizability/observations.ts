@@ -74,7 +74,7 @@ function explainMissingKey(
   const crashes = faultSteps(run, witness.end.time, blocked.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
   );
-  const evidence = listEvidence(run, [...new Set([witness, zeroWrite ?? witness])], blocked);
+  const witnesses = [...new Set([witness, zeroWrite ?? witness])];
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",
@@ -86,8 +86,7 @@ function explainMissingKey(
     },
     claims: [...(restart?.claims ?? []), describeWitness(run, witness, blocked)],
     advice: restart?.advice ?? guess,
-    ...evidence,
-    steps: [...evidence.steps, ...(restart?.faultSteps ?? []), ...crashes],
+    ...listEvidence(run, witnesses, blocked, [...(restart?.faultSteps ?? []), ...crashes]),
   });
 }
 
@@ -128,6 +127,7 @@ function explainRejectedCas(
       invokedAt < blocked.completedAt,
   );
   if (mayHaveChanged) return null;
+  const restart = explainRestart(run, nameReplier(run, blocked), witness.end.time, blocked.end.time);
   return buildCase({
     headline: {
       kind: "register-matching-cas-rejected",
@@ -136,9 +136,9 @@ function explainRejectedCas(
       value: formatValue(excluded),
       messages: citeRequests(run, witness, blocked),
     },
-    claims: [describeWitness(run, witness, blocked)],
-    advice: phrase("advice-error-22-means-mismatch"),
-    ...listEvidence(run, [witness], blocked),
+    claims: [...(restart?.claims ?? []), describeWitness(run, witness, blocked)],
+    advice: restart?.advice ?? phrase("advice-error-22-means-mismatch"),
+    ...listEvidence(run, [witness], blocked, restart?.faultSteps),
   });
 }
 
@@ -164,6 +164,9 @@ function explainContradiction(
     });
 
   const shown = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
+  const lastWrite = shown.findLast(({ completedAt }) => completedAt < blocked.invokedAt);
+  const restart =
+    lastWrite && explainRestart(run, nameReplier(run, blocked), lastWrite.end.time, blocked.end.time);
   const claims: Claim[] = [];
   if (conflicting !== undefined) {
     shown.push(conflicting);
@@ -171,18 +174,23 @@ function explainContradiction(
   }
   return buildCase({
     headline: { kind: "register-reply-fits-no-order", key: formatValue(key), ...nameReply(run, blocked) },
-    claims,
+    claims: [...claims, ...(restart?.claims ?? [])],
     advice: phrase("errors-are-observations"),
-    ...listEvidence(run, shown, blocked),
+    ...listEvidence(run, shown, blocked, restart?.faultSteps),
   });
 }
 
-function listEvidence(run: Run, witnesses: readonly ClientRegisterOp[], blocked: ClientRegisterOp) {
+function listEvidence(
+  run: Run,
+  witnesses: readonly ClientRegisterOp[],
+  blocked: ClientRegisterOp,
+  faults: readonly Step[] = [],
+) {
   const ops = [...witnesses, blocked];
   return {
     at: blocked.end.time,
     operations: ops.map(({ end }) => end.index),
-    steps: ops.flatMap((op) => listSteps(run, op, op === blocked)),
+    steps: [...ops.flatMap((op) => listSteps(run, op, op === blocked)), ...faults],
   };
 }
 
