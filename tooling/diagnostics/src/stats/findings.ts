@@ -5,6 +5,7 @@ import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainFirstFailure } from "../replies/failed-operation.ts";
 import { phrase } from "../wording/phrase.ts";
+import { foundNodeDown, listFailures } from "./expected-failures.ts";
 
 export function explainStats(
   run: Run,
@@ -27,11 +28,19 @@ function explainNeverOk(
   const failure = explainFirstFailure(run, first);
   // A kill is an operation of the nemesis. An exit has the same role, but no operation.
   const wasKilled = failure.steps.some(({ role, operation }) => role === "killed" && operation !== undefined);
+  const attempts = listFailures(run).filter(({ f }) => f === name);
+  const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
+  const claims = [...(failure.claims ?? [])];
+  // "n0 was down" is about the first attempt, and would otherwise pass for the reason of all.
+  if (wasKilled && attempts.length > 1)
+    claims.push({ kind: "attempts-found-node-down", name, count: downCount });
+  const wasMostlyDown = wasKilled && downCount > attempts.length / 2;
   return buildFindings(run, "never-ok", severity, [
     buildCase({
       headline: { kind: "never-succeeded", type: name, attemptCount: fail + info },
       ...failure,
-      ...(wasKilled ? { advice: RESTART_SOONER } : {}),
+      claims,
+      ...(wasMostlyDown ? { advice: RESTART_SOONER } : {}),
     }),
   ]);
 }

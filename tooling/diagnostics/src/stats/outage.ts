@@ -13,15 +13,13 @@ import { messageStep } from "../steps/steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { quoteExcerpt } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
+import { hasResultCode } from "./expected-failures.ts";
 
 /** An election takes a few seconds at most, and a handful of errors in a row can be chance. */
 const MIN_OUTAGE_NS: Nanoseconds = 5e9;
 const MIN_REJECTIONS = 20;
 
 const MAX_ERROR_WORDS = 7;
-
-/** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
-const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
 
 export function explainOutage(run: Run): readonly Finding[] {
   if (run.drops.size > 0 || run.faults.length > 0) return [];
@@ -56,7 +54,7 @@ export function explainOutage(run: Run): readonly Finding[] {
 }
 
 function isRejection(reply: SendEvent): boolean {
-  return typeOf(reply) === "error" && !RESULT_CODES.has(bodyField(reply, "code"));
+  return typeOf(reply) === "error" && !hasResultCode(reply);
 }
 
 function quoteError(reply: SendEvent): string {

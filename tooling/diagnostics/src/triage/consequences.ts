@@ -6,8 +6,10 @@
  */
 
 import type { Run } from "@gossip-glomers/checkers";
+import { listServiceCalls } from "../evidence/service-calls.ts";
 import { classifyFailure } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding.ts";
+import { isExpectedFailure, listFailures } from "../stats/expected-failures.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
 import { questionAnsweredBy } from "./questions.ts";
 import { findStorm, isCirculating } from "./storm.ts";
@@ -69,11 +71,47 @@ export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean 
 
 /**
  * Whether a finding may follow from the cause, though the trace does not prove it. The cause then leads the
- * report, and the finding stays. After contradictory replies, the history has the wrong outcome for an
- * operation, so any later anomaly is suspect.
+ * finding, which stays. Such a cause is a message that is wrong by itself, and that corrupted the data on
+ * which the finding rests: the history, or an entry in a service.
  */
 export function mayFollowFrom(run: Run, effect: Finding, cause: Finding): boolean {
-  if (cause.kind !== "duplicate-reply" || questionAnsweredBy(effect) !== null) return false;
+  if (cause.kind === "duplicate-reply") return mayFollowFromDuplicate(run, effect, cause);
+  return cause.kind === "misused-state" && isFailure(run, effect) && showsRefusalOfEntry(run, effect, cause);
+}
+
+/** Whether a finding reports only failures that a correct node would have had, too. */
+export function isExpectedAbsence(run: Run, { kind, operations }: Finding): boolean {
+  if (!FAILURE_KINDS.has(kind)) return false;
+  const name = findOperation(run, operations[0] ?? -1)?.f;
+  return listFailures(run)
+    .filter(({ f }) => kind === "unavailable" || f === name)
+    .every((failure) => isExpectedFailure(run, failure));
+}
+
+/** Whether a finding says only that operations failed, or that there was nothing to check. */
+export function reportsNoSuccess(finding: Finding): boolean {
+  return FAILURE_KINDS.has(finding.kind) || isNothingChecked(finding);
+}
+
+/** Whether the effect's story shows a service refusing the cause's update, or a later one of the same entry. */
+function showsRefusalOfEntry(run: Run, effect: Finding, cause: Finding): boolean {
+  const updates = listServiceCalls(run).filter(({ type }) => type !== "read");
+  const misuse = updates.find(
+    ({ request, reply }) => cause.messages.includes(request.id) || cause.messages.includes(reply.id),
+  );
+  if (misuse === undefined) return false;
+  const shown = new Set(effect.story.steps.map(({ message }) => message));
+  return updates
+    .slice(updates.indexOf(misuse))
+    .some(
+      ({ service, key, isOk, reply }) =>
+        service === misuse.service && key === misuse.key && !isOk && shown.has(reply.id),
+    );
+}
+
+/** After contradictory replies, the history has the wrong outcome for an operation. */
+function mayFollowFromDuplicate(run: Run, effect: Finding, cause: Finding): boolean {
+  if (questionAnsweredBy(effect) !== null) return false;
   return findDuplicateReplies(run).some(
     (duplicate) =>
       duplicate.request.dest === cause.node &&

@@ -8,7 +8,7 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import type { Finding } from "../finding.ts";
-import { followsFrom, mayFollowFrom } from "./consequences.ts";
+import { followsFrom, isExpectedAbsence, mayFollowFrom, reportsNoSuccess } from "./consequences.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
 import { QUESTIONS, questionAnsweredBy } from "./questions.ts";
 
@@ -17,14 +17,18 @@ const CLIENT_ERROR_RANK = QUESTIONS.length;
 const ANOMALY_RANK = CLIENT_ERROR_RANK + 1;
 
 export function triage(run: Run, findings: readonly Finding[]): readonly Finding[] {
-  const causes = dropConsequences(run, findings.toSorted(compareByQuestion));
-  const firstAnomalyAt = Math.min(
-    ...causes
-      .filter((finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK)
-      .map(({ at = Number.POSITIVE_INFINITY }) => at),
+  const causes = putSuspectsFirst(run, dropConsequences(run, findings.toSorted(compareByQuestion)));
+  const anomalies = causes.filter(
+    (finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK,
   );
-  // An anomaly cannot follow from a reply that was late only afterwards.
-  const isAfterthought = ({ kind, at = 0 }: Finding) => kind === "late-reply" && at > firstAnomalyAt;
+  const firstAnomalyAt = Math.min(...anomalies.map(({ at = Number.POSITIVE_INFINITY }) => at));
+  const hasWrongAnswer = !anomalies.every(reportsNoSuccess);
+  const isAfterthought = (finding: Finding): boolean => {
+    // An anomaly cannot follow from a reply that was late only afterwards.
+    if (finding.kind === "late-reply") return (finding.at ?? 0) > firstAnomalyAt;
+    // A wrong answer is certainly a bug, while regular errors and the test's own kills are not.
+    return hasWrongAnswer && isExpectedAbsence(run, finding);
+  };
   // The reason for the verdict comes before any warning.
   return mergeAcrossNodes(causes).toSorted(
     (a, b) =>
@@ -43,6 +47,18 @@ function rank(finding: Finding): number {
 function compareByQuestion(a: Finding, b: Finding): number {
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   return rank(a) === ANOMALY_RANK ? 0 : (a.at ?? 0) - (b.at ?? 0);
+}
+
+/** Moves each finding in front of the first one that may follow from it. */
+function putSuspectsFirst(run: Run, ordered: readonly Finding[]): readonly Finding[] {
+  const result = new Set<Finding>();
+  for (const effect of ordered) {
+    for (const suspect of ordered) {
+      if (mayFollowFrom(run, effect, suspect)) result.add(suspect);
+    }
+    result.add(effect);
+  }
+  return [...result];
 }
 
 /** Works from the last finding to the first, so that severity passes along a chain of causes. */

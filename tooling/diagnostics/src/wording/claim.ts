@@ -16,6 +16,7 @@ import { REGISTER_CLAIMS } from "../linearizability/claims.ts";
 import { FAULT_CLAIMS } from "../node-faults/claims.ts";
 import { REPLY_CLAIMS } from "../replies/claims.ts";
 import { SET_CAUSE_CLAIMS, SET_CLAIMS } from "../set-full/claims.ts";
+import { STATS_CLAIMS } from "../stats/claims.ts";
 import { TRANSACTION_CLAIMS } from "../transactions/claims.ts";
 import { TRIAGE_CLAIMS } from "../triage/claims.ts";
 import { ID_CLAIMS } from "../unique-ids/claims.ts";
@@ -35,6 +36,7 @@ export type ClaimWording = typeof ISOLATION_CLAIMS &
   typeof KAFKA_CLAIMS &
   typeof KAFKA_CAUSE_CLAIMS &
   typeof RESTART_CLAIMS &
+  typeof STATS_CLAIMS &
   typeof REGISTER_CLAIMS &
   typeof TRANSACTION_CLAIMS;
 
@@ -53,6 +55,7 @@ export const CLAIM_WORDING: ClaimWording = {
   ...KAFKA_CLAIMS,
   ...KAFKA_CAUSE_CLAIMS,
   ...RESTART_CLAIMS,
+  ...STATS_CLAIMS,
   ...REGISTER_CLAIMS,
   ...TRANSACTION_CLAIMS,
 };

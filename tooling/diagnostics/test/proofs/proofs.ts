@@ -22,6 +22,7 @@ import { RESTART_PROOFS } from "./restart.ts";
 import { SERVICE_PROOFS } from "./service.ts";
 import { SET_CAUSE_PROOFS } from "./set-causes.ts";
 import { SET_PROOFS } from "./set-full.ts";
+import { STATS_PROOFS } from "./stats.ts";
 import { TRANSACTION_PROOFS } from "./transactions/index.ts";
 import { TRIAGE_PROOFS } from "./triage.ts";
 import { ID_PROOFS } from "./unique-ids.ts";
@@ -41,6 +42,7 @@ const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...KAFKA_PROOFS,
   ...KAFKA_CAUSE_PROOFS,
   ...RESTART_PROOFS,
+  ...STATS_PROOFS,
   ...REGISTER_PROOFS,
   ...TRANSACTION_PROOFS,
 };

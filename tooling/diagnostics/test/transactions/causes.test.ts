@@ -55,6 +55,27 @@ test("a cas that merely loses a race gets no warning", () => {
   expect(updateDatabase({ from: '{"7":1}', to: '{"7":2}' }, CAS_FAILED)).toEqual([]);
 });
 
+test.each([
+  ["leads a request that failed on a refused cas", CAS_FAILED, ["misused-state", "unresponsive"]],
+  ["does not lead a request that failed for another reason", CAS_OK, ["unresponsive", "misused-state"]],
+])("a misused database %s", (_, reply, kinds) => {
+  const run = new TxnRunBuilder();
+  const first = run.begin("n0", ["w", 7, 1]);
+  callService(run, { type: "cas", from: "{}", to: '{"7":0,"7":1}', create_if_not_exists: true }, CAS_OK);
+  run.commit(first, ["w", 7, 1]);
+
+  const second = run.begin("n0", ["w", 7, 2]);
+  callService(run, { type: "cas", from: '{"7":1}', to: '{"7":2}' }, reply);
+  run.log(
+    "n0",
+    "Traceback (most recent call last):",
+    '  File "/me/node.py", line 9, in txn',
+    "Exception: cas",
+  );
+  run.timeOut(second);
+  expect(run.diagnoseUnder("serializable").map(({ kind }) => kind)).toEqual(kinds);
+});
+
 test("a write that a crash erased is shown with the kill and the restart", () => {
   const run = new TxnRunBuilder();
   run.execute("n0", ["w", 7, 1]);

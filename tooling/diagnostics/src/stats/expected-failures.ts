@@ -1,0 +1,43 @@
+/** Recognises failures that a correct node has, too: regular errors, and requests that a kill cut off. */
+import { bodyField, exchangeOf, type Run } from "@gossip-glomers/checkers";
+import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { findInvocation } from "../evidence/operations.ts";
+import { allFaultSteps } from "../steps/fault-steps.ts";
+
+/** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
+const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
+
+export function hasResultCode(reply: SendEvent): boolean {
+  return RESULT_CODES.has(bodyField(reply, "code"));
+}
+
+/** The completions of the clients' operations that did not succeed. */
+export function listFailures(run: Run): readonly Operation[] {
+  return run.history.filter(
+    ({ type, process }) => process !== "nemesis" && (type === "fail" || type === "info"),
+  );
+}
+
+export function foundNodeDown(run: Run, failure: Operation): boolean {
+  const { request } = exchangeOf(run, failure.index);
+  return request !== undefined && run.drops.get(request.id)?.reason === "down";
+}
+
+export function isExpectedFailure(run: Run, failure: Operation): boolean {
+  const { reply } = exchangeOf(run, failure.index);
+  if (reply !== undefined && hasResultCode(reply)) return true;
+  // A kill is an operation of the nemesis. An exit has the same role, but no operation.
+  const faults = allFaultSteps(run).filter(({ operation }) => operation !== undefined);
+  const kills = faults.filter(({ role }) => role === "killed");
+  if (kills.length === 0) return false;
+  if (foundNodeDown(run, failure)) return true;
+
+  // Any node counts, because the one that was asked may depend on it.
+  const invokedAt = findInvocation(run, failure).time;
+  return kills.some((kill) => {
+    const restart = faults.find(
+      ({ role, node, at }) => role === "restarted" && node === kill.node && at >= kill.at,
+    );
+    return kill.at <= failure.time && (restart === undefined || restart.at >= invokedAt);
+  });
+}
