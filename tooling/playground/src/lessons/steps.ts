@@ -66,7 +66,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
-      "Nodes share no memory, so a node knows only what reaches it in a message. Each has a few `neighbours`, and every node can be reached from neighbour to neighbour. Spread each number with `node.send`, and make sure that the spreading ends.",
+      "Nodes share no memory, so a node knows only what reaches it in a message. Each has a few `neighbours`, and every node can be reached from neighbour to neighbour. Spread each number, and make sure that the spreading ends.",
     ],
     relevantApi: ["node.send"],
     options: `${BROADCAST_OPTIONS} --node-count 5`,
