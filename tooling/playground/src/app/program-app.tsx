@@ -46,7 +46,9 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
     if (!isOfficialRun) saveProgramSettings(step.id, workspace);
   }, [workspace]);
   const toggleOfficialRun = (): void =>
-    update(isOfficialRun ? createProgramWorkspace(step, workspace.code, isRealTime) : { options: officialOptions });
+    update(
+      isOfficialRun ? createProgramWorkspace(step, workspace.code, isRealTime) : { options: officialOptions },
+    );
 
   const { upload, openUpload, closeUpload } = useUpload();
   const uploadRunner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
@@ -99,7 +101,12 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
         />
         {upload !== null && <UploadedRun upload={upload} runner={uploadRunner} onClose={closeUpload} />}
         {upload === null && (
-          <RunPanel workspace={workspace} runState={runState} onChangeSettings={update} isRealTime={isRealTime} />
+          <RunPanel
+            workspace={workspace}
+            runState={runState}
+            onChangeSettings={update}
+            isRealTime={isRealTime}
+          />
         )}
       </main>
     </>
@@ -145,7 +152,10 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
 }
 
 function createProgramWorkspace(step: Step, version: string, isRealTime: boolean): Workspace {
-  const defaults = { options: isRealTime ? shortenForRealTime(step.options) : step.options, seed: DEFAULT_SEED };
+  const defaults = {
+    options: isRealTime ? shortenForRealTime(step.options) : step.options,
+    seed: DEFAULT_SEED,
+  };
   const settings = loadProgramSettings(step.id) ?? defaults;
   return { step: step.id, code: version, ...settings };
 }
