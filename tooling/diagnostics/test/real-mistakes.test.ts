@@ -8,7 +8,7 @@ function gossipInBatches(delayMs: number): RunBuilder {
   const run = new RunBuilder();
   const values: number[] = [];
   for (let message = 101; message <= 113; message++) {
-    run.reply(run.wait(200).call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
+    run.reply(run.wait(200).callBroadcast("n0", message), { type: "broadcast_ok" });
     values.push(message);
     if (message % 2 === 0) run.wait(delayMs).send("n0", "n1", { type: "share", values: [...values] });
   }
@@ -43,7 +43,7 @@ test("a stale read that a cas of the same value confirmed shows that cas", () =>
   };
   const cas = (from: number, to: number) => ({ type: "cas", from, to, create_if_not_exists: true });
   for (const sum of [0, 1]) {
-    const add = run.call("n1", { type: "add", delta: 1 }, 1);
+    const add = run.callAdd("n1", 1);
     askStore("n1", cas(sum, sum + 1));
     run.reply(add, { type: "add_ok" });
   }
@@ -62,7 +62,7 @@ test("a stale read that a cas of the same value confirmed shows that cas", () =>
 test("an acknowledgement with the same numbers is not taken for the forwarded request", () => {
   const run = new RunBuilder();
   const write = (value: number) => {
-    const call = run.call("n2", { type: "write", key: 0, value }, [0, value]);
+    const call = run.callRegister("n2", { type: "write", key: 0, value });
     run.send("n2", "n0", { type: "ack", keys: [0], terms: [value] });
     const forward = run.send("n2", "n0", { type: "forward", client: call.client, key: 0, value });
     run.reply(call, { type: "write_ok" }, { type: "ok" }, "n0");
@@ -71,7 +71,7 @@ test("an acknowledgement with the same numbers is not taken for the forwarded re
   write(1);
   const forward = write(2);
   run.reply(
-    run.call("n1", { type: "read", key: 0 }, [0, null]),
+    run.callRegister("n1", { type: "read", key: 0 }),
     { type: "read_ok", value: 1 },
     { type: "ok", value: [0, 1] },
   );

@@ -19,6 +19,11 @@ const CLIENT_TIMEOUT_MS = 5_000;
 type Fault = Extract<TraceEvent, { kind: "fault" }>["fault"];
 type Outcome = Pick<Operation, "type"> & Partial<Pick<Operation, "value" | "error" | "exception" | "final">>;
 
+type RegisterRequest =
+  | { readonly type: "read"; readonly key: number }
+  | { readonly type: "write"; readonly key: number; readonly value: number }
+  | { readonly type: "cas"; readonly key: number; readonly from: number; readonly to: number };
+
 /** A client's request that is waiting for its outcome. */
 export interface Call {
   readonly invocation: Operation;
@@ -95,7 +100,29 @@ export class RunBuilder {
     this.#downNodes.delete(node);
   }
 
-  /** A new client sends a request. */
+  /** A new client asks a node to broadcast a value. */
+  callBroadcast(node: string, message: number): Call {
+    return this.call(node, { type: "broadcast", message }, message);
+  }
+
+  /** A new client asks a node to add to a counter. */
+  callAdd(node: string, delta: number): Call {
+    return this.call(node, { type: "add", delta }, delta);
+  }
+
+  /** A new client asks a node to read, write or compare-and-set a register. */
+  callRegister(node: string, body: RegisterRequest): Call {
+    switch (body.type) {
+      case "read":
+        return this.call(node, body, [body.key, null]);
+      case "write":
+        return this.call(node, body, [body.key, body.value]);
+      case "cas":
+        return this.call(node, body, [body.key, [body.from, body.to]]);
+    }
+  }
+
+  /** A new client sends a request. `value` is the argument of its operation in the history. */
   call(node: string, body: ExactRecord & { readonly type: string }, value: Datum = null): Call {
     this.wait(1);
     const index = this.#operationCount++;
@@ -144,7 +171,8 @@ export class RunBuilder {
     this.events.push({ kind: "op", at: this.#now, op, client, node, ...ids });
   }
 
-  diagnose(checker: Checker, latenessMs = 0, maelstromCompat = false): readonly Finding[] {
+  /** `latenessMs` is how far a busy machine made the run fall behind its schedule. */
+  diagnose(checker: Checker, { latenessMs = 0, maelstromCompat = false } = {}): readonly Finding[] {
     const options = { availability: null, maelstromCompat, lateness: latenessMs * NS_PER_MS };
     const { findings } = judgeAndDiagnose(runOfEvents(this.events), checker, options);
     expect([...verifyClaimsOf(findings, this.events), ...findOverlongStories(findings)]).toEqual([]);

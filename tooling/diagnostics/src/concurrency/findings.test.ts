@@ -59,7 +59,9 @@ describe("a data race", () => {
   test("is only a warning in Maelstrom's verdict", () => {
     const run = startRun();
     run.fault("n0", race(20));
-    expect(run.diagnose(checkUniqueIds, 0, true)).toMatchObject([{ kind: "data-race", severity: "warning" }]);
+    expect(run.diagnose(checkUniqueIds, { maelstromCompat: true })).toMatchObject([
+      { kind: "data-race", severity: "warning" },
+    ]);
   });
 
   test("is one finding per variable, with each pair of lines once", () => {

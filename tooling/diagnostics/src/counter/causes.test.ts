@@ -8,7 +8,7 @@ class CounterRun extends RunBuilder {
 
   /** @param handle what the node does before it acknowledges the add */
   add(node: string, delta: number, handle: () => void = () => {}): void {
-    const call = this.call(node, { type: "add", delta }, delta);
+    const call = this.callAdd(node, delta);
     handle();
     this.reply(call, { type: "add_ok" });
   }

@@ -88,7 +88,7 @@ describe("field paths", () => {
 });
 
 describe("in a workload with keys, the key of a number", () => {
-  /** Groups by path, and prints `1:7` for a 7 that may belong to key 1. */
+  /** Groups by path, and prints `7 of key 1` for a 7 that may belong to key 1. */
   function groupKeyedNumbers(
     bodies: readonly SendEvent["body"][],
     request?: SendEvent["body"],
@@ -97,7 +97,7 @@ describe("in a workload with keys, the key of a number", () => {
     const found = new Map<FieldPath, string[]>();
     for (const body of bodies)
       paths.visitNumbers(message(body), (number, path, key) => {
-        found.set(path, [...(found.get(path) ?? []), `${key}:${number}`]);
+        found.set(path, [...(found.get(path) ?? []), `${number} of key ${key}`]);
       });
     return [...found.values()];
   }
@@ -109,20 +109,21 @@ describe("in a workload with keys, the key of a number", () => {
         { key: "8", msg: 5 },
       ]),
     ).toStrictEqual([
-      ["7:9", "5:8"],
-      ["9:7", "8:5"],
+      // Nothing says which sibling is the key, so each field is also read with the other as its key.
+      ["9 of key 7", "8 of key 5"],
+      ["7 of key 9", "5 of key 8"],
     ]);
   });
 
   test("may be part of a field name above it", () => {
     expect(groupKeyedNumbers([{ logs: { "log-9": [7, 5], "log-8": [3] } }])).toStrictEqual([
-      ["9:7", "9:5", "8:3"],
+      ["7 of key 9", "5 of key 9", "3 of key 8"],
     ]);
   });
 
   test("may be in the request that the message answers", () => {
     expect(groupKeyedNumbers([{ type: "fetch_ok", log: [7] }], { type: "fetch", key: "9" })).toStrictEqual([
-      ["9:7"],
+      ["7 of key 9"],
     ]);
   });
 });

@@ -1,14 +1,22 @@
 import { expect, test } from "vitest";
-import { LogRun, type Pair } from "../../test/kafka/log-run.ts";
+import { type LogEntry, LogRun } from "../../test/kafka/log-run.ts";
 import { summarize } from "../../test/run-builder.ts";
 
-const LOG: readonly Pair[] = [1, 2, 3, 4].map((value, offset) => [offset, value]);
+const LOG: readonly LogEntry[] = [1, 2, 3, 4].map((value, offset) => ({ value, offset }));
 
-/** n0 acknowledges all of `LOG`, and then answers three polls with `pairs`. */
-function explainPolls(pairs: readonly Pair[]): readonly string[] {
+function swap({ value, offset }: LogEntry): LogEntry {
+  return { value: offset, offset: value };
+}
+
+function shift({ value, offset }: LogEntry): LogEntry {
+  return { value, offset: offset + 1 };
+}
+
+/** n0 acknowledges all of `LOG`, and then answers three polls with `entries`. */
+function explainPolls(entries: readonly LogEntry[]): readonly string[] {
   const run = new LogRun();
-  for (const [offset, value] of LOG) run.send("n0", value, offset);
-  const findings = run.poll("n0", pairs).poll("n0", pairs).poll("n0", pairs).diagnose();
+  for (const entry of LOG) run.send("n0", entry);
+  const findings = run.poll("n0", entries).poll("n0", entries).poll("n0", entries).diagnose();
   // Maelstrom cannot analyse some of these histories, and the note about that is not a symptom.
   return summarize(findings.filter(({ kind }) => kind !== "verdicts-differ"));
 }
@@ -25,22 +33,25 @@ test("polls that never return anything are one finding", () => {
 });
 
 test("swapped pairs are one finding", () => {
-  expect(explainPolls(LOG.map(([offset, value]) => [value, offset]))).toEqual([
+  expect(explainPolls(LOG.map(swap))).toEqual([
     "error phantom: Polls return each message as [value, offset] instead of [offset, value]. " +
       "For key 7, n0 returned [1,0] instead of [0,1]. Put the offset first.",
   ]);
 });
 
 test("offsets that are all shifted by one are one finding", () => {
-  expect(explainPolls(LOG.map(([offset, value]) => [offset + 1, value]))).toEqual([
+  expect(explainPolls(LOG.map(shift))).toEqual([
     "error inconsistent-offsets: Polls show each message 1 above the offset that its send returned. " +
       "For key 7, n0 returned [1,1] instead of [0,1]. Send and poll must count offsets from the same start.",
   ]);
 });
 
-test("a single correct pair rules out a pattern", () => {
-  const swapped = LOG.map(([offset, value]): Pair => (offset === 0 ? [offset, value] : [value, offset]));
-  const shifted = LOG.map(([offset, value]): Pair => [offset === 0 ? offset : offset + 1, value]);
-  expect(explainPolls(swapped).join()).not.toContain("each message as");
-  expect(explainPolls(shifted).join()).not.toContain("Polls show each");
+test("a single correct pair rules out that pairs are swapped", () => {
+  const entries = LOG.map((entry) => (entry.offset === 0 ? entry : swap(entry)));
+  expect(explainPolls(entries).join()).not.toContain("each message as");
+});
+
+test("a single correct pair rules out that offsets are shifted", () => {
+  const entries = LOG.map((entry) => (entry.offset === 0 ? entry : shift(entry)));
+  expect(explainPolls(entries).join()).not.toContain("Polls show each");
 });

@@ -2,13 +2,12 @@ import { expect, test } from "vitest";
 import { LogRun } from "../../test/kafka/log-run.ts";
 import { summarize } from "../../test/run-builder.ts";
 
+const FIRST = { value: 5, offset: 0 };
+const SECOND = { value: 6, offset: 1 };
+
 /** n0 acknowledges and returns a record. After a delay, a poll at n1 comes back empty. */
 function missAtPeer(delayMs: number): LogRun {
-  return new LogRun()
-    .send("n0", 5, 0)
-    .poll("n0", [[0, 5]])
-    .wait(delayMs)
-    .poll("n1", []);
+  return new LogRun().send("n0", FIRST).poll("n0", [FIRST]).wait(delayMs).poll("n1", []);
 }
 
 test("warns of a node that never returns what another node acknowledged", () => {
@@ -24,22 +23,12 @@ test("allows time for replication", () => {
 });
 
 test("accepts a node that catches up, however late", () => {
-  expect(
-    missAtPeer(10_000)
-      .poll("n1", [[0, 5]])
-      .diagnose(),
-  ).toEqual([]);
+  expect(missAtPeer(10_000).poll("n1", [FIRST]).diagnose()).toEqual([]);
 });
 
 test("accepts a node that returns only a part of the log at a time", () => {
-  const run = new LogRun().send("n0", 5, 0).send("n0", 6, 1);
-  run
-    .poll("n0", [
-      [0, 5],
-      [1, 6],
-    ])
-    .wait(10_000)
-    .poll("n1", [[0, 5]]);
+  const run = new LogRun().send("n0", FIRST).send("n0", SECOND);
+  run.poll("n0", [FIRST, SECOND]).wait(10_000).poll("n1", [FIRST]);
   expect(run.diagnose()).toEqual([]);
 });
 

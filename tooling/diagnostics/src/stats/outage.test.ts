@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
 
 function write(run: RunBuilder): void {
-  run.reply(run.call("n0", { type: "write", key: 0, value: 1 }, [0, 1]), { type: "write_ok" });
+  run.reply(run.callRegister("n0", { type: "write", key: 0, value: 1 }), { type: "write_ok" });
 }
 
 /** After one success and one heartbeat, n0 rejects 30 writes. */
@@ -13,7 +13,7 @@ function rejectWrites(code: number, intervalMs: number): RunBuilder {
   write(run);
   run.send("n0", "n1", { type: "heartbeat" });
   for (let attempt = 0; attempt < 30; attempt++) {
-    const call = run.wait(intervalMs).call("n0", { type: "write", key: 0, value: 2 }, [0, 2]);
+    const call = run.wait(intervalMs).callRegister("n0", { type: "write", key: 0, value: 2 });
     const outcome = { type: "fail", error: [keyword("temporarily-unavailable"), "no leader"] } as const;
     run.reply(call, { type: "error", code, text: "no leader" }, outcome);
   }

@@ -27,16 +27,17 @@ function explainExit(
 }
 
 test("a crash shows the error and the first open request, not the last one received", () => {
+  let firstOpenRequest: number | undefined;
   const finding = explainExit(
     { stderr: ["Traceback (most recent call last):", "  line 7", "KeyError: 'msg_id'"] },
     (script) => {
       script.message(10, "c1", "n0", { type: "echo", msg_id: 1 });
-      script.message(20, "c2", "n0", { type: "echo", msg_id: 1 });
+      firstOpenRequest = script.message(20, "c2", "n0", { type: "echo", msg_id: 1 });
       script.message(30, "n0", "c1", { type: "echo_ok", in_reply_to: 1 });
       script.message(40, "c3", "n0", { type: "echo", msg_id: 1 });
     },
   );
-  expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [1] });
+  expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [firstOpenRequest] });
   expect(formatStory(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
 It had not answered an echo from c2 yet. Maelstrom gives no verdict if a node exits.
 0.020 request: c2 sends n0 "echo"

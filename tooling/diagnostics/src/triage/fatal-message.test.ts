@@ -2,7 +2,12 @@ import { checkSetFull } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 
-function exit(run: RunBuilder, stderr: readonly string[], stdout: readonly string[] = []): void {
+/** n0 logs `stderr` and exits. */
+function exit(
+  run: RunBuilder,
+  stderr: readonly string[],
+  { stdout = [] }: { stdout?: readonly string[] } = {},
+): void {
   run.log("n0", ...stderr);
   run.wait(1).fault("n0", { fault: "exited", code: 1, signal: null, stdout, stderr });
 }
@@ -12,13 +17,15 @@ function explain(run: RunBuilder) {
   return { text: finding?.summary, messages: finding?.story.steps.flatMap(({ message }) => message ?? []) };
 }
 
-function panic(error: string, frame = "main.main.func1()"): readonly string[] {
-  return [error, "goroutine 7 [running]:", frame, "\t/me/broadcast/main.go:12 +0x1f"];
+/** The stderr of a Go program that panics. */
+function panic(error: string, { frame = "main.main.func1()", file = "/me/main.go" } = {}): readonly string[] {
+  return [error, "goroutine 7 [running]:", frame, `\t${file}:12 +0x1f`];
 }
 
 test("the message that the last log line quotes is the fatal one, even if others arrived later", () => {
   const run = new RunBuilder();
   const request = run.send("n0", "n1", { type: "share", message: 1 });
+  // The request has no msg_id. Go reads a missing number as 0, so n1 replies to a message 0 that n0 never sent.
   const reply = run.send("n1", "n0", { type: "share_ok", in_reply_to: 0 });
   run.send("n2", "n0", { type: "share", message: 2 });
   exit(run, [
@@ -47,7 +54,7 @@ test("a message without a type is named, and the error on stdout is not a second
   const id = run.send("n1", "n0", { msg_id: 1 });
   const line = `fatal: No handler for {"id":${id},"src":"n1","dest":"n0","body":{"msg_id":1}}`;
   run.fault("n0", { fault: "not-json", line, reason: "" });
-  exit(run, ["got a message"], [line]);
+  exit(run, ["got a message"], { stdout: [line] });
   expect(explain(run).text).toMatch(
     /^n0 exited: it has no handler for a message without a type\. n1 sent it/,
   );
@@ -56,10 +63,12 @@ test("a message without a type is named, and the error on stdout is not a second
 
 test("among open requests, the one whose handler is in the frame is shown, whatever the folder's name", () => {
   const run = new RunBuilder();
-  run.call("n0", { type: "broadcast", message: 1 }, 1);
+  run.callBroadcast("n0", 1);
   const read = run.call("n0", { type: "read" });
-  run.call("n0", { type: "broadcast", message: 2 }, 2);
-  exit(run, panic("fatal error: concurrent map read and map write", "main.(*server).handleRead()"));
+  run.callBroadcast("n0", 2);
+  // The folder is named after the other type of request, which must not count as a hint.
+  const crashSite = { frame: "main.(*server).handleRead()", file: "/me/broadcast/main.go" };
+  exit(run, panic("fatal error: concurrent map read and map write", crashSite));
   const { text, messages } = explain(run);
   expect(text).toContain("It had not answered a read from c1 yet. Handlers run concurrently");
   expect(messages).toEqual([read.request]);
@@ -75,16 +84,26 @@ test("a message that arrived after the error was logged is not blamed", () => {
   expect(explain(run).text).toContain("it had received a sync from n1. A nil slice or map is sent as null.");
 });
 
-test("a node whose main loop died of the same error is not a second finding", () => {
+const TRACEBACK = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];
+
+/** n1 replies once, logs `TRACEBACK`, and never replies again, although its process keeps running. */
+function runWithDeadMainLoop(): RunBuilder {
   const run = new RunBuilder();
-  const traceback = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];
-  run.reply(run.call("n1", { type: "broadcast", message: 1 }, 1), { type: "broadcast_ok" });
-  run.wait(10).log("n1", ...traceback);
+  run.reply(run.callBroadcast("n1", 1), { type: "broadcast_ok" });
+  run.wait(10).log("n1", ...TRACEBACK);
   run.timeOut(run.wait(500).call("n1", { type: "read" }));
-  expect(explain(run).text).toContain(
+  return run;
+}
+
+test("an error that a node logged before it fell silent is quoted", () => {
+  expect(explain(runWithDeadMainLoop()).text).toContain(
     'After its last reply, n1 wrote to stderr: "KeyError: 4". The innermost frame in its own code is node.py:9. ' +
       "Did that end its main loop",
   );
-  exit(run, traceback);
+});
+
+test("a silent node is not a second finding if another node exited with the same error", () => {
+  const run = runWithDeadMainLoop();
+  exit(run, TRACEBACK);
   expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited"]);
 });

@@ -21,7 +21,7 @@ function repeat(...exchanges: readonly Exchange[]): readonly Exchange[] {
 /** n0 makes these calls to seq-kv for an add, which it never answers. */
 function explainAdd(exchanges: readonly Exchange[]) {
   const run = new RunBuilder();
-  const add = run.call("n0", { type: "add", delta: 4 }, 4);
+  const add = run.callAdd("n0", 4);
   for (const [msgId, [request, reply]] of exchanges.entries()) {
     run.wait(10).send("n0", "seq-kv", { ...request, key: "sum", msg_id: msgId });
     run.send("seq-kv", "n0", { ...reply, in_reply_to: msgId });

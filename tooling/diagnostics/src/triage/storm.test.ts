@@ -8,7 +8,7 @@ const GOSSIP = { type: "gossip", message: 7 };
 function startBroadcast(): RunBuilder {
   const run = new RunBuilder();
   for (let message = 0; message < 10; message++) {
-    run.reply(run.call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
+    run.reply(run.callBroadcast("n0", message), { type: "broadcast_ok" });
   }
   return run;
 }
@@ -76,7 +76,7 @@ test("a dialogue of replies that makes progress is not a storm", () => {
 
 test("an add that a node forwards to itself is not said to come back from others", () => {
   const run = new RunBuilder();
-  run.reply(run.call("n0", { type: "add", delta: 2 }, 2), { type: "add_ok" });
+  run.reply(run.callAdd("n0", 2), { type: "add_ok" });
   for (let copy = 0; copy < 200; copy++) run.wait(1).send("n0", "n0", { type: "add", delta: 2 });
   expect(explainStorm(run, checkCounter)).toBe(
     "n0 sent itself the same message 200 times in 199 ms. Is a forwarded add handled like a client's, and forwarded again?",

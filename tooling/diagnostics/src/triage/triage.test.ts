@@ -11,7 +11,7 @@ function listKinds(findings: readonly Finding[]): readonly string[] {
 }
 
 function broadcast(run: RunBuilder, node: string, message: number): void {
-  run.reply(run.call(node, { type: "broadcast", message }, message), { type: "broadcast_ok" });
+  run.reply(run.callBroadcast(node, message), { type: "broadcast_ok" });
 }
 
 function generate(run: RunBuilder, node: string, id: number): void {
@@ -32,7 +32,7 @@ describe("a crash", () => {
     const call = run.call("n0", { type: "generate" });
     run.fault("n0", EXIT);
     run.timeOut(call);
-    expect(listKinds(run.diagnose(checkUniqueIds, 9_000))).toEqual(["error exited"]);
+    expect(listKinds(run.diagnose(checkUniqueIds, { latenessMs: 9_000 }))).toEqual(["error exited"]);
   });
 
   test("comes before earlier bad output, and does not hide a wrong answer", () => {
@@ -97,15 +97,15 @@ describe("a malformed reply", () => {
 describe("a second reply", () => {
   test("after an error leads the anomaly that follows", () => {
     const run = new RunBuilder();
-    run.reply(run.call("n0", { type: "write", key: 0, value: 1 }, [0, 1]), { type: "write_ok" });
-    const cas = run.call("n0", { type: "cas", key: 0, from: 2, to: 3 }, [0, [2, 3]]);
+    run.reply(run.callRegister("n0", { type: "write", key: 0, value: 1 }), { type: "write_ok" });
+    const cas = run.callRegister("n0", { type: "cas", key: 0, from: 2, to: 3 });
     run.reply(
       cas,
       { type: "error", code: 22 },
       { type: "fail", error: [keyword("precondition-failed"), null] },
     );
     run.sendReply(cas, { type: "cas_ok" });
-    const read = run.call("n0", { type: "read", key: 0 }, [0, null]);
+    const read = run.callRegister("n0", { type: "read", key: 0 });
     run.reply(read, { type: "read_ok", value: 3 }, { type: "ok", value: [0, 3] });
     const findings = run.diagnose((history) => checkLinearizableByKey(history));
     expect(summarize(findings)[0]).toBe(
@@ -121,7 +121,7 @@ describe("a second reply", () => {
     run.send("c9", "n0", { type: "topology", msg_id: 1 });
     run.send("n0", "c9", { type: "topology_ok", in_reply_to: 1 });
     run.wait(1).fault("n0", { fault: "late-reply", client: "c9", request: 1, line: "{}" });
-    expect(listKinds(run.diagnose(checkUniqueIds, 5))).toEqual(["warning duplicate-reply"]);
+    expect(listKinds(run.diagnose(checkUniqueIds, { latenessMs: 5 }))).toEqual(["warning duplicate-reply"]);
   });
 });
 
@@ -141,7 +141,7 @@ describe("an overlong message", () => {
 describe("a storm", () => {
   /** n0 and n1 pass a client's add back and forth, once per `intervalMs` each. */
   function circulate(run: RunBuilder, intervalMs: number): void {
-    run.reply(run.call("n0", { type: "add", delta: 2 }, 2), { type: "add_ok" });
+    run.reply(run.callAdd("n0", 2), { type: "add_ok" });
     for (let round = 0; round < 300; round++) {
       run.send("n0", "n1", { type: "add", delta: 2, msg_id: round });
       run.send("n1", "n0", { delta: 2, type: "add", msg_id: round });
@@ -205,8 +205,7 @@ describe("a storm", () => {
 describe("a missing reply", () => {
   function ignoreReads(): RunBuilder {
     const run = new RunBuilder();
-    for (const node of ["n0", "n1"])
-      run.reply(run.call(node, { type: "add", delta: 1 }, 1), { type: "add_ok" });
+    for (const node of ["n0", "n1"]) run.reply(run.callAdd(node, 1), { type: "add_ok" });
     run.timeOut(run.call("n0", { type: "read" }), run.call("n1", { type: "read" }));
     return run;
   }
@@ -219,7 +218,9 @@ describe("a missing reply", () => {
   });
 
   test("is not put down to the node if the machine stalled for much of the wait", () => {
-    expect(listKinds(ignoreReads().diagnose(checkCounter, 3_000))).toEqual(["error busy-machine"]);
+    expect(listKinds(ignoreReads().diagnose(checkCounter, { latenessMs: 3_000 }))).toEqual([
+      "error busy-machine",
+    ]);
   });
 
   test("from a node that hangs after a known value asks about a lock", () => {
@@ -281,5 +282,5 @@ test("in Maelstrom's mode, a line that mutes the node explains why nothing succe
   const run = new RunBuilder();
   run.fault("n0", { fault: "not-json", line: "ready", reason: "" });
   run.timeOut(run.call("n0", { type: "generate" }));
-  expect(listKinds(run.diagnose(checkUniqueIds, 0, true))).toEqual(["error not-json"]);
+  expect(listKinds(run.diagnose(checkUniqueIds, { maelstromCompat: true }))).toEqual(["error not-json"]);
 });

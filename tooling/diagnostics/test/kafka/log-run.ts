@@ -7,31 +7,35 @@ import { type Call, RunBuilder } from "../run-builder.ts";
 const KEY = "7";
 const PRECONDITION_FAILED = 22;
 
-export type Pair = readonly [offset: number, value: number];
+export interface LogEntry {
+  readonly value: number;
+  readonly offset: number;
+}
 
 export class LogRun {
   readonly builder: RunBuilder = new RunBuilder();
   #serviceCallCount = 0;
 
-  /** A send that the node acknowledges with `offset`, after it has done `meanwhile`. */
-  send(node: string, value: number, offset: number, meanwhile?: () => void): this {
-    const call = this.beginSend(node, value);
+  /** A send that the node acknowledges with the entry's offset, after it has done `meanwhile`. */
+  send(node: string, entry: LogEntry, meanwhile?: () => void): this {
+    const call = this.beginSend(node, entry);
     meanwhile?.();
-    return this.acknowledge(call, value, offset);
+    return this.acknowledge(call, entry);
   }
 
-  beginSend(node: string, value: number): Call {
+  beginSend(node: string, { value }: Pick<LogEntry, "value">): Call {
     return this.builder.call(node, { type: "send", key: KEY, msg: value }, [[keyword("send"), KEY, value]]);
   }
 
-  acknowledge(call: Call, value: number, offset: number): this {
+  acknowledge(call: Call, { value, offset }: LogEntry): this {
     const result = [[keyword("send"), KEY, [offset, value]]];
     this.builder.reply(call, { type: "send_ok", offset }, { type: "ok", value: result });
     return this;
   }
 
-  /** A poll from offset 0. A reply without pairs omits the key. */
-  poll(node: string, pairs: readonly Pair[]): this {
+  /** A poll from offset 0. A reply without entries omits the key. */
+  poll(node: string, entries: readonly LogEntry[]): this {
+    const pairs = entries.map(({ offset, value }) => [offset, value]);
     const call = this.builder.call(node, { type: "poll", offsets: { [KEY]: 0 } }, [[keyword("poll")]]);
     const msgs = pairs.length === 0 ? {} : { [KEY]: pairs };
     const result = [[keyword("poll"), new Map(Object.entries(msgs))]];
@@ -44,12 +48,17 @@ export class LogRun {
     return this;
   }
 
-  /** A call to lin-kv about the key `log-7`. */
-  callService(node: string, request: ExactRecord & { readonly type: string }, isOk = true): void {
+  /** A call to lin-kv about the key `log-7`. Returns the id of the request. */
+  callService(
+    node: string,
+    request: ExactRecord & { readonly type: string },
+    { isRefused = false } = {},
+  ): number {
     const msgId = ++this.#serviceCallCount;
-    const reply = isOk ? { type: `${request.type}_ok` } : { type: "error", code: PRECONDITION_FAILED };
-    this.builder.wait(1).send(node, "lin-kv", { ...request, key: `log-${KEY}`, msg_id: msgId });
+    const reply = isRefused ? { type: "error", code: PRECONDITION_FAILED } : { type: `${request.type}_ok` };
+    const id = this.builder.wait(1).send(node, "lin-kv", { ...request, key: `log-${KEY}`, msg_id: msgId });
     this.builder.send("lin-kv", node, { ...reply, in_reply_to: msgId });
+    return id;
   }
 
   /** Returns the findings, after verifying all their claims. */

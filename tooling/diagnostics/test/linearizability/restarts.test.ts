@@ -10,7 +10,7 @@ const ERROR_NAMES = { 11: "temporarily-unavailable", 20: "key-does-not-exist", 2
 /** All operations are on key 0 at n0. */
 class RegisterRun extends RunBuilder {
   write(value: number): void {
-    this.reply(this.call("n0", { type: "write", key: 0, value }, [0, value]), { type: "write_ok" });
+    this.reply(this.callRegister("n0", { type: "write", key: 0, value }), { type: "write_ok" });
   }
 
   read(value: number): void {
@@ -22,11 +22,11 @@ class RegisterRun extends RunBuilder {
   }
 
   beginRead(): Call {
-    return this.call("n0", { type: "read", key: 0 }, [0, null]);
+    return this.callRegister("n0", { type: "read", key: 0 });
   }
 
   beginCas(from: number, to: number): Call {
-    return this.call("n0", { type: "cas", key: 0, from, to }, [0, [from, to]]);
+    return this.callRegister("n0", { type: "cas", key: 0, from, to });
   }
 
   refuse(call: Call, code: keyof typeof ERROR_NAMES): void {

@@ -7,15 +7,15 @@ import { RunBuilder, summarize } from "../run-builder.ts";
 /** Key 7 gets a write and a cas. The returned function reads a key. */
 function startRun() {
   const run = new RunBuilder();
-  run.reply(run.call("n0", { type: "write", key: 7, value: 1 }, [7, 1]), { type: "write_ok" });
-  run.reply(run.call("n0", { type: "cas", key: 7, from: 1, to: 2 }, [7, [1, 2]]), { type: "cas_ok" });
-  const read = (key: number) => run.call("n0", { type: "read", key }, [key, null]);
+  run.reply(run.callRegister("n0", { type: "write", key: 7, value: 1 }), { type: "write_ok" });
+  run.reply(run.callRegister("n0", { type: "cas", key: 7, from: 1, to: 2 }), { type: "cas_ok" });
+  const read = (key: number) => run.callRegister("n0", { type: "read", key });
   run.reply(read(7), { type: "read_ok", value: 2 }, { type: "ok", value: [7, 2] });
   return { run, read };
 }
 
 function diagnoseAsMaelstrom(run: RunBuilder): readonly string[] {
-  const findings = run.diagnose(checkLinearizableByKey, 0, true);
+  const findings = run.diagnose(checkLinearizableByKey, { maelstromCompat: true });
   return summarize(findings.filter(({ kind }) => kind !== "verdicts-differ"));
 }
 
@@ -49,7 +49,7 @@ test("reads of null are counted", () => {
 
 test("an update that a service applied and the node reported as failed gets a warning", () => {
   const { run } = startRun();
-  const write = run.call("n0", { type: "write", key: 7, value: 3 }, [7, 3]);
+  const write = run.callRegister("n0", { type: "write", key: 7, value: 3 });
   run.send("n0", "lin-kv", { type: "write", key: 7, value: 3, msg_id: 1 });
   run.reply(
     write,

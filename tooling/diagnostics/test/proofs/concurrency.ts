@@ -107,7 +107,7 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
     listLockWaits(raw, "cycle").some((wait) => isEdge(wait, claim) && wait.isQueued && !wait.blocker.isRead),
 
   "handler-blocked": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const isBlocked = listFaults(raw, "blocked-handler", claim.node).some(
       ({ handlers, wait }) => handlers.some(({ message }) => message === request.id) && isWait(wait, claim),
     );
@@ -119,19 +119,19 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
     listHolders(raw, claim).some(({ hasEnded }) => hasEnded === claim.hasEnded),
   "holder-waits": (claim, raw) => listHolders(raw, claim).some(({ wait }) => isWait(wait, claim)),
   "rpc-not-answered": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     return (
       request.dest === claim.to && request.body.type === claim.type && raw.replyTo(request) === undefined
     );
   },
   "rpc-lost": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const lost = claim.isReplyLost ? raw.replyTo(request) : request;
     return request.dest === claim.to && request.body.type === claim.type && wasDropped(raw, lost?.id);
   },
 
   "handler-overtaken": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     const isMeant = (preemption: Preemption) =>
       isAt(preemption, claim.line) && preemption.duration === claim.time && preemption.overtakenBy.length > 0;
     return message.dest === claim.node && listPreemptions(raw, message.id).some(isMeant);

@@ -13,6 +13,7 @@ import {
   type RawMessage,
   type RawTrace,
   toJson,
+  wasDelivered,
 } from "./raw-trace.ts";
 
 function sum(numbers: readonly number[]): number {
@@ -31,8 +32,11 @@ const indexOutcomes = cachePerTrace(
 /** The adds that reached a node, and did not fail. */
 const listAdds = cachePerTrace((raw): readonly RawMessage[] =>
   raw.messages.filter(
-    ({ id, src, arrived, body }) =>
-      isClient(src) && body.type === "add" && arrived < NEVER && indexOutcomes(raw).get(id) !== "fail",
+    ({ id, src, arrivalPosition, body }) =>
+      isClient(src) &&
+      body.type === "add" &&
+      arrivalPosition < NEVER &&
+      indexOutcomes(raw).get(id) !== "fail",
   ),
 );
 
@@ -63,7 +67,7 @@ function listAppliedUpdates(raw: RawTrace, service: string): AppliedUpdate[] {
   const requests = raw
     .to(service)
     .filter((request) => hasSucceeded(raw, request))
-    .sort((a, b) => (raw.replyTo(a)?.sent ?? NEVER) - (raw.replyTo(b)?.sent ?? NEVER));
+    .sort((a, b) => (raw.replyTo(a)?.sendPosition ?? NEVER) - (raw.replyTo(b)?.sendPosition ?? NEVER));
   const readKeys = new Set(
     requests.filter(({ body }) => body.type === "read").map(({ body }) => toJson(body.key)),
   );
@@ -124,20 +128,21 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
         event.at === claim.at &&
         printEdn(event.op.value).includes(`"${claim.node}"`),
     );
-    const earlierAdds = listAddsAt(raw, claim.node).filter(({ arrived }) => raw.timeAt(arrived) < claim.at);
+    const earlierAdds = listAddsAt(raw, claim.node).filter(
+      ({ arrivalPosition }) => raw.timeAt(arrivalPosition) < claim.at,
+    );
     return wasKilled && sumDeltas(earlierAdds) === claim.sum;
   },
 
   "adds-overlapped": (claim, raw) => {
-    const earlier = raw.message(claim, 0);
-    const later = raw.message(claim, 1);
+    const { earlier, later } = raw.cited(claim, "earlier", "later");
     const adds = listAddsAt(raw, claim.node);
-    const repliedAt = raw.replyTo(earlier)?.sent ?? NEVER;
+    const repliedAt = raw.replyTo(earlier)?.sendPosition ?? NEVER;
     return (
       adds.includes(earlier) &&
       adds.includes(later) &&
-      earlier.arrived < later.arrived &&
-      later.arrived < repliedAt
+      earlier.arrivalPosition < later.arrivalPosition &&
+      later.arrivalPosition < repliedAt
     );
   },
 
@@ -148,7 +153,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const adds = listAddsAt(raw, node);
     const deliveries = raw
       .to(node)
-      .flatMap((message) => message.arrivals.map((position) => ({ message, position })))
+      .flatMap((message) => message.arrivalPositions.map((position) => ({ message, position })))
       .sort((a, b) => a.position - b.position);
     const counts = new Map<string, number>();
     let hasMerged = false;
@@ -172,29 +177,29 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   },
 
   "delta-lost": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     const drop = raw.events.find((event) => event.kind === "drop" && event.id === message.id);
     const reason = drop?.kind === "drop" ? drop.reason : null;
     return (
       isOnLink(message, claim.node, claim.to) &&
       containsNumber(message.body, claim.delta) &&
-      message.arrived === NEVER &&
+      !wasDelivered(message) &&
       reason === claim.reason
     );
   },
 
   "add-never-reached": (claim, raw) => {
-    const add = raw.message(claim, 0);
+    const { add } = raw.cited(claim, "add");
     const betweenNodes = raw.messages.filter(({ src, dest }) => isNode(src) && isNode(dest));
-    const reachedAt = new Map([[claim.node, add.arrived]]);
+    const reachedAt = new Map([[claim.node, add.arrivalPosition]]);
     // Bellman-Ford: a chain of messages has at most one link per node.
     for (const _ of raw.nodes) {
-      for (const { src, dest, sent, arrived } of betweenNodes) {
-        if (sent > (reachedAt.get(src) ?? NEVER))
-          reachedAt.set(dest, Math.min(arrived, reachedAt.get(dest) ?? NEVER));
+      for (const { src, dest, sendPosition, arrivalPosition } of betweenNodes) {
+        if (sendPosition > (reachedAt.get(src) ?? NEVER))
+          reachedAt.set(dest, Math.min(arrivalPosition, reachedAt.get(dest) ?? NEVER));
       }
     }
-    const lastReply = raw.reads.findLast(({ node }) => node === claim.to)?.answered ?? NEVER;
+    const lastReply = raw.reads.findLast(({ node }) => node === claim.to)?.replyPosition ?? NEVER;
     const isInTime = (reachedAt.get(claim.to) ?? NEVER) < lastReply;
     return (
       raw.nodes.includes(claim.to) && add.dest === claim.node && add.body.delta === claim.delta && !isInTime
@@ -202,16 +207,16 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   },
 
   "service-returned-right-total": (claim, raw) => {
-    const reply = raw.message(claim, 0);
+    const { reply } = raw.cited(claim, "reply");
     return (
-      isOnLink(reply, claim.service, claim.node) && reply.arrived < NEVER && reply.body.value === claim.total
+      isOnLink(reply, claim.service, claim.node) && wasDelivered(reply) && reply.body.value === claim.total
     );
   },
 
   "cas-does-not-match-add": (claim, raw) => {
-    const add = raw.message(claim, 0);
-    const cas = raw.message(claim, 1);
-    const isDuringAdd = add.arrived < cas.sent && cas.sent < (raw.replyTo(add)?.sent ?? NEVER);
+    const { add, cas } = raw.cited(claim, "add", "cas");
+    const isDuringAdd =
+      add.arrivalPosition < cas.sendPosition && cas.sendPosition < (raw.replyTo(add)?.sendPosition ?? NEVER);
     return (
       add.dest === claim.node &&
       add.body.delta === claim.delta &&

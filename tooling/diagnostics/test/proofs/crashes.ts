@@ -24,7 +24,7 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   "exited-silently": ({ node, status }, raw) =>
     listExits(raw, node).some(({ code, stderr }) => code === status && stderr.join("").trim() === ""),
   "exited-without-handler": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     const output = listExits(raw, claim.node).flatMap(({ stdout, stderr }) => [...stdout, ...stderr]);
     const complaints = output.filter((line) => /no handler|unknown|unexpected|unhandled/i.test(line));
     return (
@@ -34,40 +34,40 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
     );
   },
   "request-open-at-exit": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const isOpen = request.body.msg_id !== undefined && raw.replyTo(request) === undefined;
     return isOpen && request.src === claim.sender && wasReceivedBeforeExit(raw, request, claim.type);
   },
   "received-before-exit": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     return message.src === claim.sender && wasReceivedBeforeExit(raw, message, claim.type);
   },
   "exited-before-any-message": ({ node }, raw) =>
-    listExits(raw, node).some(({ at }) => raw.to(node).every(({ arrived }) => raw.timeAt(arrived) > at)),
+    listExits(raw, node).some(({ at }) =>
+      raw.to(node).every(({ arrivalPosition }) => raw.timeAt(arrivalPosition) > at),
+    ),
   "sent-without-type": (claim, raw) => {
     const { src, body } = raw.message(claim, 0);
     return src === claim.node && readType(body) === "";
   },
   "reply-received-twice": (claim, raw) => {
-    const first = raw.message(claim, 0);
-    const second = raw.message(claim, 1);
+    const { first, second } = raw.cited(claim, "first", "second");
     return (
       second.src === claim.peer &&
       isOnLink(first, second.src, second.dest) &&
-      first.arrived < second.arrived &&
+      first.arrivalPosition < second.arrivalPosition &&
       isDeepStrictEqual({ ...first.body, msg_id: null }, { ...second.body, msg_id: null })
     );
   },
   "reply-to-one-way-message": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { request, reply } = raw.cited(claim, "request", "reply");
     return (
       request.dest === claim.peer &&
       request.body.type === claim.type &&
       request.body.msg_id === undefined &&
       isOnLink(reply, claim.peer, request.src) &&
       reply.body.type === `${claim.type}_ok` &&
-      request.arrived < reply.sent
+      request.arrivalPosition < reply.sendPosition
     );
   },
 };
@@ -80,6 +80,10 @@ function readType(body: RawMessage["body"]): string {
   return typeof body?.type === "string" ? body.type : "";
 }
 
-function wasReceivedBeforeExit(raw: RawTrace, { dest, arrived, body }: RawMessage, type: string): boolean {
-  return readType(body) === type && listExits(raw, dest).some(({ at }) => raw.timeAt(arrived) <= at);
+function wasReceivedBeforeExit(
+  raw: RawTrace,
+  { dest, arrivalPosition, body }: RawMessage,
+  type: string,
+): boolean {
+  return readType(body) === type && listExits(raw, dest).some(({ at }) => raw.timeAt(arrivalPosition) <= at);
 }

@@ -29,7 +29,8 @@ function printEcho({ body }: RawMessage): string {
 function listCallsEchoing(raw: RawTrace, source: RawMessage): { request: RawMessage; reply: RawMessage }[] {
   const calls = [];
   for (const { request, reply } of listEchoCalls(raw)) {
-    if (reply === undefined || request.dest !== source.dest || reply.sent < source.arrived) continue;
+    if (reply === undefined || request.dest !== source.dest || reply.sendPosition < source.arrivalPosition)
+      continue;
     const text = printEcho(source);
     if (printEcho(reply) === text && printEcho(request) !== text) calls.push({ request, reply });
   }
@@ -55,17 +56,18 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
     ),
 
   "echo-of-concurrent-request": (claim, raw) => {
-    const source = raw.message(claim, 0);
+    const { source } = raw.cited(claim, "source");
     const sourceRepliedAt =
-      listEchoCalls(raw).find(({ request }) => request === source)?.reply?.sent ?? NEVER;
+      listEchoCalls(raw).find(({ request }) => request === source)?.reply?.sendPosition ?? NEVER;
     const overlaps = listCallsEchoing(raw, source).some(
-      ({ request, reply }) => sourceRepliedAt > reply.sent || source.arrived > request.arrived,
+      ({ request, reply }) =>
+        sourceRepliedAt > reply.sendPosition || source.arrivalPosition > request.arrivalPosition,
     );
     return isOnLink(source, claim.client, claim.node) && overlaps;
   },
 
   "echo-of-earlier-request": (claim, raw) => {
-    const source = raw.message(claim, 0);
+    const { source } = raw.cited(claim, "source");
     return isOnLink(source, claim.client, claim.node) && listCallsEchoing(raw, source).length > 0;
   },
 };

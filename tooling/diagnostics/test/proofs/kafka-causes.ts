@@ -5,12 +5,14 @@ import { findSend, listPolls, listSends, type RawPoll, type RawSend, returnsValu
 import type { ProofsOf } from "./proof.ts";
 import {
   containsNumber,
+  findRequest,
   isClient,
   isOnLink,
   NEVER,
   type RawMessage,
   type RawTrace,
   toJson,
+  wasDelivered,
 } from "./raw-trace.ts";
 import { pair } from "./transaction-messages.ts";
 
@@ -44,7 +46,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     const send = findSend(raw, claim);
     const nextSend = findSend(raw, { key: claim.key, value: claim.nextValue });
     if (send === undefined || nextSend === undefined) return false;
-    const end = send.reply?.sent ?? NEVER;
+    const end = send.reply?.sendPosition ?? NEVER;
     const nextArrivals = listArrivals(raw, claim.node, nextSend);
     return listArrivals(raw, claim.node, send).some((start) =>
       nextArrivals.some((arrival) => start < arrival && arrival < end),
@@ -53,9 +55,9 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
 
   "record-forwarded-again": (claim, raw) => {
     const send = findSend(raw, claim);
-    const forwards = [raw.message(claim, 0), raw.message(claim, -1)];
+    const forwards = [raw.message(claim, 0), raw.lastCited(claim)];
     const isForward = (message: RawMessage) =>
-      isOnLink(message, claim.node, claim.to) && message.arrived !== NEVER && mayCarry(message, send);
+      isOnLink(message, claim.node, claim.to) && wasDelivered(message) && mayCarry(message, send);
     return forwards[0] !== forwards[1] && forwards.every(isForward);
   },
 
@@ -72,7 +74,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       .to(claim.service)
       .filter(({ body }) => equalsParam(body.key, claim.serviceKey))
       .filter((request) => /^(write|cas)_ok$/.test(raw.replyTo(request)?.body.type))
-      .sort((a, b) => a.arrived - b.arrived);
+      .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
     const writeIndex = updates.indexOf(write);
     const overwritten = updates[writeIndex - 1];
     if (overwritten === undefined || cas === undefined || updates.indexOf(cas) < writeIndex) return false;
@@ -88,7 +90,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
   },
 
   "offset-cas-failed": (claim, raw) => {
-    const reply = raw.message(claim, 0);
+    const { reply } = raw.cited(claim, "reply");
     const cas = findRequest(raw, reply);
     const isRefusal = isOnLink(reply, claim.service, claim.node) && reply.body.type === "error";
     return isRefusal && cas?.body.type === "cas" && equalsParam(cas.body.to, claim.to);
@@ -96,23 +98,25 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
 
   // Cites the replies to the failed cas, to the later one, and to the client.
   "later-cas-succeeded": (claim, raw) => {
-    const failure = raw.message(claim, 0);
-    const success = raw.message(claim, 1);
+    const { failure, success } = raw.cited(claim, "failure", "success");
     const cas = findRequest(raw, success);
-    if (cas === undefined || cas.src !== failure.dest || cas.sent < failure.sent) return false;
+    if (cas === undefined || cas.src !== failure.dest || cas.sendPosition < failure.sendPosition)
+      return false;
     const isSuccess = success.body.type === "cas_ok" && equalsParam(cas.body.to, claim.to);
     return isSuccess && raw.message(claim, 2).body.offset === claim.offset;
   },
 
   // Cites the message with the record, and the poll's request to the node that served it.
   "poll-passed-pending-record": (claim, raw) => {
-    const carrier = raw.message(claim, 0);
-    const request = raw.message(claim, 1);
-    const completedAt = { received: carrier.arrived, acknowledged: raw.replyTo(carrier)?.sent ?? NEVER };
-    const wasPending = carrier.dest === claim.holder && request.arrived < completedAt[claim.stage];
+    const { carrier, request } = raw.cited(claim, "carrier", "request");
+    const completedAt = {
+      received: carrier.arrivalPosition,
+      acknowledged: raw.replyTo(carrier)?.sendPosition ?? NEVER,
+    };
+    const wasPending = carrier.dest === claim.holder && request.arrivalPosition < completedAt[claim.stage];
     const wentPastRecord = listPolls(raw, claim.key).some(
       (poll) =>
-        isOpenAt(poll, request.arrived) &&
+        isOpenAt(poll, request.arrivalPosition) &&
         poll.fromOffset <= claim.offset &&
         claim.offset < claim.nextOffset &&
         poll.records.some(({ offset }) => offset === claim.nextOffset) &&
@@ -129,10 +133,11 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     // The request may be the client's, or one that another node forwarded.
     const requests = raw
       .to(node)
-      .filter(({ arrived }) => receiptTimes.includes(raw.timeAt(arrived) - age))
+      .filter(({ arrivalPosition }) => receiptTimes.includes(raw.timeAt(arrivalPosition) - age))
       .filter((request) => !raw.replyTo(request)?.values.includes(pair(key, value)));
     return listPolls(raw, key).some(
-      (poll) => !returnsValue(poll, value) && requests.some(({ arrived }) => isOpenAt(poll, arrived)),
+      (poll) =>
+        !returnsValue(poll, value) && requests.some(({ arrivalPosition }) => isOpenAt(poll, arrivalPosition)),
     );
   },
 
@@ -140,7 +145,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     const attempts = raw
       .to(to)
       .filter(({ src, values }) => src === node && values.includes(pair(key, value)));
-    return attempts.length === attemptCount && attempts.every(({ arrived }) => arrived === NEVER);
+    return attempts.length === attemptCount && !attempts.some(wasDelivered);
   },
 
   "all-polls-start-late": ({ count }, raw) => {
@@ -150,11 +155,13 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
   },
 
   "poll-served-locally": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { request, reply } = raw.cited(claim, "request", "reply");
     const askedAnybody = raw.messages.some(
-      ({ src, dest, sent }) =>
-        src === claim.node && !isClient(dest) && request.arrived < sent && sent < reply.sent,
+      ({ src, dest, sendPosition }) =>
+        src === claim.node &&
+        !isClient(dest) &&
+        request.arrivalPosition < sendPosition &&
+        sendPosition < reply.sendPosition,
     );
     return request.body.type === "poll" && request.dest === claim.node && !askedAnybody;
   },
@@ -165,7 +172,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     if (send?.reply === undefined || send.request.dest !== claim.sendNode) return false;
     const poll = listPolls(raw, send.key).find(({ request }) => request === raw.message(claim, 1));
     if (poll === undefined || poll.records.length > 0 || !isDue(send, poll)) return false;
-    return raw.timeAt(poll.request.sent) - raw.timeAt(send.reply.sent) === claim.age;
+    return raw.timeAt(poll.request.sendPosition) - raw.timeAt(send.reply.sendPosition) === claim.age;
   },
 
   "commit-acknowledged": (claim, raw) => {
@@ -177,39 +184,35 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
 /** The positions at which a node received messages that may carry a record, from a client or a peer. */
 export function listArrivals(raw: RawTrace, node: string, send: RawSend | undefined): readonly number[] {
   const carriers = raw.to(node).filter((message) => mayCarry(message, send));
-  return carriers.map(({ arrived }) => arrived);
+  return carriers.map(({ arrivalPosition }) => arrivalPosition);
 }
 
 /** Whether a message has both the key and the value of a record, under any field names. */
-function mayCarry({ body, sent }: RawMessage, send: RawSend | undefined): boolean {
-  if (send === undefined || sent < send.request.sent) return false;
+function mayCarry({ body, sendPosition }: RawMessage, send: RawSend | undefined): boolean {
+  if (send === undefined || sendPosition < send.request.sendPosition) return false;
   return containsNumber(body, send.key) && containsNumber(body, send.value);
 }
 
 /** Whether a poll asked for a record after it had been acknowledged. */
 function isDue({ offset, reply }: RawSend, poll: RawPoll): boolean {
-  return offset !== undefined && offset >= poll.fromOffset && (reply?.sent ?? NEVER) < poll.request.sent;
+  return (
+    offset !== undefined &&
+    offset >= poll.fromOffset &&
+    (reply?.sendPosition ?? NEVER) < poll.request.sendPosition
+  );
 }
 
 function isOpenAt({ request, reply }: RawPoll, position: number): boolean {
-  return request.arrived <= position && position < reply.sent;
+  return request.arrivalPosition <= position && position < reply.sendPosition;
 }
 
 /** Whether a peer or a service answered a request that the node made while it handled a send. */
 function gotReplyMeanwhile(raw: RawTrace, { request, reply }: RawSend): boolean {
   return raw.messages.some((call) => {
-    if (call.src !== request.dest || isClient(call.dest) || call.sent < request.arrived) return false;
-    return (raw.replyTo(call)?.arrived ?? NEVER) < (reply?.sent ?? NEVER);
+    if (call.src !== request.dest || isClient(call.dest) || call.sendPosition < request.arrivalPosition)
+      return false;
+    return (raw.replyTo(call)?.arrivalPosition ?? NEVER) < (reply?.sendPosition ?? NEVER);
   });
-}
-
-function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | undefined {
-  return raw
-    .to(reply.src)
-    .findLast(
-      ({ src, body, sent }) =>
-        src === reply.dest && body.msg_id === reply.body.in_reply_to && sent < reply.sent,
-    );
 }
 
 function equalsParam(value: unknown, param: BodyValue): boolean {

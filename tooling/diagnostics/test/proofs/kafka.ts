@@ -36,7 +36,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       .filter((record) => record.offset === offset);
     const values = new Set([...sends, ...polled].map(({ value }) => value));
     const mayHaveHandled = (node: string, send: RawSend) =>
-      listArrivals(raw, node, send).some((position) => position < (send.reply?.sent ?? NEVER));
+      listArrivals(raw, node, send).some((position) => position < (send.reply?.sendPosition ?? NEVER));
     return (
       values.size === recordCount && nodes.every((node) => sends.some((send) => mayHaveHandled(node, send)))
     );
@@ -102,7 +102,9 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
 
   "record-polled-before-send": (_, raw) =>
     listSends(raw).some(({ key, value, request }) =>
-      listPolls(raw, key).some((poll) => poll.reply.sent < request.sent && returnsValue(poll, value)),
+      listPolls(raw, key).some(
+        (poll) => poll.reply.sendPosition < request.sendPosition && returnsValue(poll, value),
+      ),
     ),
 
   "no-sent-record-polled": (_, raw) =>
@@ -127,7 +129,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     const commit = raw.message(claim, 0);
     const listing = raw.message(claim, 3);
     const isCommittedHere = commit.dest === claim.node && commit.body.offsets[claim.key] === claim.offset;
-    const isCommittedBefore = raw.message(claim, 1).sent < raw.message(claim, 2).sent;
+    const isCommittedBefore = raw.message(claim, 1).sendPosition < raw.message(claim, 2).sendPosition;
     const listedOffset = listing.body.offsets?.[claim.key] ?? -1;
     return isCommittedHere && isCommittedBefore && listing.src === claim.node && listedOffset < claim.offset;
   },
@@ -135,7 +137,8 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   "stale-commit-listed": (claim, raw) => {
     const commit = raw.message(claim, 0);
     const listing = raw.message(claim, 3);
-    const age = raw.timeAt(raw.message(claim, 2).sent) - raw.timeAt(raw.message(claim, 1).sent);
+    const age =
+      raw.timeAt(raw.message(claim, 2).sendPosition) - raw.timeAt(raw.message(claim, 1).sendPosition);
     return (
       listing.src === claim.node &&
       commit.body.offsets[claim.key] === claim.committedOffset &&

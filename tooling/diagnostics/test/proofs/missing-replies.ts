@@ -5,6 +5,8 @@ import type { BodyValue } from "../../src/wording/phrase.ts";
 import { quotesError, readLogs, readStderr } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
+  type Citing,
+  findRequest,
   isClient,
   isNode,
   isOnLink,
@@ -21,9 +23,8 @@ const MOMENT_NS = 1e8;
 const KEY_DOES_NOT_EXIST = 20;
 const PRECONDITION_FAILED = 22;
 
-type Cited = { readonly messages?: readonly number[] };
-type RequestClaim = Cited & { readonly node: string; readonly type: string; readonly client: string };
-type StreakClaim = Cited & {
+type RequestClaim = Citing & { readonly node: string; readonly type: string; readonly client: string };
+type StreakClaim = Citing & {
   readonly node: string;
   readonly service: string;
   readonly storeKey: BodyValue;
@@ -36,14 +37,15 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
       raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id);
     const listRequests = (type: string) =>
       raw.messages.filter(
-        ({ src, body, arrivals }) => isClient(src) && body.type === type && arrivals.length > 0,
+        ({ src, body, arrivalPositions }) =>
+          isClient(src) && body.type === type && arrivalPositions.length > 0,
       );
     const ignored = listRequests(request);
     const served = listRequests(answered);
     return ignored.length > 0 && !ignored.some(hasReply) && served.length > 0 && served.every(hasReply);
   },
   "request-skipped": (claim, raw) =>
-    isUnanswered(claim, raw) && findLastReply(raw, claim.node) > raw.message(claim, 0).arrived,
+    isUnanswered(claim, raw) && findLastReply(raw, claim.node) > raw.message(claim, 0).arrivalPosition,
   "request-unanswered": isUnanswered,
   "never-replied": ({ node }, raw) => raw.nodes.includes(node) && findLastReply(raw, node) < 0,
   "replied-only-to-init": ({ node, type }, raw) =>
@@ -51,16 +53,18 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     raw.to(node).some(({ src, body }) => isClient(src) && body.type === type),
   "stopped-replying": ({ node, count }, raw) => {
     const lastReply = findLastReply(raw, node);
-    const requests = raw.to(node).filter(({ src, arrivals }) => isClient(src) && arrivals.length > 0);
-    const unanswered = requests.filter(({ arrived }) => arrived > lastReply);
+    const requests = raw
+      .to(node)
+      .filter(({ src, arrivalPositions }) => isClient(src) && arrivalPositions.length > 0);
+    const unanswered = requests.filter(({ arrivalPosition }) => arrivalPosition > lastReply);
     // Another node may have replied to some in its place.
     return count > 0 && count <= unanswered.length;
   },
   "request-open-until-end": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const end = raw.events.at(-1)?.at ?? 0;
     const isOpen = isUnanswered({ ...claim, node: request.dest }, raw);
-    return isOpen && end - raw.timeAt(request.arrived) === claim.duration;
+    return isOpen && end - raw.timeAt(request.arrivalPosition) === claim.duration;
   },
   "sent-nothing-after": (claim, raw) =>
     raw.message(claim, 0).dest === claim.node && listSentAfterRequest(claim, raw).length === 0,
@@ -74,8 +78,8 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     return raw.message(claim, 0).dest === claim.node && counts[claim.receivers] === claim.count;
   },
   "logged-nothing-then": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const start = raw.timeAt(request.arrived);
+    const { request } = raw.cited(claim, "request");
+    const start = raw.timeAt(request.arrivalPosition);
     const events = raw.events.filter(({ at }) => at >= start && at <= start + MOMENT_NS);
     return (
       request.dest === claim.node &&
@@ -89,35 +93,33 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
   },
   "logged-then": ({ node, text }, raw) =>
     readStderr(raw, node).some((line) => quotesError(line, text) || isQuotationOf(text, line)),
-  "still-logged": (claim, raw) => readLogs(raw, claim.node, raw.message(claim, 0).arrived).length > 0,
+  "still-logged": (claim, raw) => readLogs(raw, claim.node, raw.message(claim, 0).arrivalPosition).length > 0,
   "silent-since-duplicate": (claim, raw) => {
-    const original = raw.message(claim, 0);
-    const duplicate = raw.message(claim, 1);
+    const { original, duplicate } = raw.cited(claim, "original", "duplicate");
     const envelope = { type: null, msg_id: null, in_reply_to: null };
-    const lastArrival = duplicate.arrivals.at(-1) ?? -1;
-    const sent = raw.messages.filter(({ src }) => src === claim.node);
+    const lastArrival = duplicate.arrivalPositions.at(-1) ?? -1;
+    const outgoing = raw.messages.filter(({ src }) => src === claim.node);
     return (
       original.dest === claim.node &&
       duplicate.dest === claim.node &&
-      original.arrived < lastArrival &&
+      original.arrivalPosition < lastArrival &&
       isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope }) &&
       findLastReply(raw, claim.node) >= 0 &&
-      sent.every((message) => raw.timeAt(message.sent) <= raw.timeAt(lastArrival) + MOMENT_NS) &&
+      outgoing.every((message) => raw.timeAt(message.sendPosition) <= raw.timeAt(lastArrival) + MOMENT_NS) &&
       readLogs(raw, claim.node, lastArrival).length > 0
     );
   },
 
   "read-missing-key-repeatedly": (claim, raw) => isStreak(claim, raw, "read", KEY_DOES_NOT_EXIST),
   "key-never-written": (claim, raw) => {
-    const reply = raw.message(claim, 0);
+    const { reply } = raw.cited(claim, "reply");
     return listUpdatesBefore(raw, reply).length === 0;
   },
   "cas-retried-without-read": (claim, raw) => isStreak(claim, raw, "cas", PRECONDITION_FAILED),
   "cas-expected-other-value": (claim, raw) => {
-    const update = raw.message(claim, 0);
-    const refusal = raw.message(claim, 1);
+    const { update, refusal } = raw.cited(claim, "update", "refusal");
     const readField = (message: RawMessage | undefined, field: string): string => {
-      const event = raw.events[message?.sent ?? -1];
+      const event = raw.events[message?.sendPosition ?? -1];
       return toJson(event?.kind === "send" ? Reflect.get(Object(event.body), field) : undefined);
     };
     return (
@@ -128,10 +130,11 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
   },
 
   outage: (claim, raw) => {
-    const first = raw.message(claim, 0);
-    const last = raw.message(claim, 1);
+    const { first, last } = raw.cited(claim, "first", "last");
     const replyIds = new Set(listCompletions(raw).map(({ reply }) => reply));
-    const replies = raw.messages.filter(({ id, sent }) => replyIds.has(id) && sent >= first.sent);
+    const replies = raw.messages.filter(
+      ({ id, sendPosition }) => replyIds.has(id) && sendPosition >= first.sendPosition,
+    );
     const hadFaults = raw.events.some(
       (event) => event.kind === "drop" || (event.kind === "op" && event.op.process === "nemesis"),
     );
@@ -140,7 +143,7 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
       replies.length === claim.count &&
       replies.at(-1) === last &&
       replies.every(({ body }) => body.type === "error") &&
-      raw.timeAt(last.sent) - raw.timeAt(first.sent) === claim.duration
+      raw.timeAt(last.sendPosition) - raw.timeAt(first.sendPosition) === claim.duration
     );
   },
   "last-rejection": (claim, raw) => {
@@ -148,8 +151,10 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     return claim.text === `error ${code}` || isQuotationOf(claim.text, text);
   },
   "no-traffic-during-outage": (claim, raw) => {
-    const start = raw.message(claim, 0).sent;
-    return raw.messages.every(({ src, dest, sent }) => sent < start || isClient(src) || isClient(dest));
+    const start = raw.message(claim, 0).sendPosition;
+    return raw.messages.every(
+      ({ src, dest, sendPosition }) => sendPosition < start || isClient(src) || isClient(dest),
+    );
   },
 };
 
@@ -159,36 +164,31 @@ function listReplies(raw: RawTrace, node: string): readonly RawMessage[] {
 
 /** Returns the position of a node's last message to a client, or -1. */
 function findLastReply(raw: RawTrace, node: string): number {
-  return listReplies(raw, node).at(-1)?.sent ?? -1;
+  return listReplies(raw, node).at(-1)?.sendPosition ?? -1;
 }
 
 function isUnanswered(claim: RequestClaim, raw: RawTrace): boolean {
-  const request = raw.message(claim, 0);
+  const { request } = raw.cited(claim, "request");
   const isDescribed = isOnLink(request, claim.client, claim.node) && request.body.type === claim.type;
-  return isDescribed && request.arrivals.length > 0 && raw.replyTo(request) === undefined;
+  return isDescribed && request.arrivalPositions.length > 0 && raw.replyTo(request) === undefined;
 }
 
-function listSentAfterRequest(claim: Cited, raw: RawTrace): readonly RawMessage[] {
-  const request = raw.message(claim, 0);
-  return raw.messages.filter(({ src, sent }) => src === request.dest && sent > request.arrived);
-}
-
-function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | undefined {
-  return raw
-    .to(reply.src)
-    .findLast(
-      ({ src, sent, body }) =>
-        src === reply.dest && sent < reply.sent && body.msg_id === reply.body.in_reply_to,
-    );
+function listSentAfterRequest(claim: Citing, raw: RawTrace): readonly RawMessage[] {
+  const { request } = raw.cited(claim, "request");
+  return raw.messages.filter(
+    ({ src, sendPosition }) => src === request.dest && sendPosition > request.arrivalPosition,
+  );
 }
 
 /** Whether all of a node's calls on a key, from the first cited reply to the second, failed in one way. */
 function isStreak(claim: StreakClaim, raw: RawTrace, type: string, code: number): boolean {
-  const first = raw.message(claim, 0);
-  const last = raw.message(claim, 1);
+  const { first, last } = raw.cited(claim, "first", "last");
   const replies = raw
     .to(claim.node)
-    .filter(({ src, sent }) => src === claim.service && sent >= first.sent && sent <= last.sent)
+    .filter(
+      ({ src, sendPosition }) =>
+        src === claim.service && sendPosition >= first.sendPosition && sendPosition <= last.sendPosition,
+    )
     .filter((reply) => toJson(findRequest(raw, reply)?.body.key) === claim.storeKey.json);
   const failures = replies.filter(
     (reply) => reply.body.code === code && findRequest(raw, reply)?.body.type === type,
@@ -201,7 +201,8 @@ function listUpdatesBefore(raw: RawTrace, reply: RawMessage): readonly RawMessag
   const key = toJson(findRequest(raw, reply)?.body.key);
   return raw.messages
     .filter(
-      ({ src, sent, body }) => src === reply.src && sent < reply.sent && /^(write|cas)_ok$/.test(body.type),
+      ({ src, sendPosition, body }) =>
+        src === reply.src && sendPosition < reply.sendPosition && /^(write|cas)_ok$/.test(body.type),
     )
     .flatMap((confirmation) => findRequest(raw, confirmation) ?? [])
     .filter(({ body }) => toJson(body.key) === key);

@@ -34,8 +34,8 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
   "source-unknown": ({ node, address }, raw) => hasUnknownAddress(raw, node, "src", address),
 
   "reply-late": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const repliedAt = raw.timeAt(request.sent) + claim.latency;
+    const { request } = raw.cited(claim, "request");
+    const repliedAt = raw.timeAt(request.sendPosition) + claim.latency;
     const replies = listFaults(raw, claim.node, "late-reply").filter(({ client }) => client === request.src);
     return request.body.type === claim.type && replies.some(({ at }) => at === repliedAt);
   },
@@ -43,7 +43,7 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
     listCompletions(raw).some((completion) => {
       const request = raw.messages.find(({ id }) => id === completion.request);
       if (completion.client !== client || request === undefined) return false;
-      return completion.op.time - raw.timeAt(request.sent) === timeout;
+      return completion.op.time - raw.timeAt(request.sendPosition) === timeout;
     }),
   "reply-to-closed-client": ({ node, client }, raw) =>
     listFaults(raw, node, "late-reply").some((reply) => reply.client === client),

@@ -1,6 +1,14 @@
 /** Clients' operations in a raw trace, for the proofs of claims that cite them by their requests. */
 import type { Operation } from "@gossip-glomers/history";
-import { cachePerTrace, isClient, isNode, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import {
+  cachePerTrace,
+  isClient,
+  isNode,
+  NEVER,
+  type RawMessage,
+  type RawTrace,
+  wasDelivered,
+} from "./raw-trace.ts";
 
 export interface RawOperation {
   readonly invocation: Operation;
@@ -22,8 +30,8 @@ export const listOperations: (raw: RawTrace) => readonly RawOperation[] = cacheP
     const completion = raw.events[completed];
     const end = completion?.kind === "op" ? completion : event;
     // Only a completion names its request. Otherwise it is the first that a client sent after the invocation.
-    const request = raw.messages.find(({ id, src, sent }) =>
-      end.request === undefined ? isClient(src) && sent > invoked : id === end.request,
+    const request = raw.messages.find(({ id, src, sendPosition }) =>
+      end.request === undefined ? isClient(src) && sendPosition > invoked : id === end.request,
     );
     const reply = raw.messages.find(({ id }) => id === end.reply);
     if (request === undefined) continue;
@@ -58,13 +66,16 @@ export function mayHaveExecuted(raw: RawTrace, { request, reply }: RawOperation,
   return raw
     .to(node)
     .some(
-      ({ src, sent, arrived }) => isNode(src) && sent > request.arrived && arrived < (reply?.sent ?? NEVER),
+      ({ src, sendPosition, arrivalPosition }) =>
+        isNode(src) &&
+        sendPosition > request.arrivalPosition &&
+        arrivalPosition < (reply?.sendPosition ?? NEVER),
     );
 }
 
 export function wasDropped(raw: RawTrace, message: RawMessage): boolean {
   return (
-    message.arrived === NEVER && raw.events.some((event) => event.kind === "drop" && event.id === message.id)
+    !wasDelivered(message) && raw.events.some((event) => event.kind === "drop" && event.id === message.id)
   );
 }
 

@@ -11,19 +11,24 @@ import type { Nanoseconds, OperationEvent, SendEvent, TraceEvent } from "@gossip
 // biome-ignore lint/suspicious/noExplicitAny: a node may send any JSON, and proofs read it naively.
 export type Body = any;
 
-/** The position of something that never happened. As a bound it means "until the end of the run". */
+/** The position of something that never happened. It compares as later than everything that did. */
 export const NEVER: number = Number.POSITIVE_INFINITY;
+
+/** A claim, which may cite messages by their ids. Each kind of claim has its own order for them. */
+export interface Citing {
+  readonly messages?: readonly number[];
+}
 
 export interface RawMessage {
   readonly id: number;
   readonly src: string;
   readonly dest: string;
   /** The position of the send event. */
-  readonly sent: number;
+  readonly sendPosition: number;
   /** The position of the first delivery, or `NEVER`. */
-  readonly arrived: number;
+  readonly arrivalPosition: number;
   /** The positions of all deliveries. The network may duplicate a message. */
-  readonly arrivals: readonly number[];
+  readonly arrivalPositions: readonly number[];
   readonly body: Body;
   /** The value that a client writes, or the values that one node passes to another. */
   readonly values: readonly number[];
@@ -33,9 +38,9 @@ export interface RawMessage {
 export interface RawRead {
   readonly node: string;
   /** The position at which the request arrived. */
-  readonly asked: number;
+  readonly requestPosition: number;
   /** The position at which the reply was sent. */
-  readonly answered: number;
+  readonly replyPosition: number;
   readonly values: readonly unknown[];
 }
 
@@ -51,10 +56,17 @@ export interface RawTrace {
   /** The nodes to which clients sent requests. */
   readonly nodes: readonly string[];
   /** Returns one of the messages that a claim cites. A negative index counts from the end. */
-  message(claim: { readonly messages?: readonly number[] }, index: number): RawMessage;
+  message(claim: Citing, index: number): RawMessage;
+  /** Names the messages that a claim cites, in their order: `cited(claim, "request", "reply")`. */
+  cited<Role extends string>(claim: Citing, ...roles: readonly Role[]): Record<Role, RawMessage>;
+  /** All messages that a claim cites, for a claim whose number of them varies. */
+  allCited(claim: Citing): readonly RawMessage[];
+  /** The last message that a claim cites, however many come before it. */
+  lastCited(claim: Citing): RawMessage;
   /** All messages to an address, lost ones included. */
   to(address: string): readonly RawMessage[];
   replyTo(request: RawMessage): RawMessage | undefined;
+  /** The time of `NEVER` is infinite. */
   timeAt(position: number): Nanoseconds;
 }
 
@@ -63,16 +75,20 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
   const byId = new Map(messages.map((message) => [message.id, message]));
   const byDest = groupMessages(messages, ({ dest }) => dest);
   const byInReplyTo = groupMessages(messages, ({ body }) => body?.in_reply_to);
+  const getMessage = (id: number | undefined): RawMessage => {
+    const message = id === undefined ? undefined : byId.get(id);
+    if (message === undefined) throw new Error("the claim cites too few messages, or an unknown one");
+    return message;
+  };
   return {
     events,
     messages,
     reads: listReads(events, byId),
     nodes: [...new Set(events.flatMap((event) => (event.kind === "op" ? (event.node ?? []) : [])))],
-    message({ messages: ids = [] }, index) {
-      const message = byId.get(ids.at(index) ?? -1);
-      if (message === undefined) throw new Error(`the claim cites no message at index ${index}`);
-      return message;
-    },
+    message: (claim, index) => getMessage(claim.messages?.at(index)),
+    cited: (claim, ...roles) => mapRoles(roles, (index) => getMessage(claim.messages?.[index])),
+    allCited: (claim) => (claim.messages ?? []).map(getMessage),
+    lastCited: (claim) => getMessage(claim.messages?.at(-1)),
     to: (address) => byDest.get(address) ?? [],
     replyTo({ src, dest, body }) {
       if (body?.msg_id === undefined) return undefined;
@@ -80,6 +96,15 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
     },
     timeAt: (position) => events[position]?.at ?? Number.POSITIVE_INFINITY,
   };
+}
+
+/** Returns an object with one field for each role. */
+export function mapRoles<Role extends string, Value>(
+  roles: readonly Role[],
+  getValue: (index: number) => Value,
+): Record<Role, Value>;
+export function mapRoles(roles: readonly string[], getValue: (index: number) => unknown): object {
+  return Object.fromEntries(roles.map((role, index) => [role, getValue(index)]));
 }
 
 function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder): RawMessage[] {
@@ -92,16 +117,16 @@ function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder)
   }
 
   const messages: RawMessage[] = [];
-  for (const [sent, event] of events.entries()) {
+  for (const [sendPosition, event] of events.entries()) {
     if (event.kind !== "send") continue;
-    const arrivals = arrivalsById.get(event.id) ?? [];
+    const arrivalPositions = arrivalsById.get(event.id) ?? [];
     const isBetweenNodes = isNode(event.src) && isNode(event.dest);
     messages.push({
       ...event,
       body: parseEmbeddedJson(event.body),
-      sent,
-      arrived: arrivals[0] ?? NEVER,
-      arrivals,
+      sendPosition,
+      arrivalPosition: arrivalPositions[0] ?? NEVER,
+      arrivalPositions,
       values: isBetweenNodes ? decodeValues(event) : (writtenByRequest.get(event.id) ?? []),
     });
   }
@@ -116,8 +141,8 @@ function listReads(events: readonly TraceEvent[], byId: ReadonlyMap<number, RawM
     if (event.node === undefined || request === undefined) continue;
     reads.push({
       node: event.node,
-      asked: request.arrived,
-      answered: byId.get(event.reply ?? -1)?.sent ?? position,
+      requestPosition: request.arrivalPosition,
+      replyPosition: byId.get(event.reply ?? -1)?.sendPosition ?? position,
       values: Array.isArray(event.op.value) ? event.op.value : [],
     });
   }
@@ -165,16 +190,25 @@ export function isOnLink(message: Pick<RawMessage, "src" | "dest">, src: string,
   return message.src === src && message.dest === dest;
 }
 
+/** A claim or a step gives the empty string for a message without a type. */
+export function hasType({ body }: RawMessage, type: string): boolean {
+  return (body.type ?? "") === type;
+}
+
+export function wasDelivered({ arrivalPositions }: RawMessage): boolean {
+  return arrivalPositions.length > 0;
+}
+
 export function lastRead(raw: RawTrace, node: string): RawRead | undefined {
   return raw.reads.findLast((read) => read.node === node);
 }
 
-/** The messages that delivered values to a node before a position, in the order of arrival. */
-export function carriersTo(raw: RawTrace, node: string, until: number): readonly RawMessage[] {
+/** The messages that delivered values to a node, in the order of arrival. */
+export function carriersTo(raw: RawTrace, node: string): readonly RawMessage[] {
   return raw
     .to(node)
-    .filter(({ arrived, values }) => arrived < until && values.length > 0)
-    .sort((a, b) => a.arrived - b.arrived);
+    .filter((message) => wasDelivered(message) && message.values.length > 0)
+    .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
 }
 
 /** The messages with values that a node sent to one peer, or to any. Lost ones are included. */
@@ -186,7 +220,24 @@ export function carriersFrom(raw: RawTrace, node: string, peer?: string): readon
 
 /** Whether a value had been delivered to a node before a position. */
 export function hadValue(raw: RawTrace, node: string, value: number, until: number): boolean {
-  return raw.to(node).some(({ arrived, values }) => arrived < until && values.includes(value));
+  return raw
+    .to(node)
+    .some(({ arrivalPosition, values }) => arrivalPosition < until && values.includes(value));
+}
+
+/** Whether a value was delivered to a node at any time. */
+export function everHadValue(raw: RawTrace, node: string, value: number): boolean {
+  return carriersTo(raw, node).some(({ values }) => values.includes(value));
+}
+
+/** Returns the request that a reply answers: the latest one with that id, because ids may be reused. */
+export function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | undefined {
+  return raw
+    .to(reply.src)
+    .findLast(
+      ({ src, sendPosition, body }) =>
+        src === reply.dest && sendPosition < reply.sendPosition && body.msg_id === reply.body.in_reply_to,
+    );
 }
 
 /** The events that complete clients' operations. */

@@ -14,6 +14,7 @@ import {
   NEVER,
   type RawMessage,
   type RawTrace,
+  wasDelivered,
 } from "./raw-trace.ts";
 
 const KEY_DOES_NOT_EXIST = 20;
@@ -40,8 +41,8 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
   },
 
   "call-unanswered": (claim, raw) => {
-    const call = raw.message(claim, 0);
-    const last = raw.message(claim, -1);
+    const { call } = raw.cited(claim, "call");
+    const last = raw.lastCited(claim);
     const dropReasons = raw.events.flatMap((event) =>
       event.kind === "drop" && event.id === last.id ? event.reason : [],
     );
@@ -51,20 +52,20 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     if (!isCall || !isReasonRight) return false;
 
     const reply = raw.replyTo(call);
-    if (claim.outcome === "request-lost") return call.arrived === NEVER;
+    if (claim.outcome === "request-lost") return !wasDelivered(call);
     if (claim.outcome === "reply-lost") return last === reply;
     // A reply may still arrive after the client has timed out.
-    const repliedAt = raw.timeAt(reply?.arrived ?? NEVER);
+    const repliedAt = raw.timeAt(reply?.arrivalPosition ?? NEVER);
     const hadTimedOut = (event: OperationEvent) => event.reply === undefined && event.op.time <= repliedAt;
     return claim.outcome === "no-reply" && listCompletions(raw).some(hadTimedOut);
   },
 
   "cas-kept-failing": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const errors = raw
       .to(claim.node)
       .filter(({ src, body }) => src === claim.service && body.type === "error")
-      .filter(({ arrived }) => arrived > request.arrived)
+      .filter(({ arrivalPosition }) => arrivalPosition > request.arrivalPosition)
       .slice(0, claim.count);
     const isKeyMissing = errors.every(({ body }) => body.code === KEY_DOES_NOT_EXIST);
     return errors.length === claim.count && claim.isKeyMissing === isKeyMissing;
@@ -119,22 +120,19 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     ),
 
   "init-reply-has-wrong-src": (claim, raw) => {
-    const init = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { init, reply } = raw.cited(claim, "init", "reply");
     const isInit = init.dest === claim.node && init.body.type === "init";
     return isInit && isOnLink(reply, claim.src, init.src) && claim.src !== claim.node;
   },
 
   "reply-addresses-not-swapped": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { request, reply } = raw.cited(claim, "request", "reply");
     const isRequest = request.dest === claim.node && request.body.type === claim.type;
     return isRequest && isOnLink(reply, request.src, request.dest);
   },
 
   "reply-misaddressed": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { request, reply } = raw.cited(claim, "request", "reply");
     return (
       isOnLink(request, claim.client, claim.node) &&
       isOnLink(reply, claim.node, claim.to) &&
@@ -227,6 +225,6 @@ function citesExchange(
   claim: ClaimOf<"in-reply-to-missing" | "in-reply-to-is-string" | "in-reply-to-wrong">,
   raw: RawTrace,
 ): boolean {
-  const request = raw.message(claim, 0);
+  const { request } = raw.cited(claim, "request");
   return request.body.type === claim.type && isOnLink(raw.message(claim, 1), claim.node, request.src);
 }

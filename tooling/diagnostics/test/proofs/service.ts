@@ -18,19 +18,19 @@ const KEY_DOES_NOT_EXIST = 20;
 
 export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   "overwrote-value": (claim, raw) => {
-    const update = raw.message(claim, -1);
+    const update = raw.lastCited(claim);
     const hadReadKey = raw
       .to(update.dest)
       .filter(
         ({ src, body }) =>
           src === update.src && body.type === "read" && isSameJson(body.key, update.body.key),
       )
-      .some((read) => (raw.replyTo(read)?.arrived ?? update.sent) < update.sent);
+      .some((read) => (raw.replyTo(read)?.arrivalPosition ?? update.sendPosition) < update.sendPosition);
     return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === !hadReadKey;
   },
 
   "overwrote-newer-value": (claim, raw) => {
-    const update = raw.message(claim, -1);
+    const update = raw.lastCited(claim);
     const overwritten = findPreviousUpdate(raw, update);
     if (overwritten === undefined || !describesUpdates(claim, overwritten, update)) return false;
     // Any reply counts, also the second reply to a request that was delivered twice.
@@ -40,16 +40,22 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
         ({ src, body }) =>
           src === claim.service && (body.type === "read_ok" || body.code === KEY_DOES_NOT_EXIST),
       )
-      .filter(({ sent, arrived }) => sent < overwritten.arrived && arrived < update.sent)
+      .filter(
+        ({ sendPosition, arrivalPosition }) =>
+          sendPosition < overwritten.arrivalPosition && arrivalPosition < update.sendPosition,
+      )
       .some(({ body }) => equalsParam(body.value, claim.read));
-    return hadReadOlderValue && claim.read.json !== claim.lost.json && overwritten.sent < update.sent;
+    return (
+      hadReadOlderValue &&
+      claim.read.json !== claim.lost.json &&
+      overwritten.sendPosition < update.sendPosition
+    );
   },
 
   "overwrote-after-restart": (claim, raw) => {
-    const overwritten = raw.message(claim, 0);
-    const update = raw.message(claim, 1);
+    const { overwritten, update } = raw.cited(claim, "overwritten", "update");
     const wasKilledBetween = raw.events
-      .slice(overwritten.sent, update.sent)
+      .slice(overwritten.sendPosition, update.sendPosition)
       .some((event) => event.kind === "op" && event.op.f === "kill" && event.at === claim.at);
     return (
       describesUpdates(claim, overwritten, update) &&
@@ -60,12 +66,11 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   },
 
   "writes-reordered": (claim, raw) => {
-    const overwritten = raw.message(claim, 0);
-    const update = raw.message(claim, 1);
+    const { overwritten, update } = raw.cited(claim, "overwritten", "update");
     return (
       describesUpdates(claim, overwritten, update) &&
-      update.sent < overwritten.sent &&
-      update.arrived > overwritten.arrived &&
+      update.sendPosition < overwritten.sendPosition &&
+      update.arrivalPosition > overwritten.arrivalPosition &&
       hasSucceeded(raw, overwritten) &&
       hasSucceeded(raw, update)
     );
@@ -77,7 +82,7 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   ),
 
   "no-op-cas-succeeded": (claim, raw) => {
-    const cas = raw.message(claim, 0);
+    const { cas } = raw.cited(claim, "cas");
     return (
       isOnLink(cas, claim.node, claim.service) &&
       equalsParam(cas.body.from, claim.value) &&
@@ -92,11 +97,14 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
       if (reply === undefined) return false;
       const calledService = raw
         .to(service)
-        .some(({ src, sent }) => src === node && sent > read.arrived && sent < reply.sent);
+        .some(
+          ({ src, sendPosition }) =>
+            src === node && sendPosition > read.arrivalPosition && sendPosition < reply.sendPosition,
+        );
       const receiptTimes = raw
         .to(node)
-        .filter(({ src, arrived }) => src === service && arrived < reply.sent)
-        .map(({ arrived }) => raw.timeAt(arrived));
+        .filter(({ src, arrivalPosition }) => src === service && arrivalPosition < reply.sendPosition)
+        .map(({ arrivalPosition }) => raw.timeAt(arrivalPosition));
       return !calledService && Math.max(...receiptTimes) === at;
     }),
 
@@ -119,8 +127,7 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
 
   "acknowledged-failed-update": (claim, raw) => {
     const { node, clientValue, isAdd } = claim;
-    const update = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { update, reply } = raw.cited(claim, "update", "reply");
     const previous = findPreviousUpdate(raw, update);
     const isCounter = raw.to(node).some(({ src, body }) => isClient(src) && body.delta !== undefined);
     const wasAcknowledged = listCompletions(raw)
@@ -146,8 +153,7 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
 
 function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): boolean {
   const { node, service, by } = claim;
-  const update = raw.message(claim, 0);
-  const staleReply = raw.message(claim, 1);
+  const { update, staleReply } = raw.cited(claim, "update", "staleReply");
   const read = raw
     .to(service)
     .find(({ src, body }) => src === node && body.msg_id === staleReply.body.in_reply_to);
@@ -158,7 +164,9 @@ function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): bo
       ({ src, body }) => src === service && body.in_reply_to === update.body.msg_id && /_ok$/.test(body.type),
     )
     .some(
-      ({ sent }) => sent < staleReply.sent && raw.timeAt(staleReply.sent) - raw.timeAt(sent) === claim.time,
+      ({ sendPosition }) =>
+        sendPosition < staleReply.sendPosition &&
+        raw.timeAt(staleReply.sendPosition) - raw.timeAt(sendPosition) === claim.time,
     );
   return (
     isOnLink(update, by, service) &&
@@ -192,8 +200,8 @@ function findPreviousUpdate(raw: RawTrace, request: RawMessage): RawMessage | un
   return raw
     .to(request.dest)
     .filter(({ body }) => /^(write|cas)$/.test(body.type) && isSameJson(body.key, request.body.key))
-    .filter((update) => update.arrived < request.arrived && hasSucceeded(raw, update))
-    .sort((a, b) => a.arrived - b.arrived)
+    .filter((update) => update.arrivalPosition < request.arrivalPosition && hasSucceeded(raw, update))
+    .sort((a, b) => a.arrivalPosition - b.arrivalPosition)
     .at(-1);
 }
 

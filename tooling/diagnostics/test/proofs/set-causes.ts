@@ -6,7 +6,9 @@ import {
   carriersFrom,
   carriersTo,
   containsNumber,
+  everHadValue,
   hadValue,
+  hasType,
   isClient,
   isNode,
   isOnLink,
@@ -18,15 +20,18 @@ import {
   type RawRead,
   type RawTrace,
   toJson,
+  wasDelivered,
 } from "./raw-trace.ts";
 
 const MAX_REACTION_TIME_NS = 1e8;
 
 export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   "value-not-in-next-read": ({ node, from, value }, raw) => {
-    const first = carriersTo(raw, node, NEVER).find(({ values }) => values.includes(value));
-    const nextRead = listReads(raw, node).find(({ asked }) => asked > (first?.arrived ?? NEVER));
-    return wasDelivered(raw, node, from, value) && nextRead?.values.includes(value) === false;
+    const first = carriersTo(raw, node).find(({ values }) => values.includes(value));
+    const nextRead = listReads(raw, node).find(
+      ({ requestPosition }) => requestPosition > (first?.arrivalPosition ?? NEVER),
+    );
+    return wasReceivedFrom(raw, node, from, value) && nextRead?.values.includes(value) === false;
   },
 
   "value-read-then-lost": ({ node, value, at }, raw) => {
@@ -38,11 +43,11 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 
   "number-delivered": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     return (
       isOnLink(message, claim.from, claim.node) &&
       hasType(message, claim.type) &&
-      message.arrived < NEVER &&
+      wasDelivered(message) &&
       containsNumber(message.body, claim.value)
     );
   },
@@ -50,7 +55,9 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   "returns-all-but-zero": ({ node }, raw) => {
     const read = lastRead(raw, node);
     if (read === undefined || read.values.includes(0)) return false;
-    const received = carriersTo(raw, node, read.asked).flatMap(({ values }) => values);
+    const received = carriersTo(raw, node)
+      .filter(({ arrivalPosition }) => arrivalPosition < read.requestPosition)
+      .flatMap(({ values }) => values);
     return received.includes(0) && received.every((value) => value === 0 || read.values.includes(value));
   },
 
@@ -70,8 +77,10 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   ),
 
   "stopped-sending-to-peer": (claim, raw) => {
-    const last = raw.message(claim, 0);
-    const later = raw.messages.filter(({ src, sent }) => src === claim.from && sent > last.sent);
+    const { last } = raw.cited(claim, "last");
+    const later = raw.messages.filter(
+      ({ src, sendPosition }) => src === claim.from && sendPosition > last.sendPosition,
+    );
     return (
       isOnLink(last, claim.from, claim.to) &&
       later.some(({ dest }) => raw.nodes.includes(dest)) &&
@@ -85,32 +94,31 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     const ownValues = listClientValues(raw.to(node));
     const sentValues = carriersFrom(raw, node, to).flatMap(({ values }) => values);
     return (
-      wasDelivered(raw, node, from, value) &&
+      wasReceivedFrom(raw, node, from, value) &&
       isOmittedOnLink(raw, node, to, value) &&
-      sentValues.every((sent) => ownValues.includes(sent))
+      sentValues.every((sentValue) => ownValues.includes(sentValue))
     );
   },
 
   "ack-before-value-was-sent": (claim, raw) => {
     const { node, to, value, ackType } = claim;
-    const ack = raw.message(claim, -1);
-    const lastArrival = ack.arrivals.at(-1) ?? NEVER;
+    const ack = raw.lastCited(claim);
+    const lastArrival = ack.arrivalPositions.at(-1) ?? NEVER;
     return (
       isOnLink(ack, to, node) &&
       hasType(ack, ackType) &&
       hadValue(raw, node, value, lastArrival) &&
-      raw.to(to).some(({ src, sent }) => src === node && sent > ack.arrived) &&
+      raw.to(to).some(({ src, sendPosition }) => src === node && sendPosition > ack.arrivalPosition) &&
       isOmittedOnLink(raw, node, to, value)
     );
   },
 
   "value-sent-to-no-node": ({ node, value }, raw) =>
-    hadValue(raw, node, value, NEVER) &&
-    !carriersFrom(raw, node).some(({ values }) => values.includes(value)),
+    everHadValue(raw, node, value) && !carriersFrom(raw, node).some(({ values }) => values.includes(value)),
 
   "value-not-sent-by-holders": ({ holders, lackingNodes, value }, raw) => {
     const withheldIt = (holder: string) =>
-      hadValue(raw, holder, value, NEVER) &&
+      everHadValue(raw, holder, value) &&
       lackingNodes.every((node) => listAttempts(raw, holder, node, value).length === 0);
     const areOtherNodes = lackingNodes.every((node) => raw.nodes.includes(node) && !holders.includes(node));
     return areOtherNodes && holders.length > 0 && holders.every(withheldIt);
@@ -122,7 +130,7 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 
   "all-nodes-stopped-sending": ({ at }, raw) =>
-    raw.timeAt(raw.messages.findLast(isBetweenNodes)?.sent ?? NEVER) === at,
+    raw.timeAt(raw.messages.findLast(isBetweenNodes)?.sendPosition ?? NEVER) === at,
 
   "node-logged": ({ node, text }, raw) =>
     raw.events.some(
@@ -130,33 +138,34 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     ),
 
   "silent-without-input": ({ node, duration }, raw) => {
-    const sends = raw.messages.filter(({ src }) => src === node).map(({ sent }) => sent);
-    const deliveries = raw.to(node).flatMap(({ arrivals }) => arrivals);
+    const sends = raw.messages.filter(({ src }) => src === node).map(({ sendPosition }) => sendPosition);
+    const deliveries = raw.to(node).flatMap(({ arrivalPositions }) => arrivalPositions);
     const times = [...sends, ...deliveries].map(raw.timeAt).sort((a, b) => a - b);
     return times.some((time, index) => time - (times[index - 1] ?? time) === duration);
   },
 
   "sends-only-on-input": ({ node }, raw) => {
-    const deliveries = raw.to(node).flatMap(({ arrivals }) => arrivals);
+    const deliveries = raw.to(node).flatMap(({ arrivalPositions }) => arrivalPositions);
     const toPeers = raw.messages.filter(({ src, dest }) => src === node && isNode(dest));
-    const followsDelivery = ({ sent }: RawMessage) =>
+    const followsDelivery = ({ sendPosition }: RawMessage) =>
       deliveries.some(
-        (delivery) => delivery < sent && raw.timeAt(sent) - raw.timeAt(delivery) <= MAX_REACTION_TIME_NS,
+        (delivery) =>
+          delivery < sendPosition && raw.timeAt(sendPosition) - raw.timeAt(delivery) <= MAX_REACTION_TIME_NS,
       );
     return toPeers.length > 0 && toPeers.every(followsDelivery);
   },
 
   "read-has-indexes-of-list": (claim, raw) => {
     const { node, from, type, length } = claim;
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     const hasList = Object.values(message.body).some(
       (field) => Array.isArray(field) && field.length === length,
     );
     if (!isOnLink(message, from, node) || !hasType(message, type) || !hasList) return false;
     const indexes = Array.from({ length }, (_, index) => index);
     return listReads(raw, node).some(
-      ({ answered, values }) =>
-        answered > message.arrived && indexes.every((index) => values.includes(index)),
+      ({ replyPosition, values }) =>
+        replyPosition > message.arrivalPosition && indexes.every((index) => values.includes(index)),
     );
   },
 };
@@ -165,17 +174,24 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
 function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace): boolean {
   const { node, from, value, by, hasNewerValues } = claim;
   const list = raw.message(claim, 1);
-  const read = listReads(raw, node).find(({ answered }) => answered === raw.message(claim, 2).sent);
-  if (read === undefined || !isOnLink(list, by, node) || !wasDelivered(raw, node, from, value)) return false;
+  const read = listReads(raw, node).find(
+    ({ replyPosition }) => replyPosition === raw.message(claim, 2).sendPosition,
+  );
+  if (read === undefined || !isOnLink(list, by, node) || !wasReceivedFrom(raw, node, from, value))
+    return false;
 
-  const newerValues = listClientValues(raw.to(node).filter(({ arrived }) => arrived > list.arrived));
+  const newerValues = listClientValues(
+    raw.to(node).filter(({ arrivalPosition }) => arrivalPosition > list.arrivalPosition),
+  );
   const expected: readonly unknown[] = [...list.values, ...newerValues];
   const isJustThatList =
     list.values.every((element) => read.values.includes(element)) &&
     read.values.every((element) => expected.includes(element));
   const readsNewerValues = read.values.some((element) => !list.values.includes(Number(element)));
   return (
-    list.arrivals.some((arrival) => arrival < read.answered && hadValue(raw, node, value, arrival)) &&
+    list.arrivalPositions.some(
+      (arrival) => arrival < read.replyPosition && hadValue(raw, node, value, arrival),
+    ) &&
     !read.values.includes(value) &&
     isJustThatList &&
     hasNewerValues === readsNewerValues
@@ -184,7 +200,7 @@ function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace)
 
 function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace): boolean {
   const { from, to, value, isCertain, attemptCount, reason } = claim;
-  const last = raw.message(claim, -1);
+  const last = raw.lastCited(claim);
   const attempts = isCertain ? listAttempts(raw, from, to, value) : [last];
   // An uncertain claim counts messages that may carry the value, which can only be bounded here.
   const containing = raw.to(to).filter(({ src, body }) => src === from && containsNumber(body, value));
@@ -196,14 +212,16 @@ function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace)
   return (
     isOnLink(last, from, to) &&
     isCounted &&
-    attempts.every(({ arrived }) => arrived === NEVER) &&
+    !attempts.some(wasDelivered) &&
     (reason === null || attempts.every(hasReason))
   );
 }
 
 /** Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one. */
 function isOmittedOnLink(raw: RawTrace, from: string, to: string, value: number): boolean {
-  const hadChance = raw.to(to).some(({ src, sent }) => src === from && hadValue(raw, from, value, sent));
+  const hadChance = raw
+    .to(to)
+    .some(({ src, sendPosition }) => src === from && hadValue(raw, from, value, sendPosition));
   const sentOtherValues = carriersFrom(raw, from, to).length > 0;
   return hadChance && sentOtherValues && listAttempts(raw, from, to, value).length === 0;
 }
@@ -214,8 +232,8 @@ function listAttempts(raw: RawTrace, from: string, to: string, value: number): r
 }
 
 /** @param from null for any client */
-function wasDelivered(raw: RawTrace, node: string, from: string | null, value: number): boolean {
-  return carriersTo(raw, node, NEVER).some(
+function wasReceivedFrom(raw: RawTrace, node: string, from: string | null, value: number): boolean {
+  return carriersTo(raw, node).some(
     ({ src, values }) => values.includes(value) && (from === null ? isClient(src) : src === from),
   );
 }
@@ -230,9 +248,4 @@ function listClientValues(messages: readonly RawMessage[]): readonly number[] {
 
 function isBetweenNodes({ src, dest }: RawMessage): boolean {
   return isNode(src) && isNode(dest);
-}
-
-/** A claim gives the empty string for a message without a type. */
-function hasType({ body }: RawMessage, type: string): boolean {
-  return (body.type ?? "") === type;
 }

@@ -61,7 +61,7 @@ function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): bool
     raw.reads.some((read) => read.node === node && hasValue(read)),
   ).length;
   const neverReceivedIt = (node: string) =>
-    !hadValue(raw, node, Number(value), lastRead(raw, node)?.asked ?? NEVER);
+    !hadValue(raw, node, Number(value), lastRead(raw, node)?.requestPosition ?? NEVER);
   const holdsByAbsence = {
     "never-received": readerCount === 0 && nodes.every(neverReceivedIt),
     "never-read": readerCount === 0,

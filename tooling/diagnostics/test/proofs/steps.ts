@@ -1,7 +1,29 @@
 /** Verifies the steps that state more than that a message was sent. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { CONCURRENCY_WORDING } from "../../src/concurrency/wording.ts";
 import type { StoryStep } from "../../src/story.ts";
-import type { Phrase } from "../../src/wording/phrase.ts";
-import { carriersTo, hadValue, isClient, isOnLink, NEVER, type RawTrace, toJson } from "./raw-trace.ts";
+import type { Params, Phrase, PhraseId } from "../../src/wording/phrase.ts";
+import {
+  carriersTo,
+  containsNumber,
+  hadValue,
+  hasType,
+  isClient,
+  isOnLink,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "./raw-trace.ts";
+
+/** The phrases that say that something did not happen. Add a new one here if it does not describe a reply. */
+const SILENCE_PHRASES: ReadonlySet<PhraseId> = new Set([
+  "step-no-reply",
+  "step-still-silent",
+  "step-gives-up",
+  "step-idle",
+  "step-sends-only-to",
+  "step-receives-other-values",
+]);
 
 /** Returns a line for each false statement in the steps of one story. */
 export function verifySteps(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
@@ -10,23 +32,41 @@ export function verifySteps(steps: readonly StoryStep[], raw: RawTrace): readonl
 }
 
 function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
-  // Each workload has its own phrases for replies, so this looks at the sentence as a reader would.
-  if (step.role === "silence" && /^\w+ (answers|confirms)\b/.test(step.sentence)) return false;
-
   const phrase = withoutDeliveryNotes(step.phrase);
+  if (step.role === "silence") return canDescribeSilence(phrase);
+
   const message = raw.messages.find(({ id }) => id === step.message);
-  if (phrase.id === "step-may-carry-value") {
-    const { from, to, type, value, isString } = phrase.params;
-    if (message === undefined || !isOnLink(message, from, to) || (message.body.type ?? "") !== type)
-      return false;
-    return toJson(message.body).includes(`"${value}"`) === isString;
+  switch (phrase.id) {
+    case "step-may-carry-value":
+      return message !== undefined && mayCarryValue(message, phrase.params);
+    case "step-sends-without":
+      return message !== undefined && omitsValue(message, phrase.params, raw);
+    default:
+      return true;
   }
-  if (phrase.id === "step-sends-without") {
-    const { from, to, type, value } = phrase.params;
-    if (message === undefined || !isOnLink(message, from, to) || message.body.type !== type) return false;
-    return !message.values.includes(value) && hadValue(raw, from, value, message.sent);
-  }
-  return true;
+}
+
+/** No message shows what a goroutine does, so the steps about concurrency are drawn as silences too. */
+function canDescribeSilence({ id }: Phrase): boolean {
+  return SILENCE_PHRASES.has(id) || id in CONCURRENCY_WORDING;
+}
+
+/** "n0 sends n1 a gossip with 5 in it", or `with "5" in it` if `isString`. */
+function mayCarryValue(message: RawMessage, params: Params["step-may-carry-value"]): boolean {
+  const { from, to, type, value, isString } = params;
+  if (!isOnLink(message, from, to) || !hasType(message, type)) return false;
+
+  const { msg_id: _msgId, in_reply_to: _inReplyTo, ...content } = message.body;
+  if (!containsNumber(content, value)) return false;
+  const occursAsString = toJson(content).includes(`"${value}"`);
+  return occursAsString === isString;
+}
+
+/** "n0 sends n1 a gossip without 5", which implies that n0 had 5 by then. */
+function omitsValue(message: RawMessage, params: Params["step-sends-without"], raw: RawTrace): boolean {
+  const { from, to, type, value } = params;
+  if (!isOnLink(message, from, to) || !hasType(message, type)) return false;
+  return hadValue(raw, from, value, message.sendPosition) && !message.values.includes(value);
 }
 
 /** Unwraps a step such as "n0 tells n1, but the message is lost". */
@@ -42,30 +82,43 @@ export function withoutDeliveryNotes(phrase: Phrase): Phrase {
   }
 }
 
-/** At each step, the nodes that earlier steps marked with `gives` must be those that have the story's value. */
+/**
+ * A diagram marks a node as a holder of the story's value once a step that `gives` it the value has arrived.
+ * At each step, the marked nodes must be exactly those that have received the value in the trace.
+ */
 function verifyHolders(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
   const write = steps.map(({ phrase }) => phrase).find((phrase) => phrase.id === "step-gives-value");
-  if (write === undefined || !steps.some(({ gives = [] }) => gives.length > 0)) return [];
+  const marksHolders = steps.some(({ gives = [] }) => gives.length > 0);
+  if (write === undefined || !marksHolders) return [];
   const value = Number(write.params.value.edn);
+  const nodes = steps.flatMap(({ node, to }) => [node, to]).filter((node) => node !== undefined);
 
   const problems: string[] = [];
-  for (const node of new Set(steps.flatMap(({ node = "", to = "" }) => [node, to]))) {
-    const heldSince = findFirstReceiptTime(raw, node, value);
-    let markedSince = Number.POSITIVE_INFINITY;
-    for (const { sentence, at, arrives = at, gives = [] } of steps) {
-      const isMarked = markedSince <= at;
-      if (isMarked ? heldSince > at : heldSince < at)
-        problems.push(`Whether ${node} has ${value} is marked wrongly at: ${sentence}`);
-      if (gives.includes(node)) markedSince = Math.min(markedSince, arrives);
+  for (const node of new Set(nodes)) {
+    const receivedAt = findFirstReceiptTime(raw, node, value);
+    for (const [index, step] of steps.entries()) {
+      // Times cannot order a receipt and a step of the same instant, so the node may be marked or not.
+      if (receivedAt === step.at) continue;
+      const holdsValue = receivedAt !== undefined && receivedAt < step.at;
+      const isMarked = steps.slice(0, index).some((earlier) => hasGivenValue(earlier, node, step.at));
+      if (isMarked !== holdsValue) {
+        problems.push(`Whether ${node} has ${value} is marked wrongly at: ${step.sentence}`);
+      }
     }
   }
   return problems;
 }
 
+function hasGivenValue({ at, arrives = at, gives = [] }: StoryStep, node: string, by: Nanoseconds): boolean {
+  return gives.includes(node) && arrives <= by;
+}
+
 /** A client's request counts from the time it is sent, because its step has no arrival time. */
-function findFirstReceiptTime(raw: RawTrace, node: string, value: number): number {
-  const times = carriersTo(raw, node, NEVER)
+function findFirstReceiptTime(raw: RawTrace, node: string, value: number): Nanoseconds | undefined {
+  const times = carriersTo(raw, node)
     .filter(({ values }) => values.includes(value))
-    .map(({ src, sent, arrived }) => raw.timeAt(isClient(src) ? sent : arrived));
-  return Math.min(...times);
+    .map(({ src, sendPosition, arrivalPosition }) =>
+      raw.timeAt(isClient(src) ? sendPosition : arrivalPosition),
+    );
+  return times.length === 0 ? undefined : Math.min(...times);
 }

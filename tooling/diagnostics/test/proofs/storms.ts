@@ -3,7 +3,15 @@ import { isDeepStrictEqual } from "node:util";
 import { keyword } from "@gossip-glomers/history";
 import type { StormClaims } from "../../src/triage/claims.ts";
 import type { ProofsOf } from "./proof.ts";
-import { isClient, isOnLink, listCompletions, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import {
+  findRequest,
+  isClient,
+  isOnLink,
+  listCompletions,
+  NEVER,
+  type RawMessage,
+  type RawTrace,
+} from "./raw-trace.ts";
 
 export const STORM_PROOFS: ProofsOf<StormClaims> = {
   "message-storm": ({ count }, raw) => {
@@ -14,48 +22,50 @@ export const STORM_PROOFS: ProofsOf<StormClaims> = {
     return Math.round(traffic.length / operations.length) === count;
   },
   "sent-repeatedly": (claim, raw) => {
-    const first = raw.message(claim, 0);
-    const copies = listCopies(raw, first);
-    const duration = raw.timeAt(copies.at(-1)?.sent ?? -1) - raw.timeAt(first.sent);
-    return (
-      isOnLink(first, claim.from, claim.to) && copies.length === claim.count && duration === claim.duration
-    );
+    const { firstCopy } = raw.cited(claim, "firstCopy");
+    if (!isOnLink(firstCopy, claim.from, claim.to)) return false;
+    const copies = listCopies(raw, firstCopy);
+    const lastCopy = copies.at(-1) ?? firstCopy;
+    const duration = raw.timeAt(lastCopy.sendPosition) - raw.timeAt(firstCopy.sendPosition);
+    return copies.length === claim.count && duration === claim.duration;
   },
+  // The cited copy is one that the node sent. The claim counts how often the same payload came back to it.
   "received-repeatedly": (claim, raw) => {
-    const first = raw.message(claim, 0);
-    const fromPeers = raw.to(first.src).filter(({ src }) => !isClient(src) && src !== first.src);
-    const copies = fromPeers.filter((message) => haveSamePayload(message, first));
-    return copies.flatMap(({ arrivals }) => arrivals).length === claim.count;
+    const { firstCopy } = raw.cited(claim, "firstCopy");
+    const node = firstCopy.src;
+    // A client's request starts the circulation, and a message from the node to itself has not come back.
+    const fromPeers = raw.to(node).filter(({ src }) => !isClient(src) && src !== node);
+    const copies = fromPeers.filter((message) => haveSamePayload(message, firstCopy));
+    const deliveries = copies.flatMap(({ arrivalPositions }) => arrivalPositions);
+    return deliveries.length === claim.count;
   },
+  // Counts the replies that had arrived when the node sent its last copy.
   "resent-despite-replies": (claim, raw) => {
-    const copies = listCopies(raw, raw.message(claim, 0));
-    const lastSent = copies.at(-1)?.sent ?? -1;
+    const { firstCopy } = raw.cited(claim, "firstCopy");
+    const copies = listCopies(raw, firstCopy);
+    const lastCopy = copies.at(-1) ?? firstCopy;
     const replies = copies.flatMap((copy) => raw.replyTo(copy) ?? []);
-    const received = replies.filter(({ body, arrived }) => body.type === claim.type && arrived < lastSent);
-    return received.length === claim.count;
+    const ignored = replies.filter(
+      ({ body, arrivalPosition }) => body.type === claim.type && arrivalPosition < lastCopy.sendPosition,
+    );
+    return ignored.length === claim.count;
   },
+  // Counts the copies that the node sent before any reply had arrived.
   "resent-without-pause": (claim, raw) => {
-    const copies = listCopies(raw, raw.message(claim, 0));
-    const arrivals = copies.flatMap((copy) => raw.replyTo(copy)?.arrived ?? []);
-    const [firstArrival = NEVER] = arrivals.sort((a, b) => a - b);
-    return copies.filter(({ sent }) => sent < firstArrival).length === claim.count;
+    const { firstCopy } = raw.cited(claim, "firstCopy");
+    const copies = listCopies(raw, firstCopy);
+    const replies = copies.flatMap((copy) => raw.replyTo(copy) ?? []);
+    const firstReplyPosition = replies.reduce(
+      (first, { arrivalPosition }) => Math.min(first, arrivalPosition),
+      NEVER,
+    );
+    return copies.filter(({ sendPosition }) => sendPosition < firstReplyPosition).length === claim.count;
   },
   "replies-to-replies": (claim, raw) => {
-    const first = raw.message(claim, 0);
-    let length = 1;
-    for (let reply = raw.message(claim, 1); reply !== first; length++) {
-      const { src, dest, sent, body } = reply;
-      const previous = raw
-        .to(src)
-        .findLast(
-          (message) =>
-            message.src === dest && message.sent < sent && message.body.msg_id === body.in_reply_to,
-        );
-      if (previous === undefined) return false;
-      reply = previous;
-    }
-    const isReply = first.body.in_reply_to !== undefined;
-    return isReply && isOnLink(first, claim.from, claim.to) && length === claim.count;
+    const { firstReply, lastReply } = raw.cited(claim, "firstReply", "lastReply");
+    if (firstReply.body.in_reply_to === undefined) return false;
+    if (!isOnLink(firstReply, claim.from, claim.to)) return false;
+    return measureReplyChain(raw, firstReply, lastReply) === claim.count;
   },
   "operations-timed-out": ({ count }, raw) =>
     listCompletions(raw).filter(
@@ -64,11 +74,28 @@ export const STORM_PROOFS: ProofsOf<StormClaims> = {
     ).length === count,
 };
 
+/**
+ * Counts the messages from `first` to `last`, both included, if each replies to the one before. A reply
+ * names its request but not the other way round, so the chain is walked backwards.
+ */
+function measureReplyChain(raw: RawTrace, first: RawMessage, last: RawMessage): number | undefined {
+  let length = 1;
+  let message = last;
+  while (message !== first) {
+    const request = findRequest(raw, message);
+    if (request === undefined) return undefined;
+    message = request;
+    length++;
+  }
+  return length;
+}
+
 /** Returns the messages with the same link and payload, the message itself included. */
 function listCopies(raw: RawTrace, original: RawMessage): readonly RawMessage[] {
   return raw.to(original.dest).filter((copy) => copy.src === original.src && haveSamePayload(copy, original));
 }
 
+/** Compares the bodies apart from `msg_id`, which differs between copies. */
 function haveSamePayload(a: RawMessage, b: RawMessage): boolean {
   return isDeepStrictEqual({ ...a.body, msg_id: null }, { ...b.body, msg_id: null });
 }

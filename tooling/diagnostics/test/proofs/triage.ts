@@ -31,14 +31,14 @@ const BAD_REPLY_PROOFS: ProofsOf<BadReplyClaims> = {
   "reply-has-extra-field": (claim, raw) => isReply(claim, raw) && hasField(raw.message(claim, 1), claim.name),
   "reply-has-wrong-value": (claim, raw) => {
     // The event has the body as it was sent. The raw message has strings of JSON parsed.
-    const reply = raw.events[raw.message(claim, 1).sent];
+    const reply = raw.events[raw.message(claim, 1).sendPosition];
     const body: Body = reply?.kind === "send" ? reply.body : {};
     return isReply(claim, raw) && containsValue(body[claim.name], claim.found.json);
   },
   "reply-has-field-instead": (claim, raw) => hasField(raw.message(claim, 0), claim.name),
   "reply-also-has-extra-field": (claim, raw) => hasField(raw.message(claim, 0), claim.name),
   "replied-twice": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const { msg_id: msgId } = request.body;
     const delivered = raw
       .to(claim.client)
@@ -51,11 +51,11 @@ const BAD_REPLY_PROOFS: ProofsOf<BadReplyClaims> = {
   "succeeded-after-error": (claim, raw) => {
     const first = raw.message(claim, 1);
     const second = raw.message(claim, 2);
-    const isOrdered = second.src === claim.node && first.sent < second.sent;
+    const isOrdered = second.src === claim.node && first.sendPosition < second.sendPosition;
     return isOrdered && first.body.type === "error" && second.body.type !== "error";
   },
   "open-request-unanswered": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const completion = listCompletions(raw).find((event) => event.request === request.id);
     const isDescribed = request.src === claim.client && request.body.type === claim.name;
     return isDescribed && completion !== undefined && completion.reply === undefined;
@@ -71,8 +71,7 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
 
 /** Whether the claim's second message is the node's reply to its first. */
 function isReply(claim: ReplyClaim, raw: RawTrace): boolean {
-  const request = raw.message(claim, 0);
-  const reply = raw.message(claim, 1);
+  const { request, reply } = raw.cited(claim, "request", "reply");
   const isAddressed = isOnLink(reply, claim.node, request.src);
   return isAddressed && request.body.type === claim.type && reply.body.in_reply_to === request.body.msg_id;
 }

@@ -15,7 +15,7 @@ interface RawId {
 
 /** The ids that clients got, in the order of the replies. */
 const listIds = cachePerTrace((raw): readonly RawId[] => {
-  const sendPositions = new Map(raw.messages.map(({ id, sent }) => [id, sent]));
+  const sendPositions = new Map(raw.messages.map(({ id, sendPosition }) => [id, sendPosition]));
   const ids: RawId[] = [];
   for (const { op, node = "", reply = -1 } of listCompletions(raw)) {
     if (op.type !== "ok") continue;

@@ -92,7 +92,7 @@ class Cluster {
   }
 
   add(name: string, value: number): void {
-    const call = this.run.call(name, { type: "broadcast", message: value }, value);
+    const call = this.run.callBroadcast(name, value);
     this.#nodes.get(name)?.add(value);
     this.run.reply(call, { type: "broadcast_ok" });
   }

@@ -5,8 +5,7 @@ import { RunBuilder, summarize } from "../run-builder.ts";
 /** Clients add 0 and 1 at n0, which gossips a list to n1. n1 answers a read, and then a client adds 2. */
 function gossipAndRead(gossiped: number[], returned: number[]): readonly string[] {
   const run = new RunBuilder();
-  const add = (message: number) =>
-    run.reply(run.call("n0", { type: "broadcast", message }, message), { type: "broadcast_ok" });
+  const add = (message: number) => run.reply(run.callBroadcast("n0", message), { type: "broadcast_ok" });
   add(0);
   add(1);
   run.send("n0", "n1", { type: "gossip", values: gossiped });

@@ -24,11 +24,18 @@ function mentionsUpdate({ body }: RawMessage, { key, written }: RawCall): boolea
 
 /** Whether `node` sent a peer a message and then heard back, between two positions. */
 function makesRoundTrip(raw: RawTrace, node: string, start: number, end: number): boolean {
-  const incoming = raw.to(node).filter(({ src, arrived }) => !isClient(src) && src !== node && arrived < end);
+  const incoming = raw
+    .to(node)
+    .filter(({ src, arrivalPosition }) => !isClient(src) && src !== node && arrivalPosition < end);
   return incoming.some(
     (back) =>
-      back.sent > start &&
-      raw.to(back.src).some(({ src, sent, arrived }) => src === node && sent > start && arrived < back.sent),
+      back.sendPosition > start &&
+      raw
+        .to(back.src)
+        .some(
+          ({ src, sendPosition, arrivalPosition }) =>
+            src === node && sendPosition > start && arrivalPosition < back.sendPosition,
+        ),
   );
 }
 
@@ -42,7 +49,7 @@ function citesCarrier(
   return (
     isOnLink(message, claim.from, claim.to) &&
     message.body.type === claim.type &&
-    message.sent > update.request.arrived &&
+    message.sendPosition > update.request.arrivalPosition &&
     mayHaveExecuted(raw, citedCall(raw, claim, 1), claim.to)
   );
 }
@@ -52,16 +59,25 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     const call = citedCall(raw, claim, 0);
     const { request, reply } = call;
     if (call.f !== claim.f || !mayHaveExecuted(raw, call, claim.node)) return false;
-    const end = reply?.sent ?? NEVER;
-    if (request.dest === claim.node) return !makesRoundTrip(raw, claim.node, request.arrived, end);
+    const end = reply?.sendPosition ?? NEVER;
+    if (request.dest === claim.node) return !makesRoundTrip(raw, claim.node, request.arrivalPosition, end);
 
     // Behind a forwarder, the node handles the operation from some message's arrival until it next sends one.
     const forwards = raw
       .to(claim.node)
-      .filter(({ src, sent, arrived }) => isNode(src) && sent > request.arrived && arrived < end);
-    return forwards.some(({ arrived }) => {
-      const next = raw.messages.find(({ src, sent }) => src === claim.node && sent > arrived);
-      return next !== undefined && next.sent <= end && !makesRoundTrip(raw, claim.node, arrived, next.sent);
+      .filter(
+        ({ src, sendPosition, arrivalPosition }) =>
+          isNode(src) && sendPosition > request.arrivalPosition && arrivalPosition < end,
+      );
+    return forwards.some(({ arrivalPosition }) => {
+      const next = raw.messages.find(
+        ({ src, sendPosition }) => src === claim.node && sendPosition > arrivalPosition,
+      );
+      return (
+        next !== undefined &&
+        next.sendPosition <= end &&
+        !makesRoundTrip(raw, claim.node, arrivalPosition, next.sendPosition)
+      );
     });
   },
 
@@ -71,8 +87,10 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     const sentInBetween = raw
       .to(claim.to)
       .filter(
-        ({ src, sent }) =>
-          src === claim.from && sent > (update.reply?.sent ?? NEVER) && sent < stale.request.arrived,
+        ({ src, sendPosition }) =>
+          src === claim.from &&
+          sendPosition > (update.reply?.sendPosition ?? NEVER) &&
+          sendPosition < stale.request.arrivalPosition,
       );
     // If key and value are equal, one occurrence of the number would be taken for both.
     const wasSent =
@@ -87,9 +105,11 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "register-update-late": (claim, raw) => {
-    const { arrived } = raw.message(claim, 2);
+    const { arrivalPosition } = raw.message(claim, 2);
     return (
-      citesCarrier(raw, claim) && arrived !== NEVER && arrived > citedCall(raw, claim, 1).request.arrived
+      citesCarrier(raw, claim) &&
+      arrivalPosition !== NEVER &&
+      arrivalPosition > citedCall(raw, claim, 1).request.arrivalPosition
     );
   },
 
@@ -101,7 +121,10 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     const existed = raw
       .to(claim.service)
       .some(
-        (update) => update.body.key === cas.body.key && update.arrived < cas.arrived && isAccepted(update),
+        (update) =>
+          update.body.key === cas.body.key &&
+          update.arrivalPosition < cas.arrivalPosition &&
+          isAccepted(update),
       );
     return (
       isOnLink(cas, claim.node, claim.service) &&
@@ -134,9 +157,9 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
       isOnLink(request, claim.node, claim.receiver) &&
       isOnLink(reply, claim.receiver, claim.node) &&
       mentionsUpdate(request, update) &&
-      request.sent > update.request.arrived &&
-      request.sent < (update.reply?.sent ?? NEVER) &&
-      request.arrived < reply.sent &&
+      request.sendPosition > update.request.arrivalPosition &&
+      request.sendPosition < (update.reply?.sendPosition ?? NEVER) &&
+      request.arrivalPosition < reply.sendPosition &&
       reply.body.type !== "error"
     );
   },

@@ -2,14 +2,12 @@
 import { type Datum, isVector } from "@gossip-glomers/history";
 import type { OperationEffect, OperationSummary } from "../../../src/linearizability/claims.ts";
 import { citedOperation, listOperations, mayHaveExecuted, type RawOperation } from "../raw-operations.ts";
-import { cachePerTrace, type RawTrace, toJson } from "../raw-trace.ts";
+import { type Citing, cachePerTrace, type RawTrace, toJson } from "../raw-trace.ts";
 
 export interface RawCall extends RawOperation, OperationEffect {
   readonly key: string;
   readonly isOk: boolean;
 }
-
-type Citing = { readonly messages?: readonly number[] };
 
 export const listCalls: (raw: RawTrace) => readonly RawCall[] = cachePerTrace((raw) =>
   listOperations(raw).map(toCall),

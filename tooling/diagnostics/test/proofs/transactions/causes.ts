@@ -45,7 +45,9 @@ function isFirstDelivery(raw: RawTrace, message: RawMessage, node: string, write
   const encoded = pair(write.key, write.value);
   const hasEarlier = raw
     .to(node)
-    .some(({ arrived, values }) => arrived < message.arrived && values.includes(encoded));
+    .some(
+      ({ arrivalPosition, values }) => arrivalPosition < message.arrivalPosition && values.includes(encoded),
+    );
   return message.dest === node && carries(message, write) && !hasEarlier;
 }
 
@@ -83,8 +85,10 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
 
   "txn-interleaved": (claim, raw) => {
     const both = [citedTransaction(raw, claim, 0), citedTransaction(raw, claim, 1)];
-    const firstReply = Math.min(...both.map(({ reply }) => reply?.sent ?? NEVER));
-    return both.every((txn) => mayHaveExecuted(raw, txn, claim.node) && txn.request.arrived < firstReply);
+    const firstReply = Math.min(...both.map(({ reply }) => reply?.sendPosition ?? NEVER));
+    return both.every(
+      (txn) => mayHaveExecuted(raw, txn, claim.node) && txn.request.arrivalPosition < firstReply,
+    );
   },
 
   "txn-read-was-settled": (claim, raw) => {
@@ -100,48 +104,44 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "txn-write-lost": (claim, raw) => {
-    const message = raw.message(claim, 0);
+    const { message } = raw.cited(claim, "message");
     return isOnLink(message, claim.node, claim.to) && carries(message, claim) && wasDropped(raw, message);
   },
 
   "txn-write-arrived-late": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const message = raw.message(claim, 1);
+    const { request, message } = raw.cited(claim, "request", "message");
     return (
       message.src === claim.sender &&
       isFirstDelivery(raw, message, claim.node, claim) &&
       listWriters(raw, claim.key, claim.value).length > 0 &&
-      raw.timeAt(message.arrived) === claim.at &&
+      raw.timeAt(message.arrivalPosition) === claim.at &&
       request.dest === claim.node &&
-      request.arrived < message.arrived
+      request.arrivalPosition < message.arrivalPosition
     );
   },
 
   "txn-writes-arrived-separately": (claim, raw) => {
-    const request = raw.message(claim, 0);
-    const early = raw.message(claim, 1);
-    const late = raw.message(claim, 2);
+    const { request, early, late } = raw.cited(claim, "request", "early", "late");
     const seen = { key: claim.seenKey, value: claim.seenValue };
     return (
       [early, late].every(({ src }) => src === claim.sender) &&
       isFirstDelivery(raw, early, claim.node, seen) &&
       isFirstDelivery(raw, late, claim.node, claim) &&
       listWriters(raw, claim.key, claim.value).some((txn) => writes(txn, seen.key, seen.value)) &&
-      early.arrived < request.arrived &&
-      request.arrived < late.arrived
+      early.arrivalPosition < request.arrivalPosition &&
+      request.arrivalPosition < late.arrivalPosition
     );
   },
 
   "txn-writes-arrived-reordered": (claim, raw) => {
-    const newer = raw.message(claim, 0);
-    const older = raw.message(claim, 1);
+    const { newer, older } = raw.cited(claim, "newer", "older");
     return (
       [newer, older].every((message) => isOnLink(message, claim.sender, claim.node)) &&
       listWriters(raw, claim.key, claim.value).length > 0 &&
       carries(newer, claim) &&
       carries(older, { key: claim.key, value: claim.olderValue }) &&
-      older.sent < newer.sent &&
-      newer.arrived < older.arrived
+      older.sendPosition < newer.sendPosition &&
+      newer.arrivalPosition < older.arrivalPosition
     );
   },
 
@@ -151,57 +151,56 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     return (
       message.dest === claim.node &&
       carries(message, claim) &&
-      raw.timeAt(message.arrived) === claim.at &&
-      message.arrived < (reader.reply?.sent ?? NEVER) &&
+      raw.timeAt(message.arrivalPosition) === claim.at &&
+      message.arrivalPosition < (reader.reply?.sendPosition ?? NEVER) &&
       mayHaveExecuted(raw, reader, claim.node) &&
       misses(reader, claim.key, claim.value)
     );
   },
 
   "txn-confirmed-without-cas": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const reply = raw.replyTo(request);
     if (request.dest !== claim.node || reply === undefined || reply.body.type === "error") return false;
     return !raw.messages.some(
       (cas) =>
         cas.src === claim.node &&
         cas.body.type === "cas" &&
-        cas.sent > request.arrived &&
+        cas.sendPosition > request.arrivalPosition &&
         isAccepted(raw, cas) &&
-        (raw.replyTo(cas)?.sent ?? NEVER) < reply.sent,
+        (raw.replyTo(cas)?.sendPosition ?? NEVER) < reply.sendPosition,
     );
   },
 
   "txn-append-overwritten": (claim, raw) => {
-    const previous = raw.message(claim, 0);
-    const update = raw.message(claim, 1);
+    const { previous, update } = raw.cited(claim, "previous", "update");
     return (
       isOnLink(update, claim.node, claim.service) &&
       [previous, update].every((message) => isAccepted(raw, message)) &&
       toJson(previous.body.key) === toJson(update.body.key) &&
-      previous.arrived < update.arrived &&
+      previous.arrivalPosition < update.arrivalPosition &&
       stores(previous, claim) &&
       !stores(update, claim)
     );
   },
 
   "txn-duplicate-json-key": (claim, raw) => {
-    const update = raw.message(claim, 0);
+    const { update } = raw.cited(claim, "update");
     // The raw message has the string parsed, which hides the duplicate. The event has the original.
-    const event = raw.events[update.sent];
+    const event = raw.events[update.sendPosition];
     const body: Body = event?.kind === "send" ? event.body : {};
     const occurrences = String(body.to ?? body.value).split(`"${claim.jsonKey}":`).length - 1;
     return isOnLink(update, claim.node, claim.service) && occurrences > 1;
   },
 
   "txn-cas-ignores-read": (claim, raw) => {
-    const readReply = raw.message(claim, 0);
-    const cas = raw.message(claim, -1);
+    const { readReply } = raw.cited(claim, "readReply");
+    const cas = raw.lastCited(claim);
     return (
       isOnLink(readReply, claim.service, claim.node) &&
       isOnLink(cas, claim.node, claim.service) &&
       toJson(readReply.body.value) === toJson(JSON.parse(claim.read.json)) &&
-      readReply.arrived < cas.sent &&
+      readReply.arrivalPosition < cas.sendPosition &&
       toJson(cas.body.from) === "{}"
     );
   },
