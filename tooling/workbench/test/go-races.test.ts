@@ -142,6 +142,14 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     expect(out).toMatch(/--preempt \d+/);
   });
 
+  test.each([
+    ["map-under-read-lock", true],
+    ["missing-lock", false],
+  ])("with the bug %s is advised against RLock: %s", async (variant, isAdvised) => {
+    const { findings } = await run(variant, BUSY);
+    expect(findings[0]?.story.because.includes("not RLock")).toBe(isAdvised);
+  });
+
   test("takes no time with --preempt 0, and its deadlocks are still found", async () => {
     const { findings, run: trace } = await run("leaked-mutex", `${BUSY} --preempt 0`);
     expect(findings.map(({ kind }) => kind)).toEqual(["deadlock"]);

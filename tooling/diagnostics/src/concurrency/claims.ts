@@ -14,6 +14,13 @@ interface RaceParams {
   readonly otherKind: MemoryAccess["kind"];
 }
 
+/** An access in a report of Go's race detector. */
+export interface LoggedAccess {
+  readonly kind: MemoryAccess["kind"];
+  /** Null if the report has no stack for it. */
+  readonly line: string | null;
+}
+
 interface HoldParams {
   readonly mutex: string;
   readonly lockLine: string;
@@ -46,6 +53,10 @@ function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams)
   return `Data race on ${expression}: ${writeLine} and ${otherLine} write it concurrently.`;
 }
 
+function formatLoggedAccess({ kind, line }: LoggedAccess): string {
+  return `a ${kind} ${line === null ? "elsewhere" : `at ${line}`}`;
+}
+
 function formatCycle({ node, waitLines }: { node: string; waitLines: readonly string[] }): string {
   const lines = waitLines.length === 2 ? `, at ${[...new Set(waitLines)].join(" and ")}` : "";
   return `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other${lines}.`;
@@ -55,6 +66,9 @@ export const CONCURRENCY_CLAIMS = {
   "data-race": (p: RaceParams): string => formatRace(p),
   "raced-during-preemption": (p: { node: string; preemptedLine: string }): string =>
     `In ${p.node}, one goroutine was preempted at ${p.preemptedLine}, and no lock kept the other out.`,
+  "race-logged": (p: { earlier: LoggedAccess; later: LoggedAccess }): string =>
+    `Data race between ${formatLoggedAccess(p.earlier)} and ${formatLoggedAccess(p.later)}.`,
+  "race-logged-by": (p: { node: string }): string => `Go's race detector reported it in ${p.node}'s log.`,
 
   "mutex-leaked": (p: HoldParams & { node: string }): string =>
     `Deadlock in ${p.node}: ${p.lockLine} locked ${p.mutex}, and its goroutine ended without unlocking.`,
@@ -82,6 +96,8 @@ export const CONCURRENCY_CLAIMS = {
 
   "handler-overtaken": (p: { node: string; line: string; time: Nanoseconds }): string =>
     `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
+  "goroutine-overtaken": (p: { node: string; line: string; time: Nanoseconds; type: string }): string =>
+    `A goroutine in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
   "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
     `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
 } as const;

@@ -13,7 +13,7 @@ export function findWrite({ first, second }: DataRace): MemoryAccess {
 }
 
 export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: DataRace): FindingCase {
-  const { first, second, isMap } = race;
+  const { first, second } = race;
   const write = findWrite(race);
   const other = write === first ? second : first;
   const lines = { writeLine: formatLine(write.source), otherLine: formatLine(other.source) };
@@ -33,7 +33,7 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
       ...lines,
     },
     claims: [{ kind: "raced-during-preemption", node, preemptedLine: formatLine(first.source) }],
-    advice: adviseOnRace(write, isMap),
+    advice: adviseOnRace(race),
     steps: [
       ...handledMessageSteps(run, [first.message, second.message]),
       goroutineStep(node, preemptedAt, phrase("step-preempted-at-access", describe(first))),
@@ -46,10 +46,15 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   });
 }
 
-function adviseOnRace({ source, expression }: MemoryAccess, isMap: boolean): readonly Phrase[] {
+function adviseOnRace(race: DataRace): readonly Phrase[] {
+  const { first, second, isMap } = race;
+  const { source, expression } = findWrite(race);
   // The head of a loop writes only the loop's variables.
   if (/^for\b/.test(source.text) && /^\w+$/.test(expression) && !isMap) {
     return [phrase("advice-copy-loop-variable", { expression })];
   }
-  return [phrase("advice-lock-both-lines"), ...(isMap ? [phrase("advice-maps-need-lock")] : [])];
+  const advice = [phrase("advice-lock-both-lines")];
+  if (first.holdsReadLock || second.holdsReadLock) advice.push(phrase("advice-write-needs-lock"));
+  if (isMap) advice.push(phrase("advice-maps-need-lock"));
+  return advice;
 }

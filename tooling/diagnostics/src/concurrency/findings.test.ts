@@ -56,6 +56,16 @@ describe("a data race", () => {
     expect(finding?.story.quotes).toEqual(["main.go:10: code of 10", "main.go:20: code of 20"]);
   });
 
+  test.each([false, true])(
+    "has advice on RLock only if the writer holds a read lock: %s",
+    (holdsReadLock) => {
+      const run = startRun();
+      const fault = race(20);
+      run.fault("n0", { ...fault, second: { ...fault.second, holdsReadLock } });
+      expect(explain(run).join().includes("not RLock")).toBe(holdsReadLock);
+    },
+  );
+
   test("is only a warning in Maelstrom's verdict", () => {
     const run = startRun();
     run.fault("n0", race(20));
@@ -71,6 +81,54 @@ describe("a data race", () => {
     run.fault("n1", race(30));
     run.fault("n1", race(40, "s.peers"));
     expect(run.diagnose(checkUniqueIds).map(({ story }) => story.count)).toEqual([2, 1]);
+  });
+});
+
+describe("a report of Go's race detector", () => {
+  const frame = (name: string, location: string) => [`  ${name}()`, `      ${location} +0x5a`];
+  const MARSHAL = [
+    ...frame("encoding/json.Marshal", "/usr/lib/go/src/encoding/json/encode.go:160"),
+    ...frame("github.com/jepsen-io/maelstrom/demo/go.(*Node).Reply", "/my node/maelstrom/node.go:140"),
+  ];
+  const READ = [...MARSHAL, ...frame("main.(*server).read", "/my node/main.go:68")];
+  const WRITE = frame("main.(*server).add", "/my node/main.go:49");
+
+  const report = (read: readonly string[], write: readonly string[]) => [
+    "==================",
+    "WARNING: DATA RACE",
+    "Read at 0x00c0000b4018 by goroutine 7:",
+    ...read,
+    "",
+    "Previous write at 0x00c0000b4018 by main goroutine:",
+    ...write,
+    "",
+    "Goroutine 7 (running) created at:",
+    ...frame("main.main", "/my node/main.go:22"),
+    "==================",
+  ];
+
+  test("is a warning with the author's two lines, once for all nodes", () => {
+    const run = startRun();
+    run.log("n0", ...report(READ, WRITE));
+    run.log("n1", ...report(READ, WRITE));
+    const findings = run.diagnose(checkUniqueIds);
+    expect(summarize(findings)).toEqual([
+      "warning logged-data-race: Data race between a write at main.go:49 and a read at main.go:68. " +
+        "Go's race detector reported it in n0's log. Hold the same mutex for both accesses.",
+    ]);
+    expect(findings[0]?.story.count).toBe(1);
+  });
+
+  test("does not take the line that started a goroutine for an access", () => {
+    const run = startRun();
+    run.log("n0", ...report(MARSHAL, ["  [failed to restore the stack]"]));
+    expect(explain(run)).toEqual([expect.stringContaining("a write elsewhere and a read at encode.go:160.")]);
+  });
+
+  test("is ignored if it was cut short before the second access", () => {
+    const run = startRun();
+    run.log("n0", ...report(READ, WRITE).slice(0, 5));
+    expect(explain(run)).toEqual([]);
   });
 });
 
@@ -250,6 +308,7 @@ describe("a preemption", () => {
     );
     expect(finding?.story.quotes).toEqual([
       "It released s.mu at main.go:11 and retook it at main.go:12. Another goroutine held it in between.",
+      "Does it act on what it read before unlocking? Then hold the lock throughout.",
       "main.go:11: code of 11",
       "main.go:12: code of 12",
     ]);
@@ -262,6 +321,48 @@ describe("a preemption", () => {
     const [finding] = interleave(null, 0).diagnose(checkUniqueIds);
     expect(finding?.kind).toBe("duplicate-id");
     expect(JSON.stringify(finding?.story)).not.toContain("preempted");
+  });
+
+  describe("of a goroutine that is no handler", () => {
+    /** Each node counts from 0. The second request overtakes the goroutine. */
+    function overtake(gap: Preemption["gap"], isOvertakerShown = true) {
+      const run = startRun();
+      const call = generate(run, "n1");
+      answer(run, call, 0);
+      const unrelated = generate(run, "n1");
+      answer(run, unrelated, 1);
+      const overtaker = isOvertakerShown ? call : unrelated;
+      const duration = 3 * NS_PER_MS;
+      const overtakenBy = [overtaker.request];
+      const preemption = { age: duration, duration, source: line(12), message: null, overtakenBy, gap };
+      run.events.push({ kind: "preempt", at: unrelated.invocation.time + NS_PER_MS, node: "n1", preemption });
+      const [finding] = run.diagnose(checkUniqueIds);
+      const advice = finding?.story.phrases.because.filter(({ id }) => id.startsWith("advice-"));
+      return { text: [finding?.story.because, ...(finding?.story.quotes ?? [])].join("\n"), advice };
+    }
+    const gapFrom = (unlockLine: number) => ({ mutex: "s.mu", unlock: line(unlockLine), lock: line(12) });
+
+    test("is shown with its lines, and replaces the advice", () => {
+      const { text, advice } = overtake(gapFrom(11));
+      expect(text).toContain(
+        'A goroutine in n1 was preempted at main.go:12 for 3 ms while "generate" was handled.',
+      );
+      expect(text).toContain(
+        "Then hold the lock throughout.\nmain.go:11: code of 11\nmain.go:12: code of 12",
+      );
+      expect(advice).toEqual([]);
+    });
+
+    test("leaves the advice if it lies between two iterations of a loop", () => {
+      const { text, advice } = overtake(gapFrom(20));
+      expect(text).toContain("main.go:20: code of 20");
+      expect(advice).not.toEqual([]);
+    });
+
+    test("is not shown outside a gap, or if an unrelated message overtook it", () => {
+      expect(overtake(null).text).not.toContain("preempted");
+      expect(overtake(gapFrom(11), false).text).not.toContain("preempted");
+    });
   });
 
   test("is no finding by itself", () => {

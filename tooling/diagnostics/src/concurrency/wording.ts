@@ -28,7 +28,8 @@ export const CONCURRENCY_WORDING = {
     `another goroutine ${p.kind}s ${p.expression} at ${p.line}`,
   "label-racing-lines": (p: { writeLine: string; otherLine: string }): string =>
     `${p.writeLine} and ${p.otherLine}`,
-  "advice-lock-both-lines": "Hold the same mutex for both accesses. A write needs Lock, not RLock.",
+  "advice-lock-both-lines": "Hold the same mutex for both accesses.",
+  "advice-write-needs-lock": "A write needs Lock, not RLock.",
   "advice-maps-need-lock": "Maps need that even for different keys.",
   "advice-copy-loop-variable": (p: { expression: string }): string =>
     `Before go 1.22 in go.mod, all iterations share ${p.expression}. Pass it to the goroutine as an argument.`,
@@ -55,4 +56,8 @@ export const CONCURRENCY_WORDING = {
 
   "step-handler-preempted": (p: { line: string; time: Nanoseconds }): string =>
     `a handler is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
+  "step-goroutine-preempted": (p: { line: string; time: Nanoseconds }): string =>
+    `a goroutine is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
+  "advice-one-critical-section":
+    "Does it act on what it read before unlocking? Then hold the lock throughout.",
 } as const;

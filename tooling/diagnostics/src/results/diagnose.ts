@@ -16,6 +16,7 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
+import { explainLoggedRaces } from "../concurrency/race-detector.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainCommits } from "../kafka/commits.ts";
@@ -43,6 +44,7 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
   const findings = lazily(() =>
     triage(run, [
       ...attempt(run, () => explainVerdict(run, verdict.nodeFaults)),
+      ...attempt(run, () => explainLoggedRaces(run)),
       ...attempt(run, () => explainReplies(run, options)),
       ...attempt(run, () => explainCommits(run)),
       ...attempt(run, () => explainStorm(run)),

@@ -66,7 +66,14 @@ const GO_STANDARD_PACKAGES = new Set(
 );
 
 /** A copy of Maelstrom's library in the author's own module, as `glomers new` writes it. */
-const GO_MAELSTROM_FUNCTION = /^(created by )?[^\s(]*\/maelstrom\./;
+const GO_MAELSTROM_FUNCTION = /^(created by )?[^\s(]*\/maelstrom(\/demo\/go)?\./;
+
+/** Whether a frame of a Go program is outside the standard library, Maelstrom's and all dependencies. */
+export function isOwnGoFrame(functionLine: string, file: string): boolean {
+  if (GO_DEPENDENCY.test(file) || GO_MAELSTROM_FUNCTION.test(functionLine)) return false;
+  const [rootPackage = ""] = functionLine.replace("created by ", "").split(/[./(]/);
+  return !GO_STANDARD_PACKAGES.has(rootPackage);
+}
 
 /** Go prints two lines per frame, innermost first: the function, and then its file. */
 function parseGoPanic(lines: readonly string[]): ParsedError | null {
@@ -75,9 +82,7 @@ function parseGoPanic(lines: readonly string[]): ParsedError | null {
   if (message === undefined) return null;
   for (let next = index + 2; next < lines.length; next++) {
     const [, file, line] = GO_LOCATION.exec(lines[next] ?? "") ?? [];
-    if (file === undefined || GO_DEPENDENCY.test(file)) continue;
-    const [rootPackage = ""] = (lines[next - 1] ?? "").replace("created by ", "").split(/[./(]/);
-    if (GO_STANDARD_PACKAGES.has(rootPackage) || GO_MAELSTROM_FUNCTION.test(lines[next - 1] ?? "")) continue;
+    if (file === undefined || !isOwnGoFrame(lines[next - 1] ?? "", file)) continue;
     return { index, message, frame: { file, line: Number(line), indexes: [next - 1, next] } };
   }
   return { index, message, frame: null };

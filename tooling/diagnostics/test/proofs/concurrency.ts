@@ -7,7 +7,7 @@ import type {
   Preemption,
   SourceLine,
 } from "@gossip-glomers/history";
-import type { CONCURRENCY_CLAIMS, WaitParams } from "../../src/concurrency/claims.ts";
+import type { CONCURRENCY_CLAIMS, LoggedAccess, WaitParams } from "../../src/concurrency/claims.ts";
 import type { ProofsOf } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
 
@@ -20,10 +20,25 @@ function listFaults<Kind extends ConcurrencyFault["fault"]>(raw: RawTrace, kind:
     .filter((fault): fault is FaultOf<Kind> => fault.fault === kind);
 }
 
-function listPreemptions(raw: RawTrace, message: number): readonly Preemption[] {
-  return raw.events.flatMap((event) =>
-    event.kind === "preempt" && event.preemption.message === message ? [event.preemption] : [],
+/** Lists the preemptions of a message's handler, and those of other goroutines that the handler overtook. */
+function listPreemptions(raw: RawTrace, id: number): readonly Preemption[] {
+  return raw.events
+    .flatMap((event) => (event.kind === "preempt" ? [event.preemption] : []))
+    .filter(({ message, overtakenBy }) => (message === null ? overtakenBy.includes(id) : message === id));
+}
+
+/** Lists the reports of Go's race detector, each as the paragraphs of its text. */
+function listRaceReports(raw: RawTrace, node: string): readonly (readonly string[])[] {
+  const log = raw.events.flatMap((event) =>
+    event.kind === "log" && event.node === node ? [event.line] : [],
   );
+  const reports = log.join("\n").split("WARNING: DATA RACE\n").slice(1);
+  return reports.map((report) => report.split("\n\n"));
+}
+
+function showsAccess(paragraph: string | undefined, { kind, line }: LoggedAccess): boolean {
+  if (paragraph === undefined || !paragraph.toLowerCase().includes(`${kind} at 0x`)) return false;
+  return line === null ? !paragraph.includes(".go:") : paragraph.includes(`/${line} `);
 }
 
 function listLockWaits(raw: RawTrace, cause: "cycle" | "leak", node?: string): readonly LockWait[] {
@@ -80,6 +95,11 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
       ),
   "raced-during-preemption": ({ node, preemptedLine }, raw) =>
     listFaults(raw, "data-race", node).some(({ first }) => isAt(first, preemptedLine)),
+  "race-logged": ({ earlier, later }, raw) =>
+    raw.nodes
+      .flatMap((node) => listRaceReports(raw, node))
+      .some(([first, second]) => showsAccess(first, later) && showsAccess(second, earlier)),
+  "race-logged-by": ({ node }, raw) => listRaceReports(raw, node).length > 0,
 
   "mutex-leaked": ({ node, mutex, lockLine }, raw) =>
     listLockWaits(raw, "leak", node).some(
@@ -133,8 +153,17 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
   "handler-overtaken": (claim, raw) => {
     const { message } = raw.cited(claim, "message");
     const isMeant = (preemption: Preemption) =>
-      isAt(preemption, claim.line) && preemption.duration === claim.time && preemption.overtakenBy.length > 0;
+      preemption.message === message.id &&
+      isAt(preemption, claim.line) &&
+      preemption.duration === claim.time &&
+      preemption.overtakenBy.length > 0;
     return message.dest === claim.node && listPreemptions(raw, message.id).some(isMeant);
+  },
+  "goroutine-overtaken": (claim, raw) => {
+    const { id, dest, body } = raw.message(claim, 0);
+    const isMeant = (preemption: Preemption) =>
+      preemption.message === null && isAt(preemption, claim.line) && preemption.duration === claim.time;
+    return dest === claim.node && body.type === claim.type && listPreemptions(raw, id).some(isMeant);
   },
   "locked-in-between": (claim, raw) =>
     listPreemptions(raw, raw.message(claim, 0).id).some(

@@ -17,6 +17,8 @@ export type MemoryAccess = {
   readonly expression: string;
   readonly source: SourceLine;
   readonly message: number | null;
+  /** Set for a write whose goroutine held an `RWMutex` for reading. */
+  readonly holdsReadLock?: boolean;
 };
 
 /** One goroutine was preempted at the `first` access, and another one made the `second` meanwhile. */

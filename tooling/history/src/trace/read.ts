@@ -168,6 +168,7 @@ const MEMORY_ACCESS = objectWith({
   expression: STRING,
   source: SOURCE_LINE,
   message: nullable(NUMBER),
+  holdsReadLock: optional(BOOLEAN),
 });
 const LOCK_CALL = objectWith({
   goroutine: NUMBER,

@@ -84,6 +84,8 @@ type accessJSON struct {
 	Expression string     `json:"expression"`
 	Source     sourceLine `json:"source"`
 	Message    *int64     `json:"message"`
+	// Only for a write.
+	HoldsReadLock bool `json:"holdsReadLock,omitempty"`
 }
 
 type raceJSON struct {
@@ -108,5 +110,16 @@ func (a access) toJSON() accessJSON {
 	if a.isWrite {
 		kind = "write"
 	}
-	return accessJSON{kind, a.expression, quoteLine(a.file, a.line), a.goroutine.handledMessage()}
+	source := quoteLine(a.file, a.line)
+	return accessJSON{kind, a.expression, source, a.goroutine.handledMessage(), a.isWrite && a.goroutine.holdsReadLock()}
+}
+
+// The caller holds the guard.
+func (g *goroutine) holdsReadLock() bool {
+	for _, hold := range holds {
+		if hold.goroutine == g && hold.isRead {
+			return true
+		}
+	}
+	return false
 }

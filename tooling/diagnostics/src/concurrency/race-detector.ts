@@ -1,0 +1,109 @@
+/**
+ * Turns the reports of Go's race detector (`go build -race`) in the nodes' stderr into a warning. The program
+ * goes on after a report, so the run can be valid and nobody would read its logs.
+ *
+ * A report has a header and a stack for each of two accesses, and then the stacks that started the goroutines.
+ */
+
+import { groupBy, type Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { isOwnGoFrame } from "../triage/stack-trace.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+import type { LoggedAccess } from "./claims.ts";
+
+const REPORT_START = "WARNING: DATA RACE";
+const REPORT_END = /^(={18}$|Goroutine \d+ )/;
+const ACCESS_HEADER = /^(?:previous )?(?:atomic )?(read|write) at 0x[\da-f]+ by /i;
+
+/** The second line of a frame. The first names the function. */
+const FRAME_LOCATION = /^ {6}(.*?([^/]+\.(?:go|s)):(\d+))(?: \+0x[\da-f]+)?$/;
+
+interface Frame {
+  readonly isOwn: boolean;
+  /** `main.go:41`. */
+  readonly line: string;
+  /** The frame's two lines of stderr. */
+  readonly text: readonly string[];
+}
+
+interface AccessStack {
+  readonly kind: LoggedAccess["kind"];
+  readonly header: string;
+  /** Innermost first. Empty if the detector could not restore the stack. */
+  readonly frames: Frame[];
+}
+
+interface RaceReport {
+  readonly node: string;
+  readonly at: Nanoseconds;
+  readonly stacks: AccessStack[];
+}
+
+export function explainLoggedRaces(run: Run): readonly Finding[] {
+  const reports = [...run.logs.keys()].flatMap((node) => parseReports(run, node)).sort((a, b) => a.at - b.at);
+  // All nodes run the same code, so they report the same pairs of lines.
+  const byLines = groupBy(reports, ({ stacks }) =>
+    stacks
+      .map((stack) => selectFrame(stack)?.line)
+      .sort()
+      .join(),
+  );
+  const cases = [...byLines.values()].flatMap(([first]) => (first && explainReport(first)) ?? []);
+  return buildFindings(run, "logged-data-race", "warning", cases);
+}
+
+function parseReports(run: Run, node: string): readonly RaceReport[] {
+  const reports: RaceReport[] = [];
+  let report: RaceReport | null = null;
+  let previousLine = "";
+  for (const { at, line } of run.logs.get(node) ?? []) {
+    if (line === REPORT_START) {
+      report = { node, at, stacks: [] };
+      reports.push(report);
+    } else if (report !== null) {
+      if (REPORT_END.test(line)) report = null;
+      else addLine(report, line, previousLine);
+    }
+    previousLine = line;
+  }
+  return reports;
+}
+
+function addLine({ stacks }: RaceReport, line: string, previousLine: string): void {
+  const [, verb] = ACCESS_HEADER.exec(line) ?? [];
+  if (verb !== undefined) {
+    stacks.push({ kind: verb.toLowerCase() === "read" ? "read" : "write", header: line, frames: [] });
+    return;
+  }
+  const [, location, fileName, lineNumber] = FRAME_LOCATION.exec(truncateLine(line)) ?? [];
+  if (location === undefined) return;
+  const isOwn = isOwnGoFrame(previousLine.trim(), location);
+  stacks.at(-1)?.frames.push({ isOwn, line: `${fileName}:${lineNumber}`, text: [previousLine, line] });
+}
+
+/** A goroutine that a library has started may have no frame in the author's code. */
+function selectFrame({ frames }: AccessStack): Frame | undefined {
+  return frames.find(({ isOwn }) => isOwn) ?? frames[0];
+}
+
+/** Returns null for a report that was cut short. */
+function explainReport({ node, at, stacks }: RaceReport): FindingCase | null {
+  const [later, earlier] = stacks.map(
+    (stack): LoggedAccess => ({ kind: stack.kind, line: selectFrame(stack)?.line ?? null }),
+  );
+  if (later === undefined || earlier === undefined) return null;
+  const excerpt = stacks.flatMap((stack) => [stack.header, ...(selectFrame(stack)?.text ?? [])]);
+  return buildCase({
+    headline: { kind: "race-logged", earlier, later },
+    claims: [{ kind: "race-logged-by", node }],
+    advice: phrase("advice-lock-both-lines"),
+    steps: [],
+    details: excerpt.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) })),
+    at,
+    node,
+  });
+}
