@@ -109,6 +109,16 @@ it("runs a row on the user's module, in virtual time", async () => {
   project.remove();
 });
 
+it("fails a row whose node crashes, and never puts that down to the machine", async () => {
+  const project = createTempDirectory();
+  const args = ["challenges", "1", "--bin", fixture("misbehave.mjs"), "--", "exit"];
+  const { code, out } = await glomers(project.path, ...args);
+  expect(out).toMatch(/^✗ 1 .* invalid$/m);
+  expect(out).not.toMatch(/too busy|machine:/);
+  expect(code).toBe(1);
+  project.remove();
+});
+
 describe("a package's settings for a row", () => {
   const setRowSettings = (rows: object): void => addSolution("broadcast", "configurable-broadcast.mjs", rows);
 

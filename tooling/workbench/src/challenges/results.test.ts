@@ -68,6 +68,11 @@ describe("a challenge", () => {
       "timers were up to 90 ms late",
     ],
     [
+      "is not retried if a node crashed, although operations timed out",
+      attempt(0.1, late, { valid: false, isNodesFault: true, metrics: [["availability", 0.9]] }),
+      null,
+    ],
+    [
       "is not retried if it has no report",
       { report: { error: "it crashed" }, tookMs: 1, retryReason: null },
       null,
@@ -90,6 +95,11 @@ describe("a challenge that misses a requirement", () => {
   ])("fails even on a busy machine if it %s", (_, changes) => {
     expect(result(attempt(0.2, late, changes)).outcome).toBe("failed");
   });
+});
+
+it("the result of a crashed node does not mention the machine's load", () => {
+  const crashed = attempt(0.1, late, { valid: false, isNodesFault: true });
+  expect(result(crashed)).toMatchObject({ outcome: "failed", notes: [] });
 });
 
 it("a pass on a busy machine counts, and only the retry is noted", () => {

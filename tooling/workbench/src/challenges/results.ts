@@ -43,7 +43,7 @@ function gradeSolution(solution: Solution, solutions: readonly Solution[], attem
   const notes: string[] = [];
   if (retryReason !== null) notes.push(`run again alone, because ${retryReason}`);
   const load = describeLoad(report.machineLoad, row);
-  if (load !== null && !grade.passed) notes.push(`machine: ${load}`);
+  if (load !== null && !grade.passed && !report.isNodesFault) notes.push(`machine: ${load}`);
   notes.push(...report.notes);
   return { row, outcome, judgement: grade, measures: metrics, tookMs, notes };
 }
@@ -69,8 +69,8 @@ function createMetricsLookup(
 /** Describes the machine's load if it may have caused the attempt to fail. Returns null otherwise. */
 export function findRetryReason(attempt: Attempt | undefined, row: Challenge): string | null {
   if (attempt === undefined || "error" in attempt.report) return null;
-  const { valid, interrupted, machineLoad } = attempt.report;
-  if (interrupted !== null) return null;
+  const { valid, interrupted, machineLoad, isNodesFault } = attempt.report;
+  if (interrupted !== null || isNodesFault) return null;
   const metrics = new Map(attempt.report.metrics);
   // If no operation timed out, delays cannot explain an invalid history. A retry that happens to be valid
   // would hide a real bug.

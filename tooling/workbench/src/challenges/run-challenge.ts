@@ -20,6 +20,7 @@ import {
 import type { DatumRecord } from "@gossip-glomers/history";
 import {
   DEFAULT_COLUMNS,
+  escapeControls,
   explainMissedLimits,
   renderCrash,
   renderRunDetails,
@@ -35,6 +36,7 @@ import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runCase } from "../run/run-case.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { isNodesFault } from "./nodes-fault.ts";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
 export interface ChallengeTask {
@@ -55,6 +57,8 @@ export interface ChallengeReport {
   readonly metrics: readonly (readonly [MetricName, number | null])[];
   /** Null if the load was not measured: in virtual time, and on Maelstrom. */
   readonly machineLoad: MachineLoad | null;
+  /** Whether the run proves a bug that no load on the machine can explain, such as a crash. */
+  readonly isNodesFault?: boolean;
   /** The explanation of a failure. Empty if the challenge passed. */
   readonly text: string;
   /** The run's folder, for display, or null if the run was not stored. */
@@ -99,7 +103,7 @@ export async function runChallenge(
       : { ...(await runCase({ options, seed }, config)), folder: null };
 
   const judged = run.outcome.kind === "judged" ? run.outcome.judged : null;
-  const valid = judged === null || judged.nodeExited ? "unknown" : judged.valid;
+  const valid = judged?.nodeExited ? false : (judged?.valid ?? "unknown");
   const metrics: Metrics =
     judged === null ? new Map() : collectMetrics(row, judged.results, judged.run, options.nodes);
   const report: Omit<ChallengeReport, "store" | "text"> = {
@@ -113,11 +117,16 @@ export async function runChallenge(
   const grade = gradeRun(row, valid, metrics);
   if (grade.passed) {
     const store = run.folder === null ? null : displayPath(run.folder, directory);
-    return { ...report, store, text: "" };
+    // Only an executable can have Go's race detector, and findings take time to compute.
+    const findings = subject.kind === "bin" ? (judged?.findings ?? []) : [];
+    const races = findings.filter(({ kind }) => kind === "logged-data-race");
+    const notes = races.map(({ story }) => `warning: ${escapeControls(story.headline)}`);
+    return { ...report, store, text: "", notes };
   }
   const folder = run.folder ?? storeRun(run, storeConfig);
   const store = displayPath(folder, directory);
-  return { ...report, store, text: reportFailure(run, grade, folder, store, task.colours) };
+  const text = reportFailure(run, grade, folder, store, task.colours);
+  return { ...report, store, text, isNodesFault: isNodesFault(run.outcome) };
 }
 
 /**

@@ -1,0 +1,28 @@
+import { type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { expect, test } from "vitest";
+import { provesBug } from "./nodes-fault.ts";
+
+const finding = (kind: string, severity: Finding["severity"] = "error"): Finding =>
+  plainFinding(kind, severity, { headline: phrase("case-unexplained") });
+
+test.each(["exited", "not-json", "malformed-reply", "duplicate-id", "not-linearizable"])(
+  "load cannot cause %s",
+  (kind) => expect(provesBug(finding(kind))).toBe(true),
+);
+
+test.each(["late-reply", "unavailable", "lost-element"])("load can cause %s", (kind) =>
+  expect(provesBug(finding(kind))).toBe(false),
+);
+
+test("a warning does not decide whether a row is run again", () => {
+  expect(provesBug(finding("duplicate-reply", "warning"))).toBe(false);
+});
+
+test("load cannot cause a missing reply that an uncaught error explains", () => {
+  const because = [phrase("raised-at", { node: "n0", file: "node.py", line: 7 })];
+  const unresponsive = plainFinding("unresponsive", "error", {
+    headline: phrase("case-unexplained"),
+    because,
+  });
+  expect(provesBug(unresponsive)).toBe(true);
+});
