@@ -1,5 +1,5 @@
 /** Go programs in virtual time. All tests share one build of fixtures/go-node. */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { asGuests, parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
@@ -142,6 +142,22 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       expect(trace).toContain("goroutine ");
       expect(trace).not.toMatch(/"\\t\//);
       expect(trace).not.toContain(FOLDER);
+
+      const { err } = await glomers(directory.path, "debug", "store/latest");
+      expect(err).toContain("--log-stderr");
+      expect(err).not.toContain("--inspect-brk");
+    },
+    GO_BUILD_TIMEOUT_MS,
+  );
+
+  test(
+    "is a bad argument to challenges if it does not compile",
+    async () => {
+      const { path } = createDirectory();
+      writeFileSync(join(path, "main.go"), "package main\n\nfunc main() { missing() }\n");
+      const { code, out, err } = await glomers(path, "challenges", "1", "--module", ".");
+      expect([code, out]).toEqual([exitCode.badArguments, ""]);
+      expect(err).toContain("undefined: missing");
     },
     GO_BUILD_TIMEOUT_MS,
   );

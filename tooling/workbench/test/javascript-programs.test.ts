@@ -328,3 +328,9 @@ describe("commands", () => {
     expect(await runner.run(request)).toMatchObject({ kind: "finished" });
   });
 });
+
+it("notes that --preempt has no effect on JavaScript", async () => {
+  const { path } = writeFiles({ "node.mjs": echoNode("") });
+  const { code, err } = await glomers(path, ...SHORT_ECHO, "--module", "node.mjs", "--preempt", "20");
+  expect([code, err]).toEqual([0, expect.stringContaining("note: --preempt has no effect on JavaScript")]);
+});

@@ -15,6 +15,7 @@ import {
   withoutVirtualTargets,
 } from "@gossip-glomers/engine";
 import { renderResults, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
+import { getWorkload } from "../challenges/challenge-options.ts";
 import { collectResults, exitCodeForResults } from "../challenges/results.ts";
 import { runSolutions } from "../challenges/run-solutions.ts";
 import {
@@ -28,8 +29,10 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
+import { isGoProgram } from "../go/target.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
-import { resolveSubjectPath } from "../subject/resolve-subject.ts";
+import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
 
 export const challenges = defineCommand({
   description:
@@ -70,8 +73,9 @@ A package can set its program's arguments for single rows in package.json:
   "glomers": { "rows": { "3e": { "args": ["--profile", "frugal"] } } }
 
 Exit codes:
-  0 every row met its limits and targets   1 a row failed   254 bad arguments, or no row has a program
-  2 no row failed, but the machine was too busy to judge one`,
+  0 every row met its limits and targets   1 a row failed
+  2 no row failed, but the machine was too busy to judge one
+  254 bad arguments, no row has a program, or a Go program does not compile`,
   read({ reader, operands, programArgs, values: { bin, module, ...values } }) {
     const selection = selectChallenges(operands);
     if (bin === null && module === null) return { ...values, ...selection, subject: null };
@@ -104,10 +108,14 @@ Exit codes:
 
     const kind = virtual ? "module" : "bin";
     let selected: readonly (Solution | Unsolved)[];
+    let isGo = false;
     if (subject === null) {
       selected = findSolutions(rows, kind, options.isExplicit, context);
     } else {
       const file = await resolveSubjectPath(subject, directory);
+      isGo = subject.kind === "module" && isGoProgram(file);
+      // A compile error is no result of a row. The rows then find the build in the cache.
+      if (isGo) await resolveSubject(subject, directory);
       selected = rows.map((row) => ({ row, file, args: subject.args }));
     }
     // In virtual time, only a failure creates the store. Check now that this will be possible.
@@ -130,6 +138,11 @@ Exit codes:
     }
     const code = interruption.cause?.code ?? exitCodeForResults(results);
     if (subject?.kind === "module") output.print(REAL_TIME_NOTE);
+    if (subject !== null && isGo && code === exitCode.valid) {
+      for (const workload of new Set(rows.map(getWorkload))) {
+        output.print(`${SWEEP_OFFER}: ${buildSweepCommand(workload, subject, getCliName())}`);
+      }
+    }
     const offer =
       subject !== null && code === exitCode.failed ? await offerVirtualTime(subject, context) : null;
     if (offer !== null) output.print(offer);

@@ -7,6 +7,7 @@ import { exitCode } from "../cli/exit-code.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
 import { languageNames, planProject, resolveLanguage } from "../new/project.ts";
 import { writeProject } from "../new/write-project.ts";
+import { SWEEP_OFFER } from "../sweep/offer.ts";
 
 export const create = defineCommand({
   description: "Creates a folder with a small node, its first test, and a README that shows how to run them.",
@@ -44,6 +45,7 @@ Exit codes:
       paragraphs.push(
         `Test it in virtual time, where a seed repeats the run, with\n${project.virtualTestCommand}`,
       );
+    if (project.sweepCommand !== null) paragraphs.push(`${SWEEP_OFFER}:\n${project.sweepCommand}`);
     paragraphs.push(`Test it with\n${project.testCommand}`);
     context.output.print(paragraphs.join("\n\n"));
     return exitCode.valid;

@@ -14,7 +14,7 @@ import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/store
 export const shrink = defineCommand({
   description:
     "Repeats a failing run with fewer nodes, operations and faults, as long as it fails for the same cause. Stores the smallest " +
-    "run, and a test that fails until the bug is fixed.",
+    "run, and a test that repeats the failure.",
   operands: [["<run>", "folder of a run, such as store/latest, or the seed of a run in the store"]],
   options: {
     workload: storedRunWorkloadOption,

@@ -24,7 +24,13 @@ import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore } from "../run/run-and-store.ts";
-import type { CompletedRun, ResolvedSubject, SharedRunConfig, TestCase } from "../run/run-case.ts";
+import {
+  type CompletedRun,
+  noteIgnoredPreemption,
+  type ResolvedSubject,
+  type SharedRunConfig,
+  type TestCase,
+} from "../run/run-case.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
@@ -82,7 +88,8 @@ async function testSeeds(
   const subject = await resolveSubject(options.subject, directory);
   const workload = selectWorkload(options.workload, loadedWorkload);
   prepareStore(resolve(directory, options.store), options.store);
-  for (const note of options.notes) output.printError(`note: ${note}`);
+  const notes = [...options.notes, ...noteIgnoredPreemption(options.preemptMs !== null, subject)];
+  for (const note of notes) output.printError(`note: ${note}`);
   const firstSeed = options.seed ?? context.drawSeed();
   for (let index = 0; index < options.testCount; index += 1) {
     // In virtual time, each run needs its own seed, or all runs would be identical.

@@ -1,8 +1,11 @@
 /** Reads from a stored run which node to debug, and how its program was started. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { createUnnamedFileError, OptionError, type Workload } from "@gossip-glomers/engine";
 import { type CheckedRun, parseStoredFlag } from "@gossip-glomers/engine/stored";
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context } from "../cli/context.ts";
+import { isGoProgram } from "../go/target.ts";
 import { findWorkloadFile, splitStoredCommand } from "../shrink/stored-command.ts";
 import { resolveBin } from "../subject/resolve-subject.ts";
 import { findBlamedNode } from "./blame.ts";
@@ -43,10 +46,25 @@ export async function resolveProgram(
   const { again } = checked;
   if (again === null)
     throw new OptionError("The run does not contain the path of its program: set it with --bin FILE");
+  if (ranGoProgram(checked, directory)) {
+    throw new OptionError(
+      "This run used virtual time, where a Go program runs as WebAssembly, out of a debugger's reach. " +
+        "For a debugger, run go build, test the executable with --bin, and debug that run. " +
+        `Or print with log.Printf, and add --log-stderr to this command:\n${again}`,
+    );
+  }
   throw new OptionError(
     "This run used virtual time, where all nodes share one process and behave the same every time. Debug that process instead:\n" +
       `node --inspect-brk ${glomersPath} ${again.slice(again.indexOf(" test ") + 1)}`,
   );
+}
+
+/** If the source has moved, the header tells: by default, only a Go program's has the option `preempt`. */
+function ranGoProgram(checked: CheckedRun, directory: string): boolean {
+  const [testArguments] = recordedArguments(checked);
+  const path = parseStoredFlag(testArguments, ["--module"], (file) => resolve(directory, file));
+  if (path !== null && existsSync(path)) return isGoProgram(path);
+  return checked.header?.options.preempt !== undefined;
 }
 
 /** @throws {OptionError} if the run's workload is a file that the user has not named */

@@ -14,7 +14,7 @@ import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts
 import { exploreGuests } from "../guest/run-guests.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { isPreemptible, runCase, type TestCase } from "../run/run-case.ts";
+import { isPreemptible, noteIgnoredPreemption, runCase, type TestCase } from "../run/run-case.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
@@ -46,6 +46,8 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   };
   const storage = { root: resolve(directory, options.store), version };
   const parsed = parseTestArguments(options.testArguments, options.subject.args, undefined, workload);
+  for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, setup.subject))
+    output.printError(`note: ${note}`);
   // A preemption depends on the time, so it would make states differ that the search takes for equal.
   const preemptMs = parsed.preemptMs ?? (isPreemptible(setup.subject) ? 0 : null);
   const scenario = { options: { ...parsed, preemptMs }, seed };

@@ -29,3 +29,12 @@ test.each([
 ])("Node %s runs %s", (version, program) =>
   expect(getTestCommand("ts", "n", version)).toContain(`--bin n/${program} `),
 );
+
+test("only a project in Go points to sweep", () => {
+  const plan = (name: "go" | "js") =>
+    planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", "glomers");
+  const command = "glomers sweep -w echo --module n/";
+  expect(plan("go").sweepCommand).toBe(command);
+  expect(plan("go").files.get("README.md")).toEqual({ text: expect.stringContaining(command) });
+  expect(plan("js").sweepCommand).toBeNull();
+});

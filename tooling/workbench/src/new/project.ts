@@ -5,6 +5,7 @@
 import { CHALLENGES, shellQuote } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { getWorkload } from "../challenges/challenge-options.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
 import { exercises } from "./exercises.ts";
 
 export const languageNames = ["js", "ts", "python", "go", "ruby", "rust"] as const;
@@ -106,6 +107,8 @@ export interface Project {
   readonly playCommand: string | null;
   /** The same test in virtual time. Null if the language cannot run there. */
   readonly virtualTestCommand: string | null;
+  /** Searches for races and deadlocks. Null unless the language is Go. */
+  readonly sweepCommand: string | null;
 }
 
 /**
@@ -129,6 +132,8 @@ export function planProject(
     language.module === null
       ? null
       : `${cliName} test -w ${workload} --module ${shellQuote(folderWithSlash + language.module)} ${exercises[workload].options}`;
+  const sweepCommand =
+    name === "go" ? buildSweepCommand(workload, { file: folderWithSlash, args: [] }, cliName) : null;
   const hasChallenge = CHALLENGES.some((challenge) => getWorkload(challenge) === workload);
   const playCommand = hasChallenge ? `${buildPrefix}${cliName} play ${subjectOptions}` : null;
 
@@ -140,21 +145,22 @@ export function planProject(
     files.set(file, { template: `${name}/${file.replace(/^\./, "")}` });
   }
   files.set("conversation.json", { template: `conversations/${workload}.json` });
-  files.set("README.md", { text: renderReadme(language, workload, testCommand, virtualTestCommand) });
-  return { files, testCommand, playCommand, virtualTestCommand };
+  const commands = { testCommand, playCommand, virtualTestCommand, sweepCommand };
+  files.set("README.md", { text: renderReadme(language, workload, commands) });
+  return { files, ...commands };
 }
 
 function renderReadme(
   language: Language,
   workload: WorkloadName,
-  testCommand: string,
-  virtualTestCommand: string | null,
+  { testCommand, virtualTestCommand, sweepCommand }: Omit<Project, "files">,
 ): string {
   const trigger = language.buildCommand === null ? "change" : "build";
   const virtualTime =
     virtualTestCommand === null
       ? ""
       : `In virtual time, a run does not wait for the clock, and its seed repeats it exactly:\n\n    ${virtualTestCommand}\n\n`;
+  const sweep = sweepCommand === null ? "" : `${SWEEP_OFFER}:\n\n    ${sweepCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
 \`${language.source}\` is the node. To test it, run this command where you created it:
@@ -163,6 +169,6 @@ function renderReadme(
 
 Add \`--watch\` to test again after each ${trigger}. In this folder, \`${language.unitTestCommand}\` runs the node's first test.
 
-${virtualTime}${exercises[workload].next}
+${virtualTime}${sweep}${exercises[workload].next}
 `;
 }

@@ -59,6 +59,14 @@ export function isPreemptible(subject: ResolvedSubject): boolean {
   return subject.kind === "guest" && subject.pool.language === "go";
 }
 
+/** Returns a note if `--preempt` was given for JavaScript. The options have their own note for `--bin`. */
+export function noteIgnoredPreemption(isGiven: boolean, subject: ResolvedSubject): readonly string[] {
+  const isIgnored = isGiven && subject.kind !== "bin" && !isPreemptible(subject);
+  return isIgnored
+    ? ["--preempt has no effect on JavaScript or TypeScript; it preempts Go's goroutines"]
+    : [];
+}
+
 /** Fills in the options whose defaults depend on the subject, so that the trace's header records them. */
 export function withSubjectDefaults(testCase: TestCase, subject: ResolvedSubject): TestCase {
   return isPreemptible(subject)

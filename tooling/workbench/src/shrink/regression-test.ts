@@ -6,6 +6,16 @@ export const REGRESSION_TEST_FILE = "bug.mjs";
 /** The accepted probability that every run passes although the bug is still there. */
 const MISS_PROBABILITY = 0.001;
 
+/** A shrunk run has so few operations that other seeds would seldom preempt the right line, either. */
+const PREEMPTION_CAVEAT =
+  "Any edit moves the goroutines' pauses, so a pass proves little. Confirm a fix with a sweep.";
+
+/** @param isPreempted - whether the failure depends on where a Go program is preempted */
+export function describeRegressionTest(file: string, isPreempted: boolean): string {
+  if (!isPreempted) return `This test fails until the bug is fixed: node ${file}`;
+  return `This test repeats the failure: node ${file}\n${PREEMPTION_CAVEAT}`;
+}
+
 /**
  * The number of runs needed to catch a bug with this failure rate. The rate is a rough estimate, so it is
  * clamped.
@@ -16,7 +26,7 @@ export function runsToCatch(failureRate: number): number {
 }
 
 /**
- * Returns the source of a test that fails until the bug is fixed. It uses `node:test`, which is available
+ * Returns the source of a test that repeats a failure. It uses `node:test`, which is available
  * wherever `glomers` runs.
  *
  * @param command - the command that replays the run
@@ -27,8 +37,10 @@ export function regressionTestSource(
   title: string,
   directory: string,
   runs: number,
+  isPreempted: boolean,
 ): string {
-  return `import { exec } from "node:child_process";
+  const caveat = isPreempted ? `// ${PREEMPTION_CAVEAT}\n` : "";
+  return `${caveat}import { exec } from "node:child_process";
 import test from "node:test";
 import { promisify } from "node:util";
 

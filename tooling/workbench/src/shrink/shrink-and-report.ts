@@ -4,10 +4,15 @@ import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import type { CompletedRun, SharedRunConfig } from "../run/run-case.ts";
+import { type CompletedRun, isPreemptible, type SharedRunConfig } from "../run/run-case.ts";
 import { describeFailure, writeFailureRecord } from "../sweep/failure-record.ts";
 import { FINAL_REPEATS } from "./real-time.ts";
-import { REGRESSION_TEST_FILE, regressionTestSource, runsToCatch } from "./regression-test.ts";
+import {
+  describeRegressionTest,
+  REGRESSION_TEST_FILE,
+  regressionTestSource,
+  runsToCatch,
+} from "./regression-test.ts";
 import { shortenReplayCommand } from "./script-file.ts";
 import { formatRunSize, measureRun, shrink } from "./shrink.ts";
 import { Trials } from "./trials.ts";
@@ -42,7 +47,10 @@ export async function shrinkAndReport(
 
     const testFile = join(folder, REGRESSION_TEST_FILE);
     const runs = failures === null ? 1 : runsToCatch(failures / FINAL_REPEATS);
-    writeFileSync(testFile, regressionTestSource(again, headline, relative(folder, directory), runs));
+    // Shrinking turns preemption off if the failure does not need it.
+    const isPreempted = isPreemptible(setup.subject) && shrunk.options.preemptMs !== 0;
+    const source = regressionTestSource(again, headline, relative(folder, directory), runs, isPreempted);
+    writeFileSync(testFile, source);
 
     const lines: string[] = [];
     if (shrunk === found) {
@@ -52,7 +60,7 @@ export async function shrinkAndReport(
       lines.push(`Before: ${formatRunSize(measureRun(found.outcome.judged.run, found.options))}.`);
     }
     if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
-    lines.push(`This test fails until the bug is fixed: node ${displayPath(testFile, directory)}`);
+    lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
     output.print(`${lines.join("\n")}\n`);
   }
   printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);

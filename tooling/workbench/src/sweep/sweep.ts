@@ -7,7 +7,7 @@ import { displayPath } from "../files.ts";
 import { offerVirtualTime } from "../guest/virtual-time-advice.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, isPreemptible, type TestCase } from "../run/run-case.ts";
+import { type CompletedRun, isPreemptible, noteIgnoredPreemption, type TestCase } from "../run/run-case.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
@@ -53,6 +53,8 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
     subject: await resolveSubject(options.subject, directory),
     signal: interruption.signal,
   };
+  for (const note of noteIgnoredPreemption(options.testArguments.includes("--preempt"), setup.subject))
+    output.printError(`note: ${note}`);
   const storage = { root: resolve(directory, options.store), version: context.version };
   const seeds = listSeeds(options);
   const results = new SweepResults(options.maxFailures);
