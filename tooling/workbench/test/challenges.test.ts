@@ -1,7 +1,11 @@
 /** `glomers challenges` in a workspace that has two solutions, one of them wrong. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { CHALLENGES } from "@gossip-glomers/engine";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { getTestArguments } from "../src/challenges/challenge-options.ts";
+import { runChallenge } from "../src/challenges/run-challenge.ts";
+import { Interruption } from "../src/run/interruption.ts";
 import {
   createTempDirectory,
   fixture,
@@ -109,13 +113,14 @@ it("runs a row on the user's module, in virtual time", async () => {
   project.remove();
 });
 
-it("fails a row whose node crashes, and never puts that down to the machine", async () => {
+it("reports a row whose node crashes as invalid, and as the node's fault", async () => {
   const project = createTempDirectory();
-  const args = ["challenges", "1", "--bin", fixture("misbehave.mjs"), "--", "exit"];
-  const { code, out } = await glomers(project.path, ...args);
-  expect(out).toMatch(/^✗ 1 .* invalid$/m);
-  expect(out).not.toMatch(/too busy|machine:/);
-  expect(code).toBe(1);
+  const [row] = CHALLENGES;
+  if (row === undefined) throw new Error("there is no challenge");
+  const testArguments = [...getTestArguments(row), "--module", fixture("misbehave.mjs")];
+  const task = { row, testArguments, programArgs: ["exit"], seed: 1, colours: false };
+  const context = { directory: project.path, interruption: new Interruption(() => {}), version: "0.0.0" };
+  expect(await runChallenge(task, context, () => {})).toMatchObject({ valid: false, isNodesFault: true });
   project.remove();
 });
 

@@ -78,7 +78,7 @@ export type ProgressListener = (line: string) => unknown;
 /** @throws {OptionError} if the program or module cannot be started */
 export async function runChallenge(
   task: ChallengeTask,
-  { directory, interruption, version }: Context,
+  { directory, interruption, version }: Pick<Context, "directory" | "interruption" | "version">,
   onProgress: ProgressListener,
 ): Promise<ChallengeReport> {
   const { row, testArguments, programArgs, seed } = task;
