@@ -48,24 +48,25 @@ export type StoryCase = {
   };
 };
 
-/** The role decides how a step is drawn. */
+/** The role decides how a step is drawn. The names are part of `--json` and of stored runs, and cannot change. */
 export type StepRole =
-  /** A client sends a request. */
+  /** A request: a client sends it to a node. */
   | "request"
-  /** A node replies to a client. */
+  /** A reply: a node sends it to a client. */
   | "answer"
-  /** A message between nodes, or between a node and a service, is delivered. */
+  /** A delivered message between two nodes, or between a node and a service. */
   | "told"
-  /** Such a message never arrives. */
+  /** A message between two nodes, or between a node and a service, that never arrives. */
   | "lost"
-  /** A node is killed or exits. */
+  /** The end of a node's process: the nemesis kills it, or it exits. */
   | "killed"
+  /** The start of a new process for a node that was killed. */
   | "restarted"
-  /** A partition starts, or a node is paused. */
+  /** The start of a fault that leaves processes alive: a partition, or the pause of a node. */
   | "cut"
-  /** A partition ends, or a node resumes. */
+  /** The end of such a fault: the partition heals, or the node resumes. */
   | "healed"
-  /** Something expected does not happen: "n0 gives no answer". */
+  /** The absence of an expected event, such as a reply: "n0 gives no answer". */
   | "silence";
 
 export type StoryStep = {

@@ -3,14 +3,19 @@ import { isClient } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Advice } from "../wording/phrase.ts";
 
+/** Whether the nodes talk only to clients: neither to each other, nor to a service. */
+export function areNodesIsolated(run: Run): boolean {
+  for (const { src, dest } of run.messages.values()) {
+    if (!isClient(src) && !isClient(dest)) return false;
+  }
+  return true;
+}
+
 /**
- * Recognises a cluster whose nodes talk only to clients: neither to each other, nor to a service.
+ * Recognises a cluster of isolated nodes.
  *
  * @param node the node to name as an example
  */
 export function explainIsolatedNodes(run: Run, node: string, advice?: Advice): Cause | undefined {
-  for (const { src, dest } of run.messages.values()) {
-    if (!isClient(src) && !isClient(dest)) return undefined;
-  }
-  return cause({ kind: "no-messages-between-nodes", node }, advice);
+  return areNodesIsolated(run) ? cause({ kind: "no-messages-between-nodes", node }, advice) : undefined;
 }

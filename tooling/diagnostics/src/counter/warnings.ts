@@ -70,13 +70,9 @@ export function warnOfImpossibleReads(run: Run): readonly Finding[] {
       steps: [replyStep(run, operation, { isWrong: true })],
     });
   }
-  return buildFindings(
-    run,
-    "impossible-read",
-    "warning",
-    cases,
-    phrase("advice-maelstrom-judges-last-reads"),
-  );
+  return buildFindings(run, "impossible-read", "warning", cases, {
+    advice: phrase("advice-maelstrom-judges-last-reads"),
+  });
 }
 
 function describeRead(run: Run, read: Operation): { readonly node: string | null; readonly total: string } {

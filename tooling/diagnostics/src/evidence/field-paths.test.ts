@@ -93,7 +93,10 @@ describe("in a workload with keys, the key of a number", () => {
     bodies: readonly SendEvent["body"][],
     request?: SendEvent["body"],
   ): readonly (readonly string[])[] {
-    const paths = new FieldPaths(true, () => (request === undefined ? undefined : message(request)));
+    const paths = new FieldPaths({
+      isKeyed: true,
+      findRequest: () => (request === undefined ? undefined : message(request)),
+    });
     const found = new Map<FieldPath, string[]>();
     for (const body of bodies)
       paths.visitNumbers(message(body), (number, path, key) => {

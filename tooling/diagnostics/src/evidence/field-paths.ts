@@ -54,6 +54,13 @@ const NO_KEYS: readonly PossibleKey[] = [];
 const MAX_TUPLE_LENGTH = 8;
 const MAX_ROW_LENGTH = 4;
 
+interface FieldPathOptions {
+  /** Whether the workload's values belong to keys, as in Kafka and in transactions. */
+  readonly isKeyed?: boolean;
+  /** Finds the request that a message answers. A reply need not repeat the key that its request named. */
+  readonly findRequest?: (reply: SendEvent) => SendEvent | undefined;
+}
+
 /** The paths of all messages visited so far. Every number of a trace passes through here, so it avoids copies. */
 export class FieldPaths {
   readonly #rootByType = new Map<string, FieldPath>();
@@ -61,7 +68,7 @@ export class FieldPaths {
   readonly #findRequest: (reply: SendEvent) => SendEvent | undefined;
   #pathCount = 0;
 
-  constructor(isKeyed = false, findRequest: (reply: SendEvent) => SendEvent | undefined = () => undefined) {
+  constructor({ isKeyed = false, findRequest = () => undefined }: FieldPathOptions = {}) {
     this.#isKeyed = isKeyed;
     this.#findRequest = findRequest;
   }

@@ -4,6 +4,7 @@ import type { SendEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { nameFieldPaths } from "../../test/field-names.ts";
 import { inferFieldRoles } from "./field-roles.ts";
+import { isBetweenNodes } from "./journal.ts";
 import { Occurrences } from "./occurrences.ts";
 
 type Encoder = (value: number) => SendEvent["body"];
@@ -29,7 +30,7 @@ function inferRoles(count: number, encode: Encoder, readResult?: readonly number
   const { roleOf, isComplete, hasHiddenCarriers } = inferFieldRoles(occurrences);
   const roles: Record<string, string> = {};
   for (const message of run.messages.values())
-    if (occurrences.isBetweenNodes(message))
+    if (isBetweenNodes(message))
       for (const [path, field] of nameFieldPaths(occurrences.paths, message)) roles[field] = roleOf(path);
   return { roles, isComplete, hasHiddenCarriers };
 }

@@ -28,7 +28,10 @@ export type FieldRole =
 
 export interface FieldRoles {
   roleOf(path: FieldPath): FieldRole;
-  /** Whether the accepted paths explain every value that a node returned or sent. */
+  /**
+   * Whether the accepted paths (carriers and references) explain every value that a node returned or sent.
+   * If not, the evidence may just be too thin to accept a path; `hasHiddenCarriers` tells the two apart.
+   */
   readonly isComplete: boolean;
   /** Whether any path has the role "carrier". */
   readonly hasCarriers: boolean;

@@ -4,6 +4,9 @@
  *
  * Gossip repeats each value many times, so only the first occurrence of each combination is kept. Nodes and
  * values are indices, which lets typed arrays do that test.
+ *
+ * Only nodes to which clients sent requests are tracked, because only their reads show what they know. Any
+ * other node is treated like a service: its inputs are ignored, and the numbers that it sends are "external".
  */
 import { getOrAdd, type Run } from "@gossip-glomers/checkers";
 import { isClient, type OperationEvent, type SendEvent } from "@gossip-glomers/history";
@@ -15,7 +18,7 @@ import { type WrittenValue, WrittenValues } from "./written-values.ts";
 type OccurrenceKind =
   /** A client sent the value to the node. */
   | "written"
-  /** A service sent the number to the node. Where the service got it cannot be traced. */
+  /** A service or an untracked node sent the number to the node. Where it got the number is unknown. */
   | "external"
   /** The node returned the value to a client. */
   | "read"
@@ -32,11 +35,20 @@ export interface Occurrence {
   readonly path: FieldPath | undefined;
 }
 
-/** Only a protocol with generated field names has more paths, and nothing can be inferred about those. */
-const MAX_PATHS = 100;
+/**
+ * The number of paths that are tracked at a time; each costs two matrices. Only a protocol with generated
+ * field names has more paths, and nothing can be inferred about those.
+ */
+const MAX_TRACKED_PATHS = 100;
+
+/** For each kind, a matrix of nodes by values, with 1 for each occurrence that is already listed. */
+type ListedMatrices = Map<OccurrenceKind, Uint8Array>;
 
 export class Occurrences {
-  /** In trace order. */
+  /**
+   * In trace order. The occurrences that a path had before it was refuted stay in the list. field-roles.ts
+   * skips them, as it does those of the paths that it refutes itself.
+   */
   readonly all: Occurrence[] = [];
   readonly writtenValues: WrittenValues;
   readonly paths: FieldPaths;
@@ -46,8 +58,11 @@ export class Occurrences {
   readonly #nodeIndices: ReadonlyMap<string | undefined, number>;
   /** 1 for each value that a client has written so far. */
   readonly #isWritten: Uint8Array;
-  /** For each kind and path index, a matrix of nodes by values with 1 for each recorded occurrence. */
-  readonly #recorded = new Map<OccurrenceKind, Map<number, Uint8Array>>();
+  readonly #listedWithoutPath: ListedMatrices = new Map();
+  /** Has an entry for each tracked path. */
+  readonly #listedByPath = new Map<FieldPath, ListedMatrices>();
+  /** The paths that first occurred while `MAX_TRACKED_PATHS` others were tracked. */
+  readonly #untrackedPaths = new Set<FieldPath>();
   /** By message id, the occurrences to record if that message arrives. */
   readonly #inFlight = new Map<number, Occurrence[]>();
 
@@ -55,7 +70,10 @@ export class Occurrences {
     this.#run = run;
     this.writtenValues = WrittenValues.of(run);
     const journal = Journal.of(run);
-    this.paths = new FieldPaths(this.writtenValues.isKeyed, (reply) => journal.requestOf(reply));
+    this.paths = new FieldPaths({
+      isKeyed: this.writtenValues.isKeyed,
+      findRequest: (reply) => journal.requestOf(reply),
+    });
     this.#isWritten = new Uint8Array(this.writtenValues.all.length);
     const nodes = new Set([...run.operationEvents.values()].flatMap(({ node }) => node ?? []));
     this.#nodeIndices = new Map([...nodes].map((node, index) => [node, index]));
@@ -70,14 +88,10 @@ export class Occurrences {
     return this.#nodeIndices.size;
   }
 
-  /** Whether both ends of a message are nodes to which clients sent requests. */
-  isBetweenNodes({ src, dest }: SendEvent): boolean {
-    return this.#nodeIndices.has(src) && this.#nodeIndices.has(dest);
-  }
-
   #onSend(message: SendEvent): void {
     const sender = this.#nodeIndices.get(message.src);
     const receiver = this.#nodeIndices.get(message.dest);
+    // A write is recorded at its request and at its invocation (`#onOperation`). The earlier of the two counts.
     this.#recordWrites(this.writtenValues.inRequest(message.id), receiver);
     if (isClient(message.src) || receiver === undefined) return;
     if (sender === undefined) this.#onExternalMessage(message, receiver);
@@ -85,14 +99,13 @@ export class Occurrences {
   }
 
   #onExternalMessage(message: SendEvent, receiver: number): void {
-    let previous: number | undefined;
-    this.paths.visitNumbers(message, (number) => {
-      // A number is visited once for each possible key.
-      if (number === previous) return;
-      previous = number;
+    // The visitor gets a number once for each possible key.
+    const numbers = new Set<number>();
+    this.paths.visitNumbers(message, (number) => numbers.add(number));
+    for (const number of numbers) {
       // A service's reply does not name the clients' key, so the number counts under every key.
       for (const { index } of this.writtenValues.withValue(number)) this.#record("external", receiver, index);
-    });
+    }
   }
 
   #onPeerMessage(message: SendEvent, sender: number, receiver: number): void {
@@ -104,8 +117,9 @@ export class Occurrences {
         this.#refute(path);
         return;
       }
+      if (!this.#tryToTrack(path)) return;
       this.#record("sent", sender, value, path);
-      if (this.#shouldRecord("received", receiver, value, path))
+      if (!this.#isListed("received", receiver, value, path))
         onArrival.push({ kind: "received", node: receiver, value, path });
     });
     if (onArrival.length > 0) this.#inFlight.set(message.id, onArrival);
@@ -113,7 +127,7 @@ export class Occurrences {
 
   #onDelivery(messageId: number): void {
     for (const { kind, node, value, path } of this.#inFlight.get(messageId) ?? []) {
-      if (path !== undefined && !this.refuted.has(path)) this.#record(kind, node, value, path);
+      this.#record(kind, node, value, path);
     }
     this.#inFlight.delete(messageId);
   }
@@ -141,26 +155,40 @@ export class Occurrences {
     }
   }
 
-  /** A refuted path no longer counts towards `MAX_PATHS`. */
-  #refute(path: FieldPath): void {
-    this.refuted.add(path);
-    this.#recorded.get("sent")?.delete(path.index);
-    this.#recorded.get("received")?.delete(path.index);
+  /**
+   * Returns whether a path is tracked. That is decided when it first occurs, and a path that found no room is
+   * never admitted later: without its earlier deliveries, nodes would seem to send values that they never got.
+   */
+  #tryToTrack(path: FieldPath): boolean {
+    if (this.#listedByPath.has(path)) return true;
+    if (this.#listedByPath.size >= MAX_TRACKED_PATHS) this.#untrackedPaths.add(path);
+    if (this.#untrackedPaths.has(path)) return false;
+    this.#listedByPath.set(path, new Map());
+    return true;
   }
 
+  /** Stops tracking a path, which makes room for one that has not occurred yet. */
+  #refute(path: FieldPath): void {
+    this.refuted.add(path);
+    this.#listedByPath.delete(path);
+  }
+
+  /** Lists an occurrence, unless it is listed already, or its path was refuted while it was in flight. */
   #record(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): void {
-    if (!this.#shouldRecord(kind, node, value, path)) return;
+    const matrices = this.#findMatrices(path);
+    if (matrices === undefined || this.#isListed(kind, node, value, path)) return;
     const valueCount = this.writtenValues.all.length;
-    const matrices = getOrAdd(this.#recorded, kind, () => new Map<number, Uint8Array>());
-    const matrix = getOrAdd(matrices, path?.index ?? 0, () => new Uint8Array(this.nodeCount * valueCount));
+    const matrix = getOrAdd(matrices, kind, () => new Uint8Array(this.nodeCount * valueCount));
     matrix[node * valueCount + value] = 1;
     this.all.push({ kind, node, value, path });
   }
 
-  #shouldRecord(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): boolean {
-    const matrices = this.#recorded.get(kind);
-    const matrix = matrices?.get(path?.index ?? 0);
-    if (matrix === undefined) return (matrices?.size ?? 0) < MAX_PATHS;
-    return matrix[node * this.writtenValues.all.length + value] === 0;
+  #isListed(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): boolean {
+    const matrix = this.#findMatrices(path)?.get(kind);
+    return matrix?.[node * this.writtenValues.all.length + value] === 1;
+  }
+
+  #findMatrices(path: FieldPath | undefined): ListedMatrices | undefined {
+    return path === undefined ? this.#listedWithoutPath : this.#listedByPath.get(path);
   }
 }

@@ -27,14 +27,31 @@ export interface Transmission {
   readonly newValues: readonly WrittenValue[];
 }
 
-/** The messages between nodes that carried one value. */
+/**
+ * The messages between nodes that carried one value, lost ones included. There are four cases:
+ *
+ * | messages that contain the number      | `messages`   | `isCertain` | `listsAllCarriersTo`      |
+ * |---------------------------------------|--------------|-------------|---------------------------|
+ * | some are carriers                     | the carriers | true        | depends on the receivers  |
+ * | all are doubtful                      | the doubtful | false       | false                     |
+ * | none, and we can read the protocol    | empty        | true        | true                      |
+ * | none, but values travel in other ways | empty        | false       | false                     |
+ */
 export interface Spread {
   readonly value: WrittenValue;
-  /** In the order of sending. Unless `isCertain`, these merely contain the number. */
+  /** In the order of sending. */
   readonly messages: readonly SendEvent[];
+  /** Whether an explanation may say that `messages` carried the value, and not just that they contain it. */
   readonly isCertain: boolean;
-  /** Whether it is certain that no other message carried the value to one of these nodes. */
-  isCompleteFor(nodes: Iterable<string>): boolean;
+  /** Whether an explanation may say that no other message carried the value to one of these nodes. */
+  listsAllCarriersTo(nodes: Iterable<string>): boolean;
+}
+
+/** The messages that contain a value's number outside unrelated fields. Each set is in the order of sending. */
+interface Matches {
+  readonly all: Set<SendEvent>;
+  /** The messages that have the number in a carrier field. The others are *doubtful*. */
+  readonly carriers: Set<SendEvent>;
 }
 
 /** A reply that takes longer waited for other nodes, so it does not show when the request was processed. */
@@ -105,17 +122,22 @@ export class ValueFlow {
   }
 
   /**
-   * The position by which the receiver had processed a delivery: when it replied, or passed on one of the
-   * values. Messages that it sent earlier need not reflect the delivery.
+   * The position by which the receiver had processed a delivery. Messages that it sent earlier need not
+   * reflect the delivery.
    *
-   * @param assumedDelay the processing time to assume if there is no prompt reply
+   * Only a prompt reply shows this. The result is then the position of the reply, or of an earlier message in
+   * which the receiver passed on one of the values. Without a prompt reply, the result is the arrival plus
+   * `assumedDelay`, whether or not the receiver passed anything on.
    */
   processedPosition({ message, position, values }: Receipt, assumedDelay: Nanoseconds = 0): TracePosition {
     const { journal } = this;
     const reply = journal.replyTo(message);
     const arrivalTime = journal.timeAt(position);
-    if (reply === undefined || reply.at - arrivalTime > MAX_PROCESSING_TIME_NS)
+    const hasPromptReply = reply !== undefined && reply.at - arrivalTime <= MAX_PROCESSING_TIME_NS;
+    if (!hasPromptReply) {
+      // `positionAt` returns the first event of a time, which may precede the delivery itself.
       return assumedDelay === 0 ? position : journal.positionAt(arrivalTime + assumedDelay);
+    }
     const passedOn = journal
       .sentBetween(message.dest, position, journal.sendPosition(reply))
       .find((sent) => this.carriedBy(sent).some((value) => values.includes(value)));
@@ -141,42 +163,48 @@ export class ValueFlow {
 
   /** Follows several values in one pass over the trace, and returns a lookup for their spreads. */
   traceSpreads(values: Iterable<WrittenValue>): (value: WrittenValue) => Spread {
-    const occurrences = this.#getOccurrences();
-    // For each value: the messages that contain it, and whether they certainly carry it.
-    const containing = new Map<WrittenValue, Map<SendEvent, boolean>>();
-    for (const value of values) containing.set(value, new Map());
+    const { paths } = this.#getOccurrences();
+    const matchesByValue = new Map<WrittenValue, Matches>();
+    for (const value of values) matchesByValue.set(value, { all: new Set(), carriers: new Set() });
     for (const message of this.run.messages.values()) {
-      if (!occurrences.isBetweenNodes(message)) continue;
-      occurrences.paths.visitNumbers(message, (number, path, key) => {
+      // The roles were inferred only among the nodes with clients, but any node can relay a value.
+      if (!isBetweenNodes(message)) continue;
+      paths.visitNumbers(message, (number, path, key) => {
         const value = this.writtenValues.find(number, key);
-        const messages = value && containing.get(value);
-        if (messages === undefined) return;
+        const matches = value && matchesByValue.get(value);
+        if (matches === undefined) return;
         const role = this.#getRoles().roleOf(path);
-        if (role !== "unrelated") messages.set(message, role === "carrier" || messages.get(message) === true);
+        if (role !== "unrelated") matches.all.add(message);
+        if (role === "carrier") matches.carriers.add(message);
       });
     }
-    return (value) => this.#buildSpread(value, containing.get(value) ?? new Map());
+    return (value) => this.#buildSpread(value, matchesByValue.get(value));
   }
 
-  #buildSpread(value: WrittenValue, containing: ReadonlyMap<SendEvent, boolean>): Spread {
-    const { isComplete, hasHiddenCarriers } = this.#getRoles();
-    const carriers: SendEvent[] = [];
-    const doubtful: SendEvent[] = [];
-    for (const [message, isCarrier] of containing) (isCarrier ? carriers : doubtful).push(message);
-    // If no value travelled in a form that we cannot see, a value that is in no message was sent to nobody.
-    const isFullyVisible = isComplete || (containing.size === 0 && !hasHiddenCarriers);
-    const isCertain = carriers.length > 0 || (isFullyVisible && doubtful.length === 0);
-    return {
-      value,
-      messages: isCertain ? carriers : doubtful,
-      isCertain,
-      isCompleteFor: (nodes) => {
-        // A sender had the value already, so an acknowledgement that repeats the value brings it nothing new.
-        const senders = new Set(carriers.map(({ src }) => src));
-        const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
-        return isCertain && isFullyVisible && !doubtful.some(({ dest }) => receivers.has(dest));
-      },
+  /** Decides between the cases that `Spread` lists. */
+  #buildSpread(value: WrittenValue, matches: Matches | undefined): Spread {
+    const roles = this.#getRoles();
+    if (matches === undefined || matches.all.size === 0) {
+      // The number is in no message. That proves that it was never sent, unless nodes encode their values.
+      const wasNeverSent = roles.isComplete || !roles.hasHiddenCarriers;
+      return { value, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
+    }
+
+    const carriers = [...matches.carriers];
+    const doubtful = [...matches.all].filter((message) => !matches.carriers.has(message));
+    if (carriers.length === 0) {
+      return { value, messages: doubtful, isCertain: false, listsAllCarriersTo: () => false };
+    }
+
+    const listsAllCarriersTo = (nodes: Iterable<string>): boolean => {
+      // If the known fields do not explain how nodes got other values, this one may have taken that way too.
+      if (!roles.isComplete) return false;
+      // A sender had the value already, so an acknowledgement that repeats the value brings it nothing new.
+      const senders = new Set(carriers.map(({ src }) => src));
+      const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
+      return !doubtful.some(({ dest }) => receivers.has(dest));
     };
+    return { value, messages: carriers, isCertain: true, listsAllCarriersTo };
   }
 
   #findValues(message: SendEvent, roles: readonly FieldRole[]): readonly WrittenValue[] {
@@ -191,7 +219,8 @@ export class ValueFlow {
   }
 
   #findCarrierTypes(): ReadonlySet<string> {
-    // Messages without a type cannot be told apart, so all of them count as carriers.
+    // Messages without a type cannot be told apart, so all of them count as carriers. `typeOf` returns
+    // the empty string for them.
     const types = new Set([""]);
     for (const message of this.run.messages.values()) {
       if (!isBetweenNodes(message) || types.has(typeOf(message))) continue;

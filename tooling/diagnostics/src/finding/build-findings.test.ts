@@ -50,7 +50,9 @@ describe("a finding", () => {
 
   test("explains the first case, labels the next three, and counts all", () => {
     const many = [1, 2, 3, 4, 5, 6].map((n) => ({ headline: quote(`Anomaly ${n}.`), label: quote(`${n}`) }));
-    expect(buildFindings(run, "kind", "error", many, quote("Do better."), 10)).toMatchObject([
+    expect(
+      buildFindings(run, "kind", "error", many, { advice: quote("Do better."), omittedCount: 10 }),
+    ).toMatchObject([
       { summary: "Anomaly 1. There are 15 more findings. Do better.", details: ["2", "3", "4"] },
     ]);
   });

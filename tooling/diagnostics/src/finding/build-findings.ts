@@ -37,7 +37,7 @@ export interface FindingCase {
 }
 
 /** Explaining is slow and most readers look only at the first case, so a case may be computed on demand. */
-type LazyCase = () => FindingCase;
+export type LazyCase = () => FindingCase;
 
 /** A finding's `details`, `operations` and `messages` cover this many cases, including the first. */
 const MAX_DETAILED_CASES = 4;
@@ -45,19 +45,20 @@ const MAX_DETAILED_CASES = 4;
 /** A story lists this many further cases. The rest are only counted. */
 const MAX_OTHER_CASES = 100;
 
-/**
- * Returns one finding for all cases, or none if there is no case.
- *
- * @param advice applies to all cases, and is shown once
- * @param omittedCount the number of further cases that the caller does not pass
- */
+interface FindingOptions {
+  /** Advice that applies to all cases. It is shown once. */
+  readonly advice?: Advice;
+  /** The number of further cases that the caller counted, but does not pass. */
+  readonly omittedCount?: number;
+}
+
+/** Returns one finding for all cases, or none if there is no case. */
 export function buildFindings(
   run: Run,
   kind: string,
   severity: Finding["severity"],
   cases: readonly (FindingCase | LazyCase)[],
-  advice: Advice = [],
-  omittedCount = 0,
+  { advice = [], omittedCount = 0 }: FindingOptions = {},
 ): readonly Finding[] {
   const lazyCases = cases.slice(0, MAX_OTHER_CASES + 1).map((source) => lazily(() => evaluateCase(source)));
   const first = lazyCases[0]?.();
@@ -68,6 +69,7 @@ export function buildFindings(
   const needsCount = otherCount > 0 && !headlineIncludesCount(headline);
   const countNote = needsCount ? [phrase("more-findings", { count: otherCount })] : [];
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
+  // If the word limit leaves nothing, the story keeps the cause and does without the advice.
   const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
   const storyBecause = withAdvice.length > 0 ? withAdvice : because;
 
@@ -77,6 +79,7 @@ export function buildFindings(
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());
   const getDetails = () => [...details, ...getDetailedCases().slice(1).map(getLabel)];
 
+  // The getters explain further cases, which is slow, so they run only if the caller reads them.
   const finding: Finding = {
     kind,
     severity,
@@ -120,7 +123,7 @@ export function buildFindingsByNode<Anomaly>(
 ): readonly Finding[] {
   return [...groupBy(anomalies, getNode).values()].flatMap((ofNode) => {
     const cases = ofNode.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
-    return buildFindings(run, kind, severity, cases, [], ofNode.length - cases.length);
+    return buildFindings(run, kind, severity, cases, { omittedCount: ofNode.length - cases.length });
   });
 }
 

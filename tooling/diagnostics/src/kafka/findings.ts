@@ -77,7 +77,7 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
       const remaining = cases.filter(({ key }) => !excludedKeys.has(key));
       const explained = remaining.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
       const omittedCount = remaining.length - explained.length;
-      findings.push(...buildFindings(analysis.run, kind, severity, explained, [], omittedCount));
+      findings.push(...buildFindings(analysis.run, kind, severity, explained, { omittedCount }));
       for (const { key } of remaining) reportedKeys.add(key);
     }
   }

@@ -38,7 +38,7 @@ export function explainMaelstromFailure(
   const cases = failure.cases.filter(({ key }) => kind !== "only-empty-polls" || !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
   const allAdvice = [phrase("advice-maelstrom-analysis-fails"), ...advice];
-  return buildFindings(analysis.run, kind, severity, explanations, allAdvice);
+  return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });
 }
 
 export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
@@ -53,7 +53,9 @@ export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
     cases.push(buildRecordCase(analysis, { headline, record, operations }));
   }
   cases.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  return buildFindings(analysis.run, "huge-offset", "warning", cases, phrase("advice-avoid-huge-offsets"));
+  return buildFindings(analysis.run, "huge-offset", "warning", cases, {
+    advice: phrase("advice-avoid-huge-offsets"),
+  });
 }
 
 function buildFailureCase(analysis: LogAnalysis, kind: MaelstromFailureKind, logCase: LogCase): FindingCase {

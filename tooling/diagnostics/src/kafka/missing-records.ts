@@ -66,7 +66,7 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
       cases.push(() => explainMissingRecord(analysis, record));
   }
   const advice = phrase("advice-maelstrom-does-not-notice");
-  return buildFindings(analysis.run, "poll-skips-first", "warning", cases, advice);
+  return buildFindings(analysis.run, "poll-skips-first", "warning", cases, { advice });
 }
 
 export function explainMissingRecord(

@@ -70,5 +70,5 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
     operations: smallest.operations,
     cause: { claims: [], advice },
   });
-  return buildFindings(analysis.run, type, "error", [findingCase], [], cases.length - 1);
+  return buildFindings(analysis.run, type, "error", [findingCase], { omittedCount: cases.length - 1 });
 }

@@ -1,18 +1,24 @@
 /**
  * Explains the verdict on the registers of lin-kv.
  *
- * For each key that is not linearizable, the checker names the first operation that no order explains. If
- * successful operations contradict each other, `explain-conflict.ts` shows the fewest that do and looks for a
- * cause. If it takes an error reply or a read of null, which Maelstrom ignores, `observations.ts` explains it.
+ * For each key that is not linearizable, the checker names the first operation that no order explains. There
+ * are two kinds of violation:
+ *
+ * - A *conflict*: successful operations contradict each other. `explain-conflict.ts` shows the fewest that do,
+ *   and looks for a cause.
+ * - A wrong *observation*. An observation is a reply that reports the register's state, but that Maelstrom
+ *   ignores: error 20, error 22 or a read of null. `observations.ts` explains these.
  */
 import {
+  type ClientRegisterOp,
   formatValue,
+  identityOf,
   type LinearizabilityAnalysis,
   lazily,
   type RegisterResult,
   type Run,
 } from "@gossip-glomers/checkers";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { buildFindings, type FindingCase, type LazyCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainConflict } from "./explain-conflict.ts";
@@ -29,65 +35,106 @@ import {
 /** The search for a cause is slow, so only the keys that broke first compete to lead the finding. */
 const MAX_LEAD_CANDIDATES = 4;
 
-export function explainLinearizability(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
-  const { keyedRun, registers, areObservationsChecked } = analysis;
-  const isValid = registers.every(({ valid }) => valid === true);
-  const hasFailedRead = run.history.some(({ type, f }) => type === "fail" && f === "read");
+/** A register that is not linearizable. */
+interface Violation {
+  readonly register: RegisterResult;
+  readonly firstUnlinearizable: ClientRegisterOp;
+}
 
-  // The conditions also spare a long, valid history the cost of `keyedRun`.
-  const findings = isValid ? [] : [...explainViolations(analysis), ...explainUndecided(run, registers)];
-  if (!areObservationsChecked) findings.push(...warnOfNullReads(keyedRun()));
-  if (hasFailedRead) findings.push(...warnOfReadsWithError22(keyedRun()));
-  if (!isValid) return findings;
-  if (!areObservationsChecked && hasFailedRead) findings.push(...warnOfMissingKeys(keyedRun()));
-  if (run.events.length > 0) findings.push(...warnOfAppliedFailures(keyedRun()));
+export function explainLinearizability(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
+  const isValid = analysis.registers.every(({ valid }) => valid === true);
+  if (isValid) return [...warnOfSuspiciousReads(run, analysis), ...warnOfHiddenMistakes(run, analysis)];
+  return [
+    ...explainViolations(analysis),
+    ...explainUndecided(run, analysis.registers),
+    ...warnOfSuspiciousReads(run, analysis),
+  ];
+}
+
+/** Warns of replies to reads that are suspicious by themselves, whatever the verdict is. */
+function warnOfSuspiciousReads(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
+  const findings: Finding[] = [];
+  // If observations are checked, a wrong null is a violation, and any other null is correct.
+  if (!analysis.areObservationsChecked) findings.push(...warnOfNullReads(analysis.keyedRun()));
+  if (hasFailedRead(run)) findings.push(...warnOfReadsWithError22(analysis.keyedRun()));
+  return findings;
+}
+
+/** Warns of mistakes that a valid verdict hides. Beside a violation, these would only distract from it. */
+function warnOfHiddenMistakes(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
+  const findings: Finding[] = [];
+  // If observations are checked, a wrong error 20 is a violation, so a valid run has none.
+  if (!analysis.areObservationsChecked && hasFailedRead(run)) {
+    findings.push(...warnOfMissingKeys(analysis.keyedRun()));
+  }
+  // Only messages can show that a failed update was applied, and a bare history has none.
+  const hasTrace = run.events.length > 0;
+  if (hasTrace) findings.push(...warnOfAppliedFailures(analysis.keyedRun()));
   return [...findings, ...warnOfMissingCas(run)];
+}
+
+/** This test is cheap. It spares a long history the cost of `keyedRun`, which may copy every operation. */
+function hasFailedRead(run: Run): boolean {
+  return run.history.some(({ type, f }) => type === "fail" && f === "read");
 }
 
 /** All keys form one finding, because one bug usually breaks many. */
 function explainViolations({ keyedRun, registers, maelstromRegisters }: LinearizabilityAnalysis) {
   const run = keyedRun();
-  const onlyByObservations = registers.filter((_, index) => maelstromRegisters[index]?.valid !== false);
-  const observations = listViolations(onlyByObservations).map(
-    ({ register, blocked }) =>
-      () =>
-        explainObservation(run, register, blocked),
-  );
-  const cases = [...listConflictCases(run, maelstromRegisters), ...observations];
+  // Maelstrom's verdict ignores observations, so each register that it rejects has a conflict.
+  const withConflict = maelstromRegisters.filter(({ valid }) => valid === false);
+  const conflictKeys = new Set(withConflict.map(({ key }) => identityOf(key)));
+  const withoutConflict = registers.filter(({ key }) => !conflictKeys.has(identityOf(key)));
+
+  const cases = listConflictCases(run, listViolations(withConflict));
+  for (const { register, firstUnlinearizable } of listViolations(withoutConflict)) {
+    cases.push(() => explainObservation(run, register, firstUnlinearizable));
+  }
   return buildFindings(run, "not-linearizable", "error", cases);
 }
 
-/** The registers that are not linearizable, in the order in which they broke. */
-function listViolations(registers: readonly RegisterResult[]) {
-  const violations = registers.flatMap((register) => {
-    const blocked = register.firstUnlinearizable;
-    return register.valid === false && blocked !== null ? [{ register, blocked }] : [];
-  });
-  return violations.sort((a, b) => a.blocked.end.index - b.blocked.end.index);
+/** Returns the violations in the order in which they occurred. */
+function listViolations(registers: readonly RegisterResult[]): readonly Violation[] {
+  const violations: Violation[] = [];
+  for (const register of registers) {
+    const { valid, firstUnlinearizable } = register;
+    if (valid === false && firstUnlinearizable !== null) violations.push({ register, firstUnlinearizable });
+  }
+  return violations.sort((a, b) => a.firstUnlinearizable.end.index - b.firstUnlinearizable.end.index);
 }
 
-/** A key with a known cause comes first. */
-function listConflictCases(run: Run, registers: readonly RegisterResult[]): readonly (() => FindingCase)[] {
-  const candidates = listViolations(registers).map(({ register, blocked }) => ({
+/** A key with a known cause leads. The others keep their order. */
+function listConflictCases(run: Run, violations: readonly Violation[]): LazyCase[] {
+  const conflicts = violations.map(({ register, firstUnlinearizable }) => ({
     register,
-    explain: lazily(() => explainConflict(run, register.key, blocked.end.index)),
+    explain: lazily(() => explainConflict(run, register.key, firstUnlinearizable.end.index)),
   }));
-  const lead =
-    candidates.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause) ?? candidates[0];
+  const withCause = conflicts.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause);
+  const lead = withCause ?? conflicts[0];
   if (lead === undefined) return [];
 
-  return [...new Set([lead, ...candidates])].map(({ register, explain }) => () => {
-    const key = formatValue(register.key);
-    const explained = explain();
-    const isSequential = register === lead.register && isSequentiallyConsistent(register.ops);
-    return {
-      ...explained,
-      label: phrase("label-key-and-headline", { key, headline: explained.headline }),
-      details: isSequential ? [phrase("detail-sequentially-consistent", { key })] : [],
-    };
-  });
+  const cases: LazyCase[] = [() => describeLeadConflict(lead.register, lead.explain())];
+  for (const conflict of conflicts) {
+    if (conflict !== lead) cases.push(() => describeConflict(conflict.register, conflict.explain()));
+  }
+  return cases;
 }
 
+function describeConflict(register: RegisterResult, explained: FindingCase): FindingCase {
+  const key = formatValue(register.key);
+  const label = phrase("label-key-and-headline", { key, headline: explained.headline });
+  return { ...explained, label, details: [] };
+}
+
+/** A finding shows only the details of its first case, so only that key is tested for sequential consistency. */
+function describeLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
+  const described = describeConflict(register, explained);
+  if (!isSequentiallyConsistent(register.ops)) return described;
+  const key = formatValue(register.key);
+  return { ...described, details: [phrase("detail-sequentially-consistent", { key })] };
+}
+
+/** A search that ran out of its budget found no fault of the nodes, so this is only a warning. */
 function explainUndecided(run: Run, registers: readonly RegisterResult[]): readonly Finding[] {
   const cases = registers.filter(({ valid }) => valid === "unknown").map(describeUndecided);
   return buildFindings(run, "undecided", "warning", cases);

@@ -37,17 +37,17 @@ const MAX_SHOWN_WRITES = 2;
 
 /**
  * @param run has a key in every value
- * @param blocked the operation that cannot be linearized
+ * @param unlinearizable the operation that cannot be linearized
  */
 export function explainObservation(
   run: Run,
   register: RegisterResult,
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
 ): FindingCase {
   return (
-    explainMissingKey(run, register, blocked) ??
-    explainRejectedCas(run, register, blocked) ??
-    explainContradiction(run, register, blocked)
+    explainMissingKey(run, register, unlinearizable) ??
+    explainRejectedCas(run, register, unlinearizable) ??
+    explainContradiction(run, register, unlinearizable)
   );
 }
 
@@ -55,23 +55,25 @@ export function explainObservation(
 function explainMissingKey(
   run: Run,
   { key, ops }: RegisterResult,
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
 ): FindingCase | null {
-  if (blocked.expected !== null || !isObservation(blocked)) return null;
+  if (unlinearizable.expected !== null || !isObservation(unlinearizable)) return null;
   // Other databases allow a write of nil, after which the register is empty again.
   if (ops.some(({ written }) => written === null)) return null;
-  const earlier = ops.filter((op) => op.completedAt < blocked.invokedAt && (valueAfter(op) ?? null) !== null);
+  const earlier = ops.filter(
+    (op) => op.completedAt < unlinearizable.invokedAt && (valueAfter(op) ?? null) !== null,
+  );
   const witness = earlier.findLast(({ written }) => written !== undefined) ?? earlier.at(-1);
   if (witness === undefined) return null;
 
-  const node = nameReplier(run, blocked);
-  const restart = explainRestart(run, node, witness.end.time, blocked.end.time);
-  const zeroWrite = findZeroWrite(ops, witness, blocked);
+  const node = nameReplier(run, unlinearizable);
+  const restart = explainRestart(run, node, witness.end.time, unlinearizable.end.time);
+  const zeroWrite = findZeroWrite(ops, witness, unlinearizable);
   const guess =
     zeroWrite === undefined
-      ? explainReadWithoutServiceCall(run, blocked.end)?.advice
+      ? explainReadWithoutServiceCall(run, unlinearizable.end)?.advice
       : phrase("advice-zero-treated-as-missing");
-  const crashes = faultSteps(run, witness.end.time, blocked.end.time).filter(
+  const crashes = faultSteps(run, witness.end.time, unlinearizable.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
   );
   const witnesses = [...new Set([witness, zeroWrite ?? witness])];
@@ -81,12 +83,12 @@ function explainMissingKey(
       node,
       key: formatValue(key),
       value: formatValue(valueAfter(witness) ?? null),
-      isNull: blocked.end.type === "ok",
-      messages: citeRequests(run, witness, blocked),
+      isNull: unlinearizable.end.type === "ok",
+      messages: citeRequests(run, witness, unlinearizable),
     },
-    claims: [...(restart?.claims ?? []), describeWitness(run, witness, blocked)],
+    claims: [...(restart?.claims ?? []), describeWitness(run, witness, unlinearizable)],
     advice: restart?.advice ?? guess,
-    ...listEvidence(run, witnesses, blocked, [...(restart?.faultSteps ?? []), ...crashes]),
+    ...listEvidence(run, witnesses, unlinearizable, [...(restart?.faultSteps ?? []), ...crashes]),
   });
 }
 
@@ -94,7 +96,7 @@ function explainMissingKey(
 function findZeroWrite(
   ops: readonly ClientRegisterOp[],
   witness: ClientRegisterOp,
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
 ) {
   if (valueAfter(witness) === 0) return witness;
   return ops.findLast(
@@ -102,7 +104,7 @@ function findZeroWrite(
       written === 0 &&
       completedAt >= witness.completedAt &&
       Number.isFinite(completedAt) &&
-      invokedAt < blocked.completedAt,
+      invokedAt < unlinearizable.completedAt,
   );
 }
 
@@ -110,13 +112,13 @@ function findZeroWrite(
 function explainRejectedCas(
   run: Run,
   { key, ops }: RegisterResult,
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
 ): FindingCase | null {
-  const { excluded } = blocked;
+  const { excluded } = unlinearizable;
   if (excluded === undefined) return null;
   const witness = ops.findLast((op) => {
     const value = valueAfter(op);
-    return op.completedAt < blocked.invokedAt && value !== undefined && isSameDatum(value, excluded);
+    return op.completedAt < unlinearizable.invokedAt && value !== undefined && isSameDatum(value, excluded);
   });
   if (witness === undefined) return null;
   const mayHaveChanged = ops.some(
@@ -124,21 +126,26 @@ function explainRejectedCas(
       written !== undefined &&
       !isSameDatum(written, excluded) &&
       completedAt > witness.invokedAt &&
-      invokedAt < blocked.completedAt,
+      invokedAt < unlinearizable.completedAt,
   );
   if (mayHaveChanged) return null;
-  const restart = explainRestart(run, nameReplier(run, blocked), witness.end.time, blocked.end.time);
+  const restart = explainRestart(
+    run,
+    nameReplier(run, unlinearizable),
+    witness.end.time,
+    unlinearizable.end.time,
+  );
   return buildCase({
     headline: {
       kind: "register-matching-cas-rejected",
-      node: nameReplier(run, blocked),
+      node: nameReplier(run, unlinearizable),
       key: formatValue(key),
       value: formatValue(excluded),
-      messages: citeRequests(run, witness, blocked),
+      messages: citeRequests(run, witness, unlinearizable),
     },
-    claims: [...(restart?.claims ?? []), describeWitness(run, witness, blocked)],
+    claims: [...(restart?.claims ?? []), describeWitness(run, witness, unlinearizable)],
     advice: restart?.advice ?? phrase("advice-error-22-means-mismatch"),
-    ...listEvidence(run, [witness], blocked, restart?.faultSteps),
+    ...listEvidence(run, [witness], unlinearizable, restart?.faultSteps),
   });
 }
 
@@ -146,14 +153,14 @@ function explainRejectedCas(
 function explainContradiction(
   run: Run,
   { key, ops }: RegisterResult,
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
 ): FindingCase {
   const prefix = ops
-    .filter(({ invokedAt }) => invokedAt < blocked.completedAt)
+    .filter(({ invokedAt }) => invokedAt < unlinearizable.completedAt)
     .map((op) =>
-      op.completedAt > blocked.completedAt ? { ...op, completedAt: Number.POSITIVE_INFINITY } : op,
+      op.completedAt > unlinearizable.completedAt ? { ...op, completedAt: Number.POSITIVE_INFINITY } : op,
     );
-  const completed = prefix.filter((op) => op !== blocked && Number.isFinite(op.completedAt));
+  const completed = prefix.filter((op) => op !== unlinearizable && Number.isFinite(op.completedAt));
   const budget = { configurations: TEST_BUDGET_STEPS + prefix.length };
   const conflicting = completed
     .filter(isObservation)
@@ -164,33 +171,38 @@ function explainContradiction(
     });
 
   const shown = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
-  const lastWrite = shown.findLast(({ completedAt }) => completedAt < blocked.invokedAt);
+  const lastWrite = shown.findLast(({ completedAt }) => completedAt < unlinearizable.invokedAt);
   const restart =
-    lastWrite && explainRestart(run, nameReplier(run, blocked), lastWrite.end.time, blocked.end.time);
+    lastWrite &&
+    explainRestart(run, nameReplier(run, unlinearizable), lastWrite.end.time, unlinearizable.end.time);
   const claims: Claim[] = [];
   if (conflicting !== undefined) {
     shown.push(conflicting);
     claims.push({ kind: "register-conflicting-observation", ...nameReply(run, conflicting) });
   }
   return buildCase({
-    headline: { kind: "register-reply-fits-no-order", key: formatValue(key), ...nameReply(run, blocked) },
+    headline: {
+      kind: "register-reply-fits-no-order",
+      key: formatValue(key),
+      ...nameReply(run, unlinearizable),
+    },
     claims: [...claims, ...(restart?.claims ?? [])],
     advice: phrase("errors-are-observations"),
-    ...listEvidence(run, shown, blocked, restart?.faultSteps),
+    ...listEvidence(run, shown, unlinearizable, restart?.faultSteps),
   });
 }
 
 function listEvidence(
   run: Run,
   witnesses: readonly ClientRegisterOp[],
-  blocked: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
   faults: readonly Step[] = [],
 ) {
-  const ops = [...witnesses, blocked];
+  const ops = [...witnesses, unlinearizable];
   return {
-    at: blocked.end.time,
+    at: unlinearizable.end.time,
     operations: ops.map(({ end }) => end.index),
-    steps: [...ops.flatMap((op) => listSteps(run, op, op === blocked)), ...faults],
+    steps: [...ops.flatMap((op) => listSteps(run, op, op === unlinearizable)), ...faults],
   };
 }
 
@@ -203,13 +215,13 @@ function listSteps(run: Run, op: ClientRegisterOp, isWrong: boolean): readonly S
   return [requestStep(run, end), { ...reply, phrase: result }];
 }
 
-function describeWitness(run: Run, witness: ClientRegisterOp, blocked: ClientRegisterOp): Claim {
+function describeWitness(run: Run, witness: ClientRegisterOp, unlinearizable: ClientRegisterOp): Claim {
   return {
     kind: "register-value-known-earlier",
     value: formatValue(valueAfter(witness) ?? null),
-    age: findInvocation(run, blocked.end).time - witness.end.time,
+    age: findInvocation(run, unlinearizable.end).time - witness.end.time,
     isRead: witness.end.f === "read",
-    messages: citeRequests(run, witness, blocked),
+    messages: citeRequests(run, witness, unlinearizable),
   };
 }
 

@@ -54,7 +54,9 @@ export function warnOfMissingKeys(run: Run): readonly Finding[] {
     if (!isFailedRead(call, "key-does-not-exist") || update === undefined) continue;
     if (update.completedAt < call.invokedAt) cases.push(() => explainMissingKey(run, call, update));
   }
-  return buildFindings(run, "missing-key", "warning", cases, phrase("advice-maelstrom-ignores-failed-reads"));
+  return buildFindings(run, "missing-key", "warning", cases, {
+    advice: phrase("advice-maelstrom-ignores-failed-reads"),
+  });
 }
 
 function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): FindingCase {
@@ -87,13 +89,9 @@ export function warnOfReadsWithError22(run: Run): readonly Finding[] {
   const cases = listRegisterCalls(run)
     .filter((call) => isFailedRead(call, "precondition-failed"))
     .map((read) => () => explainReadWithError22(run, read));
-  return buildFindings(
-    run,
-    "impossible-read",
-    "warning",
-    cases,
-    phrase("advice-maelstrom-ignores-failed-reads"),
-  );
+  return buildFindings(run, "impossible-read", "warning", cases, {
+    advice: phrase("advice-maelstrom-ignores-failed-reads"),
+  });
 }
 
 function explainReadWithError22(run: Run, read: RegisterCall): FindingCase {
@@ -143,7 +141,7 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
       cases.push(() => explainAppliedFailure(run, failure));
     }
   }
-  return buildFindings(run, "done-yet-refused", "warning", cases, phrase("no-client-noticed"));
+  return buildFindings(run, "done-yet-refused", "warning", cases, { advice: phrase("no-client-noticed") });
 }
 
 /** An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests. */

@@ -31,7 +31,9 @@ export function explainNodeFaults(
     const kind = events[0]?.fault.fault ?? "";
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
     const cases = events.map((event) => () => buildFaultCase(run, event));
-    findings.push(...buildFindings(run, kind, severity, cases, [], unrecordedCounts.get(group) ?? 0));
+    findings.push(
+      ...buildFindings(run, kind, severity, cases, { omittedCount: unrecordedCounts.get(group) ?? 0 }),
+    );
   }
   return findings;
 }

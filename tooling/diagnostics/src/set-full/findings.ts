@@ -77,8 +77,12 @@ function explainMissingValues(
     return index === 0 ? introduceStaleValues(explained, stale.length, lost.length > 0) : explained;
   });
   return [
-    ...buildFindings(run, "lost-element", "error", lostCases, [], lost.length - lostCases.length),
-    ...buildFindings(run, "stale-element", "warning", staleCases, [], stale.length - staleCases.length),
+    ...buildFindings(run, "lost-element", "error", lostCases, {
+      omittedCount: lost.length - lostCases.length,
+    }),
+    ...buildFindings(run, "stale-element", "warning", staleCases, {
+      omittedCount: stale.length - staleCases.length,
+    }),
   ];
 }
 

@@ -103,7 +103,7 @@ function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolea
 
 /** Whether nothing but the spread's messages can have brought the value to these nodes. A service could. */
 function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly string[]): boolean {
-  return listServiceCalls(flow.run).length === 0 && spread.isCompleteFor(nodes);
+  return listServiceCalls(flow.run).length === 0 && spread.listsAllCarriersTo(nodes);
 }
 
 /** For a history without a trace, and for an element that is not a number and so cannot be tracked. */

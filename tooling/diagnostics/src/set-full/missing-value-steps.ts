@@ -171,7 +171,7 @@ function recoverySteps({ flow, spread, value, readsAt }: MissingValue, node: str
       ({ message, position }) =>
         isBetweenNodes(message) && journal.timeAt(position) > since && position < lastReadPosition,
     );
-  if (next !== undefined && spread.isCompleteFor([node])) {
+  if (next !== undefined && spread.listsAllCarriersTo([node])) {
     const receivesOthers = phrase("step-receives-other-values", { to: node, value });
     steps.push({ role: "silence", phrase: receivesOthers, at: journal.timeAt(next.position), node });
   }

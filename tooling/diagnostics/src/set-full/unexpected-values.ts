@@ -57,7 +57,9 @@ export function explainUnexpectedValues(
     const cases = unexpected
       .filter((found) => found.kind === kind)
       .map((found) => () => explainValue(run, found));
-    findings.push(...buildFindings(run, kind, "warning", cases, phrase("advice-maelstrom-does-not-notice")));
+    findings.push(
+      ...buildFindings(run, kind, "warning", cases, { advice: phrase("advice-maelstrom-does-not-notice") }),
+    );
   }
   return findings;
 }

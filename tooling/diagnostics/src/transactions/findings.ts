@@ -97,7 +97,7 @@ function explainReportedAnomalies(
   const names = [...new Set([...lead.names, ...analysis.reported.keys()])];
   const leadCase = { ...lead.explain(), details: [phrase("detail-elle-names", { names })] };
   const omittedCount = countWrongReplies(groups) - 1 - furtherCases.length;
-  return buildFindings(context.run, names[0] ?? "", "error", [leadCase, ...furtherCases], [], omittedCount);
+  return buildFindings(context.run, names[0] ?? "", "error", [leadCase, ...furtherCases], { omittedCount });
 }
 
 function listCandidates(context: TransactionContext, { names, witnesses }: WitnessGroup): Candidate[] {

@@ -1,8 +1,9 @@
 /**
  * The names of anomalies, each with a definition for readers who meet it for the first time.
  *
- * G0 to G2 are from Adya, "Weak Consistency" (1999). P2 and P4 are from Berenson et al., "A Critique of ANSI SQL
- * Isolation Levels" (1995). The other names are Jepsen's.
+ * G0 to G2 and G-single are from Adya, "Weak Consistency" (1999). Non-repeatable read (P2), lost update (P4),
+ * read skew (A5A) and write skew (A5B) are from Berenson et al., "A Critique of ANSI SQL Isolation Levels"
+ * (1995). The other names are used as Jepsen uses them.
  */
 export const PHENOMENA = {
   "write-cycle": "Write cycle (G0): transactions overwrite each other's writes in a cycle.",

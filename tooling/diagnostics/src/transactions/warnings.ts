@@ -1,6 +1,6 @@
 /** Warns of mistakes that the requested consistency model tolerates, or that Elle does not look for. */
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
-import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
+import { areNodesIsolated } from "../causes/isolated-nodes.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
@@ -48,7 +48,7 @@ function warnOfAlteredReplies(context: TransactionContext): readonly Finding[] {
     .flatMap((txn) => findAlteredReply(context, txn) ?? [])
     .map((anomaly) => () => explainAnomaly(context, anomaly));
   const advice = phrase("advice-maelstrom-does-not-notice");
-  return buildFindings(context.run, "changed-answer", "warning", cases, advice);
+  return buildFindings(context.run, "changed-answer", "warning", cases, { advice });
 }
 
 function warnOfMisusedState(context: TransactionContext): readonly Finding[] {
@@ -60,10 +60,10 @@ function warnOfMisusedState(context: TransactionContext): readonly Finding[] {
 }
 
 function warnOfMissingReplication({ run }: TransactionContext): readonly Finding[] {
-  if (ValueFlow.of(run).nodes.length < 2 || explainIsolatedNodes(run, "") === undefined) return [];
+  if (ValueFlow.of(run).nodes.length < 2 || !areNodesIsolated(run)) return [];
   const explained = buildCase({
     headline: { kind: "txn-never-replicated" },
-    advice: phrase("each-node-has-only-own-writes"),
+    advice: phrase("advice-replicate-writes"),
     details: [phrase("detail-allowed-by-model")],
     steps: [],
   });
@@ -82,7 +82,9 @@ function warnOfUnintendedAnomalies(
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];
     const warning = { ...explained, details, quotes: [...(explained.quotes ?? []), ...details] };
-    findings.push(...buildFindings(context.run, kind, "warning", [warning], [], cases.length - 1));
+    findings.push(
+      ...buildFindings(context.run, kind, "warning", [warning], { omittedCount: cases.length - 1 }),
+    );
   }
   return findings;
 }

@@ -108,7 +108,6 @@ export const TRANSACTION_WORDING = {
   "advice-resend-after-loss": "Resend writes until they are acknowledged.",
   "advice-make-replicas-converge":
     "Every write must reach every node, and all must pick the same winner, such as the highest timestamp.",
-  "each-node-has-only-own-writes": "So each of them shows only what its own clients wrote.",
 
   // Steps
   "step-txn-request": (p: { client: string; microOps: readonly RequestedMicroOp[] }): string =>

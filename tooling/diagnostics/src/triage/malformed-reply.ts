@@ -22,7 +22,7 @@ import type { Claim } from "../wording/claim.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { sketchReply } from "./reply-shapes.ts";
-import { type CheckedReply, findSchemaViolation } from "./schema-violation.ts";
+import { findSchemaViolation, type InvalidReply } from "./schema-violation.ts";
 
 const MAX_FIELD_NAME_WORDS = 2;
 const UNUSABLE = phrase("advice-maelstrom-cannot-use-reply");
@@ -33,10 +33,10 @@ export function explainMalformedReplies(run: Run, operations: readonly Operation
   return buildFindingsByNode(run, "malformed-reply", "warning", operations, groupOf, (op) => {
     const { request, reply } = findLastExchange(run, op);
     if (request === undefined || reply === undefined) return explainFromHistory(run, op);
-    const checked = findSchemaViolation(run, request, reply);
-    return checked === null
+    const invalid = findSchemaViolation(run, request, reply);
+    return invalid === null
       ? explainFromHistory(run, op)
-      : explainFromTrace(run, op, request, reply, checked);
+      : explainFromTrace(run, op, request, reply, invalid);
   });
 }
 
@@ -45,9 +45,9 @@ function explainFromTrace(
   op: Operation,
   request: SendEvent,
   reply: SendEvent,
-  checked: CheckedReply,
+  invalid: InvalidReply,
 ): FindingCase {
-  const expected = sketchReply(`${typeOf(request)}_ok`, checked.shape);
+  const expected = sketchReply(`${typeOf(request)}_ok`, invalid.shape);
   // An operation can have another name than its request: Kafka's `assign` sends `list_committed_offsets`.
   const sends = phrase("step-client-message", {
     from: request.src,
@@ -56,10 +56,10 @@ function explainFromTrace(
   });
   const marks = typeOf(request) === op.f ? {} : { phrase: sends };
   return buildCase({
-    headline: describeViolation(request, reply, checked),
-    claims: describeExtraField(reply, checked),
+    headline: describeViolation(request, reply, invalid),
+    claims: describeExtraField(reply, invalid),
     advice: [
-      ...adviseOnViolation(checked),
+      ...adviseOnViolation(invalid),
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
     steps: [messageStep(run, request, marks), messageStep(run, reply, { isWrong: true, isGuilty: true })],
@@ -70,7 +70,7 @@ function explainFromTrace(
   });
 }
 
-function describeViolation(request: SendEvent, reply: SendEvent, { violation }: CheckedReply): Claim {
+function describeViolation(request: SendEvent, reply: SendEvent, { violation }: InvalidReply): Claim {
   const subject = { node: reply.src, type: typeOf(request), messages: [request.id, reply.id] };
   if (violation.problem === "wrong-type") {
     return { kind: "reply-has-wrong-type", ...subject, found: bodyValue(bodyField(reply, "type")) };
@@ -86,14 +86,17 @@ function describeViolation(request: SendEvent, reply: SendEvent, { violation }: 
   }
 }
 
-function describeExtraField({ id }: SendEvent, { violation, extraField }: CheckedReply): readonly Claim[] {
-  if (extraField === undefined) return [];
+function describeExtraField(
+  { id }: SendEvent,
+  { violation, additionalExtraField }: InvalidReply,
+): readonly Claim[] {
+  if (additionalExtraField === undefined) return [];
   const kind =
     violation.problem === "missing-field" ? "reply-has-field-instead" : "reply-also-has-extra-field";
-  return [{ kind, name: firstWords(extraField, MAX_FIELD_NAME_WORDS), messages: [id] }];
+  return [{ kind, name: firstWords(additionalExtraField, MAX_FIELD_NAME_WORDS), messages: [id] }];
 }
 
-function adviseOnViolation({ violation, shape }: CheckedReply): readonly Phrase[] {
+function adviseOnViolation({ violation, shape }: InvalidReply): readonly Phrase[] {
   if (violation.problem === "wrong-type") return [phrase("advice-reply-type")];
   if (!("value" in violation)) return [phrase("advice-reply-has-schema-fields")];
   const { sketch = "integer", entry } = shape[violation.field] ?? {};

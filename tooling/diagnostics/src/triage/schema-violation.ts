@@ -24,15 +24,17 @@ export type SchemaViolation =
   /** `value` is the field's value, or the collection within it that holds a wrong entry. */
   | { readonly problem: "wrong-value" | "wrong-entry"; readonly field: string; readonly value: ExactJson };
 
-export interface CheckedReply {
+export interface InvalidReply {
+  /** The problem that the headline names. */
   readonly violation: SchemaViolation;
+  /** The fields that the reply should have. */
   readonly shape: ReplyShape;
-  /** A field that the reply should not have, if `violation` is about another one. */
-  readonly extraField?: string;
+  /** An extra field that the reply has in addition to `violation`, which is then about another field. */
+  readonly additionalExtraField?: string;
 }
 
 /** Returns null if the reply is valid, or if the trace does not show which schema applies. */
-export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEvent): CheckedReply | null {
+export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEvent): InvalidReply | null {
   const type = typeOf(request);
   if (run.replies !== undefined) {
     const expected = run.replies.get(type);
@@ -64,33 +66,45 @@ function findDefinition(workload: WorkloadName, type: string) {
 
 function acceptsRequest(workload: WorkloadName, request: SendEvent): boolean {
   const definition = findDefinition(workload, typeOf(request));
-  return definition !== undefined && !definition.checkRequest?.(schemaView(request.body));
+  if (definition === undefined) return false;
+  // A definition without a validator accepts every request of its type.
+  const violation = definition.checkRequest?.(schemaView(request.body)) ?? null;
+  return violation === null;
 }
 
-const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["msg_id", "in_reply_to"]);
+/** Every reply may have these fields, whatever its shape. */
+const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
 
-/** A validator stops at its first complaint. An extra field is the least of them, and must not hide another. */
-function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): CheckedReply | null {
-  const checked = findFirstViolation(expected, type, reply);
-  const { body } = reply;
-  if (checked === null || !isExactRecord(body)) return checked;
-  const isExpected = (field: string) =>
-    field === "type" || ENVELOPE_FIELDS.has(field) || Object.hasOwn(expected.shape, field);
-  const extraField = Object.keys(body).find((field) => !isExpected(field));
-  if (extraField === undefined) return checked;
-  if (checked.violation.problem === "missing-field") return { ...checked, extraField };
-  if (checked.violation.problem !== "extra-field") return checked;
+function isExtraField(shape: ReplyShape, field: string): boolean {
+  return !ENVELOPE_FIELDS.has(field) && !Object.hasOwn(shape, field);
+}
 
-  const trimmed = Object.fromEntries(Object.entries(body).filter(([field]) => isExpected(field)));
-  const hidden = findFirstViolation(expected, type, { ...reply, body: trimmed });
-  return hidden === null ? checked : { ...hidden, extraField: checked.violation.field };
+/** Returns null if the reply is valid. A validator reports only its first violation, so this looks further. */
+function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): InvalidReply | null {
+  const invalid = findFirstViolation(expected, type, reply);
+  if (invalid === null) return null;
+  const { violation, shape } = invalid;
+  const fields = isExactRecord(reply.body) ? Object.entries(reply.body) : [];
+
+  if (violation.problem === "missing-field") {
+    // An extra field beside a missing one is probably the same field under a wrong name.
+    const extra = fields.map(([name]) => name).find((name) => isExtraField(shape, name));
+    return extra === undefined ? invalid : { ...invalid, additionalExtraField: extra };
+  }
+  if (violation.problem === "extra-field") {
+    // An extra field is the mildest violation. If the reply is invalid without it too, that problem leads.
+    const body = Object.fromEntries(fields.filter(([name]) => !isExtraField(shape, name)));
+    const remaining = findFirstViolation(expected, type, { ...reply, body });
+    return remaining === null ? invalid : { ...remaining, additionalExtraField: violation.field };
+  }
+  return invalid;
 }
 
 function findFirstViolation(
   { shape, check }: ExpectedReply,
   type: string,
   reply: SendEvent,
-): CheckedReply | null {
+): InvalidReply | null {
   if (typeOf(reply) !== `${type}_ok`) return { shape, violation: { problem: "wrong-type" } };
   const pointer = check?.(schemaView(reply.body))?.path;
   if (pointer === undefined) return null;
@@ -98,7 +112,7 @@ function findFirstViolation(
   const [field = "", ...rest] = parseJsonPointer(pointer);
   const value = bodyField(reply, field);
   if (value === undefined) return { shape, violation: { problem: "missing-field", field } };
-  if (!Object.hasOwn(shape, field) && !ENVELOPE_FIELDS.has(field)) {
+  if (isExtraField(shape, field)) {
     return { shape, violation: { problem: "extra-field", field } };
   }
   if (rest.length === 0) return { shape, violation: { problem: "wrong-value", field, value } };

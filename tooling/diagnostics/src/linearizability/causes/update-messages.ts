@@ -56,7 +56,7 @@ export function carriesUpdate(run: Run, message: SendEvent, update: Update): boo
 /** A field is foreign if it ever holds a number that no client asked to write to the key beside it. */
 const classifyFields = perRun((run) => {
   const requested = new Set(listRegisterCalls(run).map(({ key, newValue }) => `${key} ${newValue}`));
-  const paths = new FieldPaths(true);
+  const paths = new FieldPaths({ isKeyed: true });
   const foreignPaths = new Set<FieldPath>();
   for (const message of run.messages.values()) {
     if (!isBetweenNodes(message)) continue;

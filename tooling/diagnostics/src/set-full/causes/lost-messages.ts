@@ -65,7 +65,7 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   if (kill !== undefined) return { ...kill, site, claims: [describeLoss(false), ...kill.claims] };
 
   // Unless all carriers are known, the sender may have tried again in a form that is not visible.
-  const areAllAttemptsKnown = spread.isCompleteFor([to]);
+  const areAllAttemptsKnown = spread.listsAllCarriersTo([to]);
   const laterMessages = journal
     .sentBy(from)
     .filter((message) => message.id > last.id && isBetweenNodes(message));
@@ -115,7 +115,7 @@ function chooseRetryAdvice(
     );
     return phrase("advice-resend", { hasSync });
   }
-  if (spread.isCompleteFor([last.dest]) && alwaysStopsAfter(missing, attempts.length))
+  if (spread.listsAllCarriersTo([last.dest]) && alwaysStopsAfter(missing, attempts.length))
     return phrase("advice-gives-up-retrying", { count: attempts.length });
   return undefined;
 }

@@ -19,7 +19,7 @@ type CauseAtOrigin = Omit<MissingValueCause, "site">;
 export function explainNeverSent(missing: MissingValue): MissingValueCause | undefined {
   const { flow, spread, origin, lackingNodes } = missing;
   const wasSent = spread.messages.some(({ dest }) => lackingNodes.includes(dest));
-  if (wasSent || !spread.isCompleteFor([...listHolders(missing), ...lackingNodes])) return undefined;
+  if (wasSent || !spread.listsAllCarriersTo([...listHolders(missing), ...lackingNodes])) return undefined;
 
   const omission = explainOmittedOnLink(missing);
   if (omission !== undefined) return omission;
