@@ -35,9 +35,15 @@ export function isJson(value: ExactJson): value is Json {
   if (typeof value !== "object" || value === null) return typeof value !== "bigint";
   if (value instanceof Float) return false;
   // This function and `copyWithNumbers` run for every message, so they use loops, not `every` and `map`.
-  const children = isExactList(value) ? value : Object.values(value);
-  for (const child of children) {
-    if (!isJson(child)) return false;
+  if (isExactList(value)) {
+    for (const item of value) {
+      if (!isJson(item)) return false;
+    }
+    return true;
+  }
+  // V8 caches the keys for each shape of object, whereas `Object.values` often calls into its runtime.
+  for (const key of Object.keys(value)) {
+    if (!isJson(value[key] ?? null)) return false;
   }
   return true;
 }

@@ -12,15 +12,20 @@ export function printEdn(datum: Datum): string {
   if (typeof datum === "number") return printNumber(datum);
   if (typeof datum === "bigint") return datum < LONG_MIN || datum > LONG_MAX ? `${datum}N` : String(datum);
   if (typeof datum === "boolean") return String(datum);
-  if (isVector(datum)) return `[${datum.map(printEdn).join(" ")}]`;
+  if (isVector(datum)) return `[${printItems(datum)}]`;
   if (datum instanceof Keyword) return `:${datum.name}`;
   if (datum instanceof EdnSymbol) return datum.name;
   if (datum instanceof Float) return printDouble(datum.value);
-  if (datum instanceof EdnList) return `(${datum.items.map(printEdn).join(" ")})`;
-  if (datum instanceof Set) return `#{${[...datum].map(printEdn).join(" ")}}`;
+  if (datum instanceof EdnList) return `(${printItems(datum.items)})`;
+  if (datum instanceof Set) return `#{${printItems([...datum])}}`;
   if (datum instanceof Tagged) return `${printTag(datum)}${printEdn(datum.value)}`;
   const entries = listEntries(datum).map(([key, value]) => `${key} ${printEdn(value)}`);
   return `{${entries.join(", ")}}`;
+}
+
+function printItems(items: readonly Datum[]): string {
+  // A broadcast's history consists mostly of long lists of integers, which `join` prints several times as fast.
+  return (items.every(Number.isSafeInteger) ? items : items.map(printEdn)).join(" ");
 }
 
 function printString(text: string): string {
@@ -96,7 +101,8 @@ function listEntries(datum: Datum): readonly PrintedEntry[] {
   if (datum instanceof Map) return [...datum].map(([key, value]) => [printEdn(key), value]);
   if (!isRecord(datum)) return [];
   const entries: PrintedEntry[] = [];
-  for (const [name, value] of Object.entries(datum)) {
+  for (const name of Object.keys(datum)) {
+    const value = datum[name];
     if (value !== undefined) entries.push([`:${name}`, value]);
   }
   return entries;

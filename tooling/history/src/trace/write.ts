@@ -5,6 +5,7 @@
  * so equal events must give equal text.
  */
 import type { Json } from "@gossip-glomers/protocol";
+import { setOwn } from "../datum.ts";
 import { type ExactJson, isExactList, isExactRecord, printExactJson } from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
 import { datumToJson } from "./datum-json.ts";
@@ -27,9 +28,10 @@ export function traceLine(event: TraceEvent): string {
     case "send": {
       const { id, src, dest, source } = event;
       // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
-      const fields = { kind, at, id, src, dest, body: sortKeys(event.body) };
-      if (source === undefined) return printExactJson(fields);
-      return printExactJson({ ...fields, source: { file: source.file, line: source.line } });
+      const body = sortKeys(event.body);
+      if (source === undefined) return printExactJson({ kind, at, id, src, dest, body });
+      const { file, line } = source;
+      return printExactJson({ kind, at, id, src, dest, body, source: { file, line } });
     }
     case "recv":
       return JSON.stringify({ kind, at, id: event.id });
@@ -68,8 +70,12 @@ const LEADING_KEYS: readonly string[] = ["fault", "type", "msg_id", "in_reply_to
 function sortKeys(json: ExactJson): ExactJson {
   if (isExactList(json)) return json.map(sortKeys);
   if (!isExactRecord(json)) return json;
-  const leading = LEADING_KEYS.filter((name) => Object.hasOwn(json, name));
-  const rest = Object.keys(json).filter((name) => !LEADING_KEYS.includes(name));
-  const names = [...leading, ...rest.sort()];
-  return Object.fromEntries(names.map((name) => [name, sortKeys(json[name] ?? null)]));
+  const sorted: { [name: string]: ExactJson } = {};
+  for (const name of LEADING_KEYS) {
+    if (Object.hasOwn(json, name)) sorted[name] = sortKeys(json[name] ?? null);
+  }
+  for (const name of Object.keys(json).sort()) {
+    if (!LEADING_KEYS.includes(name)) setOwn(sorted, name, sortKeys(json[name] ?? null));
+  }
+  return sorted;
 }
