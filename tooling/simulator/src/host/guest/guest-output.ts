@@ -44,7 +44,8 @@ export class GuestOutput {
     const recordLine = (line: string): void => {
       this.#linesInWrite += 1;
       this.#tail.push(line);
-      if (this.#tail.length > MAX_TAIL_LINES) this.#tail.shift();
+      // Dropping the old lines in bulk spares a `shift` per line.
+      if (this.#tail.length >= 2 * MAX_TAIL_LINES) this.#tail.splice(0, MAX_TAIL_LINES);
       onLine(line);
     };
     this.#splitter = new LineSplitter({ onLine: recordLine, onOverlongLine }, MAX_LINE_LENGTH);
@@ -57,7 +58,7 @@ export class GuestOutput {
 
   /** The last lines, truncated for inclusion in a fault. */
   get tail(): readonly string[] {
-    return this.#tail.map(quoteLine);
+    return this.#tail.slice(-MAX_TAIL_LINES).map(quoteLine);
   }
 
   /** Describes the rate limit that the stream has exceeded. Null if there is none. */

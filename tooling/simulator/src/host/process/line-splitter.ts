@@ -35,10 +35,15 @@ export class LineSplitter {
   push(chunk: string): void {
     const text = this.#endedWithCarriageReturn && chunk.startsWith("\n") ? chunk.slice(1) : chunk;
     this.#endedWithCarriageReturn = chunk.endsWith("\r");
-    for (const [index, piece] of text.split(/\r\n?|\n/).entries()) {
-      if (index > 0) this.#endLine();
-      this.#append(piece);
+    // A guest pushes each line by itself, and for so short a text `indexOf` is much faster than `split`.
+    const normalized = text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
+    let start = 0;
+    for (let end = normalized.indexOf("\n"); end >= 0; end = normalized.indexOf("\n", start)) {
+      this.#append(normalized.slice(start, end));
+      this.#endLine();
+      start = end + 1;
     }
+    this.#append(normalized.slice(start));
   }
 
   /** Ends the stream, and emits a last line that has no line ending. */
