@@ -1,9 +1,10 @@
 import { execFileSync, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { disk } from "./disk.ts";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { disk, readGzippedTrace } from "./disk.ts";
 
 test("a path below a file is neither a file nor a folder, and does not throw", () => {
   const file = `${import.meta.filename}/jepsen.log`;
@@ -20,4 +21,37 @@ test("a pipe is a file, and can be read twice", () => {
   const contents = [disk.read(pipe), disk.read(pipe)];
   expect(contents.map(String)).toStrictEqual(["text", "text"]);
   expect(disk.isFile(pipe)).toBe(true);
+});
+
+describe("readGzippedTrace", () => {
+  const TEXT = "first line\nsecond line\n";
+
+  function writeTemporaryFile(name: string, content: string | Uint8Array): string {
+    const folder = mkdtempSync(join(tmpdir(), "glomers-trace-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, name), content);
+    return join(folder, name);
+  }
+
+  test("returns a single member without compressing it again", () => {
+    const stored = gzipSync(TEXT, { level: 0 });
+    expect(readGzippedTrace(writeTemporaryFile("trace.jsonl.gz", stored), 100)).toStrictEqual(stored);
+  });
+
+  test("merges several members into one", () => {
+    const members = Buffer.concat([gzipSync(TEXT), gzipSync(TEXT)]);
+    const merged = readGzippedTrace(writeTemporaryFile("trace.jsonl.gz", members), 100);
+    expect(merged).toStrictEqual(gzipSync(TEXT + TEXT));
+  });
+
+  test("compresses a plain trace", () => {
+    expect(String(gunzipSync(readGzippedTrace(writeTemporaryFile("trace.jsonl", TEXT), 100)))).toBe(TEXT);
+  });
+
+  test.each([
+    ["trace.jsonl", TEXT],
+    ["trace.jsonl.gz", gzipSync(TEXT)],
+  ])("rejects a %s whose text exceeds the limit", (name, content) => {
+    expect(() => readGzippedTrace(writeTemporaryFile(name, content), TEXT.length - 1)).toThrow(RangeError);
+  });
 });

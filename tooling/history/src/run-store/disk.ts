@@ -1,8 +1,7 @@
 /** Reads stored runs from the local disk. */
-import { constants } from "node:buffer";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { COMPRESSED_TRACE_FILE, type Files } from "./files.ts";
 import { isRun } from "./read-run.ts";
 import { withStoreError } from "./store-error.ts";
@@ -52,16 +51,21 @@ export function findRuns(directory: string): readonly string[] {
     .flatMap(findRuns);
 }
 
+/** A gzip member ends with the length of its content, in this many bytes (RFC 1952, section 2.3.1). */
+const GZIP_LENGTH_BYTES = 4;
+
 /**
- * Returns the text of a trace file, compressed or not, without parsing it.
+ * Returns a trace file, compressed or not, as a single gzip member. Browsers cannot decompress several.
  *
- * @throws {RangeError} if the text is longer than `maxBytes`
+ * @throws {RangeError} if the trace's text is longer than `maxBytes`
  */
-export function readTraceText(path: string, maxBytes: number = constants.MAX_STRING_LENGTH): string {
+export function readGzippedTrace(path: string, maxBytes: number): Uint8Array {
   const bytes = readFileSync(path);
-  if (path.endsWith(COMPRESSED_TRACE_FILE)) {
-    return gunzipSync(bytes, { maxOutputLength: maxBytes }).toString("utf8");
+  if (!path.endsWith(COMPRESSED_TRACE_FILE)) {
+    if (bytes.length > maxBytes) throw new RangeError(`${path} has ${bytes.length} bytes`);
+    return gzipSync(bytes);
   }
-  if (bytes.length > maxBytes) throw new RangeError(`${path} has ${bytes.length} bytes`);
-  return bytes.toString("utf8");
+  const text = gunzipSync(bytes, { maxOutputLength: maxBytes });
+  const lastMemberLength = bytes.readUInt32LE(bytes.length - GZIP_LENGTH_BYTES);
+  return lastMemberLength === text.length ? bytes : gzipSync(text);
 }

@@ -1,6 +1,7 @@
 /** Crash-safe primitives for writing a run's folders, links and files. */
 import {
   closeSync,
+  fstatSync,
   mkdirSync,
   openSync,
   readSync,
@@ -117,10 +118,13 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
   while (written < bytes.length) written += writeSync(descriptor, bytes, written);
 }
 
-/** A trace is compressed in chunks, because a long run's trace may not fit in memory. */
-const COMPRESSION_CHUNK_BYTES = 2 ** 24;
-/** Higher levels hardly make a trace smaller. */
-const GZIP_LEVEL = 4;
+/**
+ * A trace is compressed in chunks, because a long run's trace may not fit in memory. One that is small enough
+ * for the run's page is a single chunk, so that the page can embed the file as it is.
+ */
+const COMPRESSION_CHUNK_BYTES = 150_000_000;
+/** The next level takes half as long again, and saves 7%. */
+const GZIP_LEVEL = 5;
 
 /**
  * Replaces a finished run's trace with a compressed one. One of the two files is complete at all times. If
@@ -143,7 +147,7 @@ function gzipFile(sourcePath: string, targetPath: string): void {
   const source = openSync(sourcePath, "r");
   const target = openSync(targetPath, "w");
   try {
-    const chunk = Buffer.alloc(COMPRESSION_CHUNK_BYTES);
+    const chunk = Buffer.alloc(Math.min(fstatSync(source).size, COMPRESSION_CHUNK_BYTES));
     // Concatenated gzip members are a valid gzip file (RFC 1952, section 2.2).
     for (let size = readSync(source, chunk); size > 0; size = readSync(source, chunk)) {
       writeAll(target, gzipSync(chunk.subarray(0, size), { level: GZIP_LEVEL }));

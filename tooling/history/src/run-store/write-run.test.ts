@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { EdnList, keyword } from "../datum.ts";
 import type { Operation } from "../operation.ts";
-import { readHistory, readResults, readTrace, readTraceText, traceFile } from "../store.ts";
+import { disk, readHistory, readResults, readTrace, traceFile } from "../store.ts";
 import type { TraceEvent, TraceHeader } from "../trace/events.ts";
 import { StoreError } from "./store-error.ts";
 import { createRunStore, type RunDescription } from "./write-run.ts";
@@ -95,11 +95,10 @@ describe("the store of a run", () => {
     const store = createRunStore(root, DESCRIPTION);
     for (const event of EVENTS) store.write(event);
     store.close();
-    const trace = readTraceText(traceFile(store.directory) ?? "");
+    const trace = disk.read(traceFile(store.directory) ?? "");
     rmSync(join(store.directory, "trace.jsonl.gz"));
     writeFileSync(join(store.directory, "trace.jsonl"), trace);
     expect(readTrace(store.directory)).toStrictEqual({ header: HEADER, events: EVENTS });
-    expect(readTraceText(traceFile(store.directory) ?? "")).toBe(trace);
   });
 
   test("keeps the log of a node named ../n1 inside its folder", () => {

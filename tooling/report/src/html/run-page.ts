@@ -10,8 +10,8 @@ import type { PageData } from "../page-data.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
 
-/** @param trace - the lines of the trace, or null if it is too large to embed */
-export function renderPage(data: PageData, trace: string | null): string {
+/** @param gzippedTrace - the lines of the trace as one gzip member, or null if they are too many to embed */
+export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): string {
   // A finding may have a hundred further cases. The first screen needs none, so they load with the trace.
   const furtherCases = data.findings.map(({ story }) => story.others);
   const firstScreen = { ...data, findings: data.findings.map(omitFurtherCases) };
@@ -20,10 +20,10 @@ export function renderPage(data: PageData, trace: string | null): string {
     // The script replaces this. Until then, it serves text search and readers without JavaScript.
     `<main id="page"><h1>${escapeHtml(headline)}</h1><p>${escapeHtml(because)}</p></main>`,
     `<script type="application/json" id="data">${JSON.stringify(firstScreen).replaceAll("<", "\\u003c")}</script>`,
-    renderCompressedElement("program", assets.pageScript),
-    renderCompressedElement("cases", JSON.stringify(furtherCases)),
+    renderCompressedElement("program", gzipSync(assets.pageScript)),
+    renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases))),
   ];
-  if (trace !== null) elements.push(renderCompressedElement("trace", trace));
+  if (gzippedTrace !== null) elements.push(renderCompressedElement("trace", gzippedTrace));
   return renderDocument({
     title: headline,
     body: elements.join("\n"),
@@ -38,6 +38,6 @@ function omitFurtherCases(finding: Finding): Finding {
 }
 
 /** The counterpart of `readCompressedElement`. */
-function renderCompressedElement(id: string, text: string): string {
-  return `<script type="text/plain" id="${id}">${gzipSync(text).toString("base64")}</script>`;
+function renderCompressedElement(id: string, gzipped: Uint8Array): string {
+  return `<script type="text/plain" id="${id}">${Buffer.from(gzipped).toString("base64")}</script>`;
 }

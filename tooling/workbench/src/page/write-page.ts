@@ -2,9 +2,10 @@
 
 import { renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
 import { printTrace } from "@gossip-glomers/engine/stored";
-import { isFile, readTraceText, traceFile } from "@gossip-glomers/history/store";
+import { isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
 import { buildPageData } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { debugCommandFor } from "../debug/blame.ts";
@@ -18,7 +19,7 @@ const MAX_TRACE_BYTES = 150_000_000;
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
-  return renderPage(buildPageData(judged, debugCommand), loadTrace(runPath, judged));
+  return renderPage(buildPageData(judged, debugCommand), loadGzippedTrace(runPath, judged));
 }
 
 /**
@@ -39,13 +40,13 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 }
 
 /** Returns null if the trace is too large. Maelstrom stores no trace, so one is built from its files. */
-function loadTrace(runPath: string, judged: JudgedRun): string | null {
+function loadGzippedTrace(runPath: string, judged: JudgedRun): Uint8Array | null {
   const file = traceFile(runPath);
-  if (file === null) return printTrace(judged);
+  if (file === null) return gzipSync(printTrace(judged));
   // Assume that gzip at least halves a trace. Unpacking it to find out would take another 300 MB of memory.
   if (file.endsWith(".gz") && statSync(file).size > MAX_TRACE_BYTES / 2) return null;
   try {
-    return readTraceText(file, MAX_TRACE_BYTES);
+    return readGzippedTrace(file, MAX_TRACE_BYTES);
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;
