@@ -69,6 +69,6 @@ export type {
   TraceHeader,
   TraceSink,
 } from "./trace/events.ts";
-export { parseConcurrencyFault, parsePreemption, parseTrace } from "./trace/read.ts";
+export { parseConcurrencyFault, parsePreemption, parseTrace, parseTraceLine } from "./trace/read.ts";
 export { traceHeaderLine, traceLine } from "./trace/write.ts";
 export { wireJson } from "./wire-json.ts";

@@ -52,6 +52,15 @@ export function parseTrace(text: string): Trace {
   return { header, events };
 }
 
+/**
+ * The inverse of `traceLine`.
+ *
+ * @throws {Error} if the line is malformed
+ */
+export function parseTraceLine(line: string): TraceEvent {
+  return parseEvent(line, true);
+}
+
 /** Parses a fault as the hooks in a Go program report it. */
 export function parseConcurrencyFault(json: string): ConcurrencyFault {
   const fault = parseJson(json, false);

@@ -5,7 +5,7 @@ import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/e
 import type { BaseRunConfig, CompletedRun } from "../run/run-case.ts";
 import type { PassedRun } from "../sweep/results.ts";
 import type { GuestPool } from "./guest-worker.ts";
-import { decodeEvents, type Job, type JobResult, type Report } from "./worker-protocol.ts";
+import { decodeEvent, type Job, type JobResult, type Report } from "./worker-protocol.ts";
 
 /** The hooks that must run in the simulator's thread are missing. */
 export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler"> & { readonly again: string };
@@ -66,7 +66,7 @@ async function perform(
     if (report.kind === "progress") config.observer?.progress?.(report.progress);
     if (report.kind === "explored") onExplored(report.progress);
     if (report.kind !== "events") return;
-    for (const event of decodeEvents(report.text)) {
+    for (const event of report.events.map(decodeEvent)) {
       events.push(event);
       config.trace?.write(event);
     }

@@ -1,11 +1,11 @@
 /** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
 import type { Recording } from "@gossip-glomers/engine";
 import {
-  parseTrace,
+  isJson,
+  parseTraceLine,
   printExactJson,
   type SavedFile,
   type TraceEvent,
-  traceHeaderLine,
   traceLine,
 } from "@gossip-glomers/history";
 import type { Progress } from "@gossip-glomers/simulator";
@@ -65,37 +65,36 @@ export interface JobResult {
 }
 
 export type Report =
-  | { readonly kind: "events"; readonly text: string }
+  | { readonly kind: "events"; readonly events: readonly EncodedEvent[] }
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "explored"; readonly progress: ExploreProgress }
   | { readonly kind: "last-words"; readonly frames: readonly string[] }
   | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }
   | { readonly kind: "result"; readonly result: JobResult };
 
-/** `parseTrace` needs a header, whose content does not matter here. */
-const HEADER_LINE = traceHeaderLine({
-  kind: "run",
-  version: 1,
-  workload: "",
-  nodes: [],
-  clock: "virtual",
-  seed: 0,
-  options: {},
-});
+/** An event as it is, or as a line of a trace. */
+type EncodedEvent = TraceEvent | string;
 
 /**
- * Events travel as the text of a trace, because a structured clone would lose the classes of keywords and exact
- * numbers. Unlike a stored trace, this keeps the order of a body's keys, which is also faster.
+ * A structured clone is the cheapest way to send an event, but loses the classes of keywords and exact numbers.
+ * So an event that may have one travels as text. Unlike a stored trace, both keep the order of a body's keys.
  */
-export function encodeEvents(events: readonly TraceEvent[]): string {
-  const lines = events.map((event) => {
-    if (event.kind !== "send") return traceLine(event);
-    const { source, ...fields } = event;
-    return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
-  });
-  return lines.join("\n");
+export function encodeEvent(event: TraceEvent): EncodedEvent {
+  switch (event.kind) {
+    case "recv":
+    case "drop":
+    case "log":
+      return event;
+    case "send": {
+      if (isJson(event.body)) return event;
+      const { source, ...fields } = event;
+      return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
+    }
+    default:
+      return traceLine(event);
+  }
 }
 
-export function decodeEvents(text: string): readonly TraceEvent[] {
-  return parseTrace(`${HEADER_LINE}\n${text}`).events;
+export function decodeEvent(encoded: EncodedEvent): TraceEvent {
+  return typeof encoded === "string" ? parseTraceLine(encoded) : encoded;
 }

@@ -25,7 +25,7 @@ import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { loadProgram } from "./load-program.ts";
 import {
   type ExploreJob,
-  encodeEvents,
+  encodeEvent,
   type JobResult,
   LAST_WORDS_FUNCTION,
   type Report,
@@ -67,7 +67,7 @@ function sendEvents(): void {
   const events = unsentEvents;
   unsentEvents = [];
   for (let start = 0; start < events.length; start += EVENTS_PER_BATCH) {
-    report({ kind: "events", text: encodeEvents(events.slice(start, start + EVENTS_PER_BATCH)) });
+    report({ kind: "events", events: events.slice(start, start + EVENTS_PER_BATCH).map(encodeEvent) });
   }
 }
 
