@@ -32,16 +32,21 @@ const YOUNG_GENERATION_MEGABYTES = 96;
 
 export type ReportListener = (report: Report) => void;
 
-export interface PoolOptions {
-  readonly program: GuestProgram;
+export interface WorkerOptions {
   readonly limits: GuestLimits;
   /** The command's working directory. */
   readonly directory: string;
 }
 
+export interface PoolOptions extends WorkerOptions {
+  readonly program: GuestProgram;
+  /** A worker without a program, which has been starting while the program was built. */
+  readonly spareWorker?: GuestWorker | undefined;
+}
+
 let workerCount = 0;
 
-class GuestWorker {
+export class GuestWorker {
   readonly #name = `glomers guest ${++workerCount}.`;
   readonly #status = new Int32Array(
     new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
@@ -50,9 +55,9 @@ class GuestWorker {
   readonly #thread: Worker;
   #hasEnded = false;
 
-  constructor({ program, limits, directory }: PoolOptions) {
+  constructor({ limits, directory }: WorkerOptions) {
     this.#limits = limits;
-    const workerData: WorkerData = { program, directory, status: this.#status };
+    const workerData: WorkerData = { directory, status: this.#status };
     this.#thread = new Worker(WORKER_URL, {
       name: this.#name,
       workerData,
@@ -65,6 +70,12 @@ class GuestWorker {
     });
     // Between jobs, nobody else listens for an error. During one, the watchdog's timer keeps the process alive.
     this.#thread.on("error", () => this.end());
+    this.#thread.unref();
+  }
+
+  /** Call this once, before the first job. */
+  load(program: GuestProgram): void {
+    this.#send({ kind: "load", program });
   }
 
   get hasEnded(): boolean {
@@ -177,6 +188,10 @@ export class GuestPool {
 
   constructor(options: PoolOptions) {
     this.#options = options;
+    const { spareWorker, program } = options;
+    if (spareWorker === undefined) return;
+    spareWorker.load(program);
+    this.#keepIdle(spareWorker);
   }
 
   get language(): GuestProgram["language"] {
@@ -184,15 +199,24 @@ export class GuestPool {
   }
 
   async perform(job: Job, listener: ReportListener, signal?: AbortSignal): Promise<JobResult> {
-    const worker = this.#takeIdleWorker() ?? new GuestWorker(this.#options);
+    const worker = this.#takeIdleWorker() ?? this.#startWorker();
     const result = await worker.perform(job, listener, signal);
-    if (worker.hasEnded) return result;
+    if (!worker.hasEnded) this.#keepIdle(worker);
+    return result;
+  }
+
+  #startWorker(): GuestWorker {
+    const worker = new GuestWorker(this.#options);
+    worker.load(this.#options.program);
+    return worker;
+  }
+
+  #keepIdle(worker: GuestWorker): void {
     const retire = (): void => {
       this.#idle.delete(worker);
       worker.end();
     };
     this.#idle.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
-    return result;
   }
 
   #takeIdleWorker(): GuestWorker | null {

@@ -15,7 +15,6 @@ import type { PassedRun } from "../sweep/results.ts";
 import type { GuestProgram } from "./guest-program.ts";
 
 export interface WorkerData {
-  readonly program: GuestProgram;
   /** The directory that the path of a workload file is relative to. */
   readonly directory: string;
   /** Shared memory, indexed by `SLOT`. The main thread can read it while the worker is stuck. */
@@ -50,7 +49,10 @@ export interface ExploreJob extends TestCase {
   readonly limits: ExploreLimits;
 }
 
-export type Request = Job | { readonly kind: "abort"; readonly reason: string };
+export type Request =
+  | { readonly kind: "load"; readonly program: GuestProgram }
+  | Job
+  | { readonly kind: "abort"; readonly reason: string };
 
 /** The end of a run whose events the worker has sent. */
 export interface RunEnd extends TestCase, Omit<Recording, "events"> {

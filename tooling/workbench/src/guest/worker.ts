@@ -22,7 +22,7 @@ import { explore, type ScheduleHooks } from "../explore/explore.ts";
 import type { CompletedRun, TestCase } from "../run/run-case.ts";
 import { summarizePassedRun } from "../sweep/results.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
-import { loadProgram } from "./load-program.ts";
+import { type LoadedProgram, loadProgram } from "./load-program.ts";
 import {
   type ExploreJob,
   encodeEvent,
@@ -41,9 +41,10 @@ const EVENTS_PER_BATCH = 2_000;
 
 const REPORT_INTERVAL_MS = 100;
 
-const { program, directory, status }: WorkerData = workerData;
-const loaded = loadProgram(program);
+const { directory, status }: WorkerData = workerData;
 
+/** Null until the first request, so that the thread can start while the program is being built. */
+let loaded: LoadedProgram | null = null;
 let controller = new AbortController();
 let runCount = 0;
 /** The events of the latest run that the main thread does not have. */
@@ -88,6 +89,7 @@ interface SimulatedRun extends Recording {
 type Hooks = Omit<Parameters<typeof recordRun>[0], keyof TestCase | "environment">;
 
 async function simulate({ options, seed }: TestCase, hooks: Hooks): Promise<SimulatedRun> {
+  if (loaded === null) throw new Error("simulate: the worker has no program");
   const workload = await loadWorkload(options);
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
   const createEnvironment = asGuests(loaded.prepareRun(options), (node) => {
@@ -167,6 +169,10 @@ async function performExploration(job: ExploreJob): Promise<JobResult> {
 }
 
 parentPort?.on("message", async (request: Request) => {
+  if (request.kind === "load") {
+    loaded = loadProgram(request.program);
+    return;
+  }
   if (request.kind === "abort") {
     controller.abort(request.reason);
     return;
@@ -192,7 +198,7 @@ Reflect.set(globalThis, LAST_WORDS_FUNCTION, () => {
   const workloadError = explainStuckWorkload();
   if (workloadError !== null)
     return report({ kind: "failed", message: workloadError.message, isWorkloadError: true });
-  const frames = loaded.describeStack();
+  const frames = loaded?.describeStack() ?? [];
   sendEvents();
   report({ kind: "last-words", frames });
 });

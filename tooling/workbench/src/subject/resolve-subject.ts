@@ -19,7 +19,7 @@ import {
 import { resolveProgram } from "@gossip-glomers/simulator/node";
 import { isGoProgram } from "../go/target.ts";
 import { buildGuestProgram } from "../guest/guest-program.ts";
-import { GuestPool } from "../guest/guest-worker.ts";
+import { GuestPool, GuestWorker } from "../guest/guest-worker.ts";
 import { readGuestLimits } from "../guest/limits.ts";
 import type { ResolvedSubject } from "../run/run-case.ts";
 import { createModuleServer } from "./module-server.ts";
@@ -37,14 +37,19 @@ export async function resolveSubject(subject: Subject, directory: string): Promi
   const { kind, file, args } = subject;
   if (kind === "bin") return { kind, file: await resolveBin(file, directory), args };
   const path = resolveModule(file, directory);
+  // A thread takes about as long to start as `go` takes to tell that the cached build is current.
+  const spareWorker = isGoProgram(path)
+    ? new GuestWorker({ directory, limits: readGuestLimits(process.env) })
+    : undefined;
   try {
     const program = await buildGuestProgram(path, args);
     if (program === null) return { kind, server: await importServer(path, args) };
     return {
       kind: "guest",
-      pool: new GuestPool({ program, directory, limits: readGuestLimits(process.env) }),
+      pool: new GuestPool({ program, directory, limits: readGuestLimits(process.env), spareWorker }),
     };
   } catch (error) {
+    spareWorker?.end();
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
     throw error;
   }
