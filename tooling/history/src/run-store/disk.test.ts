@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { disk, readGzippedTrace } from "./disk.ts";
+import { COMPRESSION_CHUNK_BYTES } from "./file-writing.ts";
 
 test("a path below a file is neither a file nor a folder, and does not throw", () => {
   const file = `${import.meta.filename}/jepsen.log`;
@@ -42,6 +43,14 @@ describe("readGzippedTrace", () => {
     const members = Buffer.concat([gzipSync(TEXT), gzipSync(TEXT)]);
     const merged = readGzippedTrace(writeTemporaryFile("trace.jsonl.gz", members), 100);
     expect(merged).toStrictEqual(gzipSync(TEXT + TEXT));
+  });
+
+  test("returns a member that is longer than a chunk as it is, unless it exceeds the limit", () => {
+    const length = COMPRESSION_CHUNK_BYTES + 1;
+    const stored = gzipSync(Buffer.alloc(length), { level: 1 });
+    const path = writeTemporaryFile("trace.jsonl.gz", stored);
+    expect(stored.equals(readGzippedTrace(path, length))).toBe(true);
+    expect(() => readGzippedTrace(path, length - 1)).toThrow(RangeError);
   });
 
   test("compresses a plain trace", () => {

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { COMPRESSION_CHUNK_BYTES } from "./file-writing.ts";
 import { COMPRESSED_TRACE_FILE, type Files } from "./files.ts";
 import { isRun } from "./read-run.ts";
 import { withStoreError } from "./store-error.ts";
@@ -65,7 +66,9 @@ export function readGzippedTrace(path: string, maxBytes: number): Uint8Array {
     if (bytes.length > maxBytes) throw new RangeError(`${path} has ${bytes.length} bytes`);
     return gzipSync(bytes);
   }
-  const text = gunzipSync(bytes, { maxOutputLength: maxBytes });
   const lastMemberLength = bytes.readUInt32LE(bytes.length - GZIP_LENGTH_BYTES);
+  // A member that is longer than a chunk must be the only one. That spares unpacking the largest traces.
+  if (lastMemberLength > COMPRESSION_CHUNK_BYTES && lastMemberLength <= maxBytes) return bytes;
+  const text = gunzipSync(bytes, { maxOutputLength: maxBytes });
   return lastMemberLength === text.length ? bytes : gzipSync(text);
 }

@@ -118,11 +118,10 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
   while (written < bytes.length) written += writeSync(descriptor, bytes, written);
 }
 
-/**
- * A trace is compressed in chunks, because a long run's trace may not fit in memory. One that is small enough
- * for the run's page is a single chunk, so that the page can embed the file as it is.
- */
-const COMPRESSION_CHUNK_BYTES = 150_000_000;
+/** A trace up to this size becomes a single gzip member, which the run's page can embed as it is. */
+const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
+/** A larger trace is compressed in chunks, because it may not fit in memory. Earlier versions chunked all. */
+export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
 /** The next level takes half as long again, and saves 7%. */
 const GZIP_LEVEL = 5;
 
@@ -147,7 +146,8 @@ function gzipFile(sourcePath: string, targetPath: string): void {
   const source = openSync(sourcePath, "r");
   const target = openSync(targetPath, "w");
   try {
-    const chunk = Buffer.alloc(Math.min(fstatSync(source).size, COMPRESSION_CHUNK_BYTES));
+    const fileBytes = fstatSync(source).size;
+    const chunk = Buffer.alloc(fileBytes <= MAX_SINGLE_MEMBER_BYTES ? fileBytes : COMPRESSION_CHUNK_BYTES);
     // Concatenated gzip members are a valid gzip file (RFC 1952, section 2.2).
     for (let size = readSync(source, chunk); size > 0; size = readSync(source, chunk)) {
       writeAll(target, gzipSync(chunk.subarray(0, size), { level: GZIP_LEVEL }));
