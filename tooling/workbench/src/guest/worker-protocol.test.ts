@@ -1,0 +1,31 @@
+import { Float, keyword, type TraceEvent } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { decodeEvent, encodeEvent } from "./worker-protocol.ts";
+
+const ENVELOPE = { kind: "send", at: 1, id: 2, src: "n0", dest: "n1" } as const;
+const SOURCE = { file: "main.go", line: 41 };
+
+function transfer(event: TraceEvent): TraceEvent {
+  return decodeEvent(structuredClone(encodeEvent(event)));
+}
+
+test.each<[string, TraceEvent]>([
+  ["a log line", { kind: "log", at: 1, node: "n0", line: '{"kind":"recv"}' }],
+  ["a plain message", { ...ENVELOPE, body: { type: "add", delta: 0.5 }, source: SOURCE }],
+  ["a message with exact numbers", { ...ENVELOPE, body: { ids: [2n ** 60n, new Float(1)] }, source: SOURCE }],
+  [
+    "an operation with keywords",
+    { kind: "op", at: 1, op: { index: 0, time: 1, type: "ok", process: 0, f: "txn", value: [keyword("r")] } },
+  ],
+])("%s reaches the main thread unchanged", (_, event) => {
+  expect(transfer(event)).toStrictEqual(event);
+});
+
+test.each([1, new Float(1)])("a body with the value %o keeps the order of its keys", (value) => {
+  const received = transfer({ ...ENVELOPE, body: { value, key: 0, type: "write" } });
+  expect(Object.keys(received.kind === "send" ? (received.body ?? {}) : {})).toStrictEqual([
+    "value",
+    "key",
+    "type",
+  ]);
+});
