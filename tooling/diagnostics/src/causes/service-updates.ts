@@ -99,7 +99,11 @@ export function explainOverwriteAfterRestart(run: Run, update: ServiceCall): Cau
  *
  * @param clientValue the number that the client sent, which is a delta if `isAdd`
  */
-export function explainIgnoredFailure(failed: ServiceCall, clientValue: number, isAdd: boolean): Cause {
+export function explainIgnoredFailure(
+  failed: ServiceCall,
+  clientValue: number,
+  { isAdd }: { isAdd: boolean },
+): Cause {
   const claim: Claim = {
     kind: "acknowledged-failed-update",
     node: failed.node,

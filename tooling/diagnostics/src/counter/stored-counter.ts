@@ -86,7 +86,7 @@ function explainWrongRead(
   const earlierCalls = listServiceCalls(run).filter(
     (call) => call.node === request?.dest && call.receivedAt <= read.operation.time,
   );
-  const requestedAt = run.deliveries.get(request?.id ?? -1) ?? 0;
+  const requestedAt = (request && run.deliveries.get(request.id)) ?? 0;
   const callsForRead = earlierCalls.filter((call) => call.request.at >= requestedAt);
   for (const call of callsForRead) {
     const staleRead = explainNoOpCas(call, callsForRead) ?? explainStaleServiceRead(call);

@@ -42,9 +42,8 @@ function explainLostUpdate(run: Run): Cause | undefined {
     }
   }
   const write = lossyWrites.find((call) => lastByKey.get(getStorageKey(call)) === call) ?? lossyWrites.at(-1);
-  return write === undefined
-    ? undefined
-    : (explainOverwriteAfterRestart(run, write) ?? explainOverwrite(write));
+  if (write === undefined) return undefined;
+  return explainOverwriteAfterRestart(run, write) ?? explainOverwrite(write);
 }
 
 /** Whether the node sent `update` after `last`, although the service executed `last` last. */
@@ -56,8 +55,9 @@ function hasOvertaken(update: ServiceCall, last: ServiceCall): boolean {
 /** Whether a write replaced a number that its node did not know of, or had forgotten. */
 function losesUpdate(run: Run, write: ServiceCall): boolean {
   const { node, previousUpdate, lastRead, request } = write;
-  if (previousUpdate === undefined || getStoredNumber(previousUpdate) === getStoredNumber(lastRead))
-    return false;
+  if (previousUpdate === undefined) return false;
+  const hadReadReplacedNumber = getStoredNumber(previousUpdate) === getStoredNumber(lastRead);
+  if (hadReadReplacedNumber) return false;
   if (previousUpdate.node !== node) return true;
   // A write that was overtaken loses something only if it is the last, which the caller checks.
   if (previousUpdate.request.id > request.id) return false;
@@ -70,6 +70,7 @@ function losesUpdate(run: Run, write: ServiceCall): boolean {
     add.arrival < sent && sent < add.acknowledgement && add.delta === addedToRead;
   if (isReadOutdated && listAddsAt(run, node).some(isForAdd)) return true;
 
+  // If no add is negative, a total can fall only because the node forgot a part of it.
   const hasFallen = getStoredNumber(write) < getStoredNumber(previousUpdate);
   return hasFallen && listAdds(run).every(({ delta }) => delta >= 0);
 }
@@ -131,7 +132,7 @@ function explainMishandledAdd(run: Run, adds: readonly Add[], changes: readonly 
     const last = attempts.at(-1);
     if (last === undefined) continue;
     if (last.delta === add.delta && attempts.every(({ call }) => !call.isOk)) {
-      return explainIgnoredFailure(last.call, add.delta, true);
+      return explainIgnoredFailure(last.call, add.delta, { isAdd: true });
     }
 
     const { node, service, type, isOk, from, request } = last.call;

@@ -45,6 +45,8 @@ const DECISIVE_VOTE_SUM = 100;
 
 /** A backup's reply may contain the result by chance, so a reply without it outweighs five with it. */
 const VOTE_AGAINST = -5;
+const VOTE_FOR = 1;
+const NO_VOTE = 0;
 
 export class Forwards {
   readonly #journal: Journal;
@@ -57,9 +59,10 @@ export class Forwards {
   constructor(run: Run) {
     this.#journal = Journal.of(run);
     for (const event of run.operationEvents.values()) {
-      const request = run.messages.get(event.request ?? -1);
-      const reply = run.messages.get(event.reply ?? -1);
-      if (event.op.type === "invoke" || request === undefined || reply === undefined) continue;
+      if (event.op.type === "invoke" || event.request === undefined || event.reply === undefined) continue;
+      const request = run.messages.get(event.request);
+      const reply = run.messages.get(event.reply);
+      if (request === undefined || reply === undefined) continue;
       this.#exchanges.set(request.id, { request, reply });
     }
   }
@@ -106,8 +109,11 @@ export class Forwards {
       const peer = sent[0]?.dest;
       // A message back to a node of the chain belongs to another client with the same arguments.
       if (peer === undefined || chain.some(({ request }) => request.src === peer)) break;
-      if (hop === client && client.reply.src !== client.request.dest)
+      // If another node replied to the client, there is no chain of replies to follow, but only one hop.
+      const isAnsweredByOtherNode = hop === client && client.reply.src !== client.request.dest;
+      if (isAnsweredByOtherNode) {
         return client.reply.src === peer ? this.#pickDirectForward(sent, client.request.src) : [];
+      }
       const next = this.#pickAnswered(this.#keepSmallest(sent), hop.reply, getResults());
       if (next === null) break;
       chain.push(next);
@@ -133,8 +139,9 @@ export class Forwards {
 
   /** A peer that replies directly must be told the client. Other messages may match the arguments by chance. */
   #pickDirectForward(sent: readonly SendEvent[], client: string): readonly Candidate[] {
-    const [request = sent[0]] = this.#keepSmallest(sent.filter((message) => mentions(message, client)));
-    return request === undefined ? [] : [{ request, firstAttempt: request, reply: null, vote: 0 }];
+    const namingClient = sent.filter((message) => mentions(message, client));
+    const request = this.#keepSmallest(namingClient)[0] ?? sent[0];
+    return request === undefined ? [] : [{ request, firstAttempt: request, reply: null, vote: NO_VOTE }];
   }
 
   /** Picks the last message whose reply contains the results, or else the last that got a reply in time. */
@@ -144,6 +151,7 @@ export class Forwards {
     for (const request of sent) {
       const reply = journal.replyTo(request);
       if (reply === undefined || journal.arrivalPosition(reply) > journal.sendPosition(outerReply)) continue;
+      // A forwarder passes on the outcome, so a success cannot belong to a failure, or the reverse.
       if (containsError(reply.body) !== containsError(outerReply.body)) continue;
       answered.push({ request, reply, hasResults: this.#containsAll(reply, results) });
     }
@@ -152,8 +160,8 @@ export class Forwards {
     const { request, reply, hasResults } = best;
     const fingerprint = fingerprintMessage(request);
     const firstAttempt = sent.find((message) => fingerprintMessage(message) === fingerprint) ?? request;
-    const vote = hasResults ? 1 : VOTE_AGAINST;
-    return { request, firstAttempt, reply, vote: results.length === 0 ? 0 : vote };
+    const vote = hasResults ? VOTE_FOR : VOTE_AGAINST;
+    return { request, firstAttempt, reply, vote: results.length === 0 ? NO_VOTE : vote };
   }
 
   /** `cas 3 to 4` contains the argument of `write 3`, but belongs to another client. The smaller one fits. */

@@ -109,15 +109,15 @@ export class Journal {
     if (typeof msgId === "number")
       getOrAdd(requestsByLink, `${src} ${dest}`, () => new Map()).set(msgId, message);
 
-    // An `in_reply_to` that is a string shows which request the node meant, but the request stays unanswered.
     const inReplyTo = bodyField(message, "in_reply_to");
     const isString = typeof inReplyTo === "string" && inReplyTo !== "";
     const requestId = isString ? Number(inReplyTo) : inReplyTo;
     const request =
       typeof requestId === "number" ? requestsByLink.get(`${dest} ${src}`)?.get(requestId) : undefined;
     this.#requestByReplyId[id] = request;
-    if (request !== undefined && !isString && !this.#replyByRequest.has(request))
-      this.#replyByRequest.set(request, message);
+    // An `in_reply_to` that is a string shows which request the node meant, but the request stays unanswered.
+    if (request === undefined || isString) return;
+    if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
   }
 
   #addDelivery(id: number, position: TracePosition): void {

@@ -36,7 +36,10 @@ export function traceValueRoutes(run: Run): ValueRoutes {
   const carriersByValue = new Map<number, readonly SendEvent[]>();
   return {
     values: writtenValues.all.map(({ value }) => value),
-    arrivalsOf: (value) => arrivalsByIndex[writtenValues.find(value)?.index ?? -1] ?? [],
+    arrivalsOf: (value) => {
+      const written = writtenValues.find(value);
+      return written === undefined ? [] : (arrivalsByIndex[written.index] ?? []);
+    },
     carriedBy,
     carriersOf: (value) =>
       getOrAdd(carriersByValue, value, () =>

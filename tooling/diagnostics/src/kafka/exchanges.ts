@@ -14,6 +14,8 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 
+const BEFORE_FIRST_OFFSET = -1;
+
 const EXCHANGE_TYPES = ["send", "poll", "commit_offsets", "list_committed_offsets"] as const;
 
 type ExchangeType = (typeof EXCHANGE_TYPES)[number];
@@ -128,4 +130,10 @@ function addReply(exchange: Exchange, message: SendEvent): void {
 function readObject(message: SendEvent, field: string): ExactRecord {
   const value = bodyField(message, field);
   return isExactRecord(value) ? value : {};
+}
+
+/** Whether a listing of committed offsets shows less than a commit. A listing without the key shows less than any. */
+export function listsLessThan(listing: Exchange, commit: Exchange): boolean {
+  const listedOffset = listing.offset ?? BEFORE_FIRST_OFFSET;
+  return listedOffset < (commit.offset ?? 0);
 }

@@ -132,7 +132,9 @@ function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
       })),
     };
   }
-  return (missing[0] === skipped[0] ? [skipped, neverPolled] : [neverPolled, skipped]).map(toGroup);
+  const isFirstSkipped = missing[0] === skipped[0];
+  const groups = isFirstSkipped ? [skipped, neverPolled] : [neverPolled, skipped];
+  return groups.map(toGroup);
 }
 
 function isError({ severity }: Finding): boolean {

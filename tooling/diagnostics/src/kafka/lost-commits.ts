@@ -11,7 +11,12 @@ import { buildFindingsByNode, type FindingCase } from "../finding/build-findings
 import type { Finding } from "../finding.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import { type AcknowledgedExchange, groupExchangesByKey, listAcknowledged } from "./exchanges.ts";
+import {
+  type AcknowledgedExchange,
+  groupExchangesByKey,
+  listAcknowledged,
+  listsLessThan,
+} from "./exchanges.ts";
 
 interface LostCommit {
   readonly commit: AcknowledgedExchange;
@@ -36,7 +41,7 @@ function findLostCommits(run: Run, key: string): readonly LostCommit[] {
     const commit = lowestFirst.find(
       ({ node, reply }) => node === listing.node && reply.id < listing.request.id,
     );
-    if (commit !== undefined && (listing.offset ?? -1) < (commit.offset ?? 0)) lost.push({ commit, listing });
+    if (commit !== undefined && listsLessThan(listing, commit)) lost.push({ commit, listing });
   }
   return lost;
 }

@@ -62,8 +62,9 @@ export function nameClient({ run }: LogAnalysis, { index, process }: Operation):
 
 /** Names the node that replied to an operation. A history without a trace has no nodes. */
 export function nameReplier({ run }: LogAnalysis, operation: Operation | undefined): string | null {
-  const event = run.operationEvents.get(operation?.index ?? -1);
-  return run.messages.get(event?.reply ?? -1)?.src ?? event?.node ?? null;
+  const event = operation ? run.operationEvents.get(operation.index) : undefined;
+  const reply = event?.reply === undefined ? undefined : run.messages.get(event.reply);
+  return reply?.src ?? event?.node ?? null;
 }
 
 export function labelRecord(record: LogRecord): Phrase {

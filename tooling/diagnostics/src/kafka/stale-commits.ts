@@ -16,6 +16,7 @@ import {
   type Exchange,
   groupExchangesByKey,
   isAcknowledged,
+  listsLessThan,
 } from "./exchanges.ts";
 import { estimateSettlingTime } from "./settling-time.ts";
 
@@ -54,7 +55,7 @@ function findStaleListings(
     const commit = acknowledged.find(
       (candidate) =>
         candidate.reply.at + settlingTime <= listing.request.at &&
-        (candidate.offset ?? 0) > (listing.offset ?? -1) &&
+        listsLessThan(listing, candidate) &&
         commitsOfListedOffset.every((listed) => supersedes(candidate, listed, settlingTime)),
     );
     if (commit !== undefined) stale.push({ listing, commit });

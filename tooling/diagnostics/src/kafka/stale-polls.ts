@@ -51,12 +51,11 @@ function findStalePoll(
 ): StalePoll | undefined {
   const poll = polls.at(-1);
   if (poll === undefined || nonEmptyReplies.has(poll.reply)) return undefined;
-  const overdue = listAcknowledged(run, "send", poll.key).filter(
-    ({ node, offset, reply }) =>
-      node !== poll.node &&
-      (offset ?? -1) >= (poll.offset ?? 0) &&
-      reply.at + settlingTime <= poll.request.at,
-  );
+  const overdue = listAcknowledged(run, "send", poll.key).filter(({ node, offset, reply }) => {
+    const isAskedFor = offset !== null && offset >= (poll.offset ?? 0);
+    const hadTimeToReplicate = reply.at + settlingTime <= poll.request.at;
+    return node !== poll.node && isAskedFor && hadTimeToReplicate;
+  });
   if (overdue.length === 0) return undefined;
   const returnedOffsets = new Set(polls.flatMap(({ pairs }) => pairs.map(readOffset)));
   const send = overdue.find(({ offset }) => offset !== null && !returnedOffsets.has(offset));

@@ -12,8 +12,8 @@ import { getOrAdd, type Identity, identityOf, isSameDatum, type RegisterOp } fro
 import type { Datum } from "@gossip-glomers/history";
 
 /**
- * At index n, the number of recent operations from which n are chosen to join the blocked one. The windows
- * shrink to bound the number of combinations. A conflict of more than five operations is too hard to follow.
+ * At index n, the number of recent operations from which n are chosen to join the unlinearizable one. The
+ * windows shrink to bound the combinations. A conflict of more than five operations is too hard to follow.
  */
 const WINDOW_SIZES: readonly number[] = [0, 60, 40, 14, 10];
 
@@ -24,27 +24,31 @@ const MAX_CONFLICT_SIZE = WINDOW_SIZES.length;
 type Suppliers = ReadonlyMap<Identity, readonly RegisterOp[]>;
 
 /**
- * Returns the conflict in the order of completion, with `blocked` last, or null if there is no small one.
+ * Returns the conflict in the order of completion, `unlinearizable` last, or null if there is no small one.
  *
  * @param ops the operations on one register, without those that definitely failed
- * @param blocked the first operation that the checker could not linearize
+ * @param unlinearizable the first operation that the checker could not linearize
  */
 export function findMinimalConflict<Op extends RegisterOp>(
   ops: readonly Op[],
-  blocked: Op,
+  unlinearizable: Op,
 ): readonly Op[] | null {
-  const earlier = ops.filter((op) => op !== blocked && op.invokedAt < blocked.completedAt);
+  const earlier = ops.filter((op) => op !== unlinearizable && op.invokedAt < unlinearizable.completedAt);
   const recent = earlier
     .filter(({ completedAt }) => Number.isFinite(completedAt))
     .sort((a, b) => b.invokedAt - a.invokedAt)
     .slice(0, Math.max(...WINDOW_SIZES));
-  const suppliers = indexSuppliers([...earlier, blocked], findFirstInvocation([...recent, blocked]));
+  const suppliers = indexSuppliers(
+    [...earlier, unlinearizable],
+    findFirstInvocation([...recent, unlinearizable]),
+  );
 
   for (const [count, windowSize] of WINDOW_SIZES.entries()) {
     const candidates = recent.slice(0, windowSize);
-    if (count === 1) candidates.sort((a, b) => rankPartner(a, blocked) - rankPartner(b, blocked));
+    if (count === 1)
+      candidates.sort((a, b) => rankPartner(a, unlinearizable) - rankPartner(b, unlinearizable));
     for (const partners of combinations(candidates, count)) {
-      const conflict = [...partners.toSorted((a, b) => a.completedAt - b.completedAt), blocked];
+      const conflict = [...partners.toSorted((a, b) => a.completedAt - b.completedAt), unlinearizable];
       if (!canLinearize(conflict, suppliers)) return conflict;
     }
   }
@@ -52,27 +56,27 @@ export function findMinimalConflict<Op extends RegisterOp>(
 }
 
 /**
- * Returns an earlier operation and `blocked`, if no chain of updates leads from the value that the first left
- * behind to the one that `blocked` found. It takes the same arguments as `findMinimalConflict`.
+ * Returns an earlier operation and `unlinearizable`, if no chain of updates leads from the value that the
+ * first left behind to the one that the second found. It takes the same arguments as `findMinimalConflict`.
  */
 export function findUnreachablePair<Op extends RegisterOp>(
   ops: readonly Op[],
-  blocked: Op,
+  unlinearizable: Op,
 ): readonly Op[] | null {
-  if (blocked.expected === undefined) return null;
-  const target = identityOf(blocked.expected);
-  const others = ops.filter((op) => op !== blocked && op.invokedAt < blocked.completedAt);
+  if (unlinearizable.expected === undefined) return null;
+  const target = identityOf(unlinearizable.expected);
+  const others = ops.filter((op) => op !== unlinearizable && op.invokedAt < unlinearizable.completedAt);
   const partner = others
-    .filter(({ completedAt }) => completedAt < blocked.invokedAt)
+    .filter(({ completedAt }) => completedAt < unlinearizable.invokedAt)
     .sort((a, b) => b.invokedAt - a.invokedAt)
     .slice(0, Math.max(...WINDOW_SIZES))
-    .sort((a, b) => rankPartner(a, blocked) - rankPartner(b, blocked))
+    .sort((a, b) => rankPartner(a, unlinearizable) - rankPartner(b, unlinearizable))
     .find((candidate) => {
       const start = candidate.written === undefined ? candidate.expected : candidate.written;
       const later = others.filter((op) => op !== candidate && op.completedAt > candidate.invokedAt);
       return start !== undefined && !findReachableValues(start, later).has(target);
     });
-  return partner === undefined ? null : [partner, blocked];
+  return partner === undefined ? null : [partner, unlinearizable];
 }
 
 /** The values to which `ops`, in any order, can take a register that holds `start`. */
@@ -93,9 +97,9 @@ export function hasLinearization(subset: readonly RegisterOp[], ops: readonly Re
   return canLinearize(subset, indexSuppliers(ops, findFirstInvocation(subset)));
 }
 
-/** The clearest partner is one that completed before `blocked` began, and an update rather than a read. */
-function rankPartner({ completedAt, written }: RegisterOp, blocked: RegisterOp): number {
-  const overlapPenalty = completedAt > blocked.invokedAt ? 2 : 0;
+/** The clearest partner completed before `unlinearizable` began, and is an update rather than a read. */
+function rankPartner({ completedAt, written }: RegisterOp, unlinearizable: RegisterOp): number {
+  const overlapPenalty = completedAt > unlinearizable.invokedAt ? 2 : 0;
   const readPenalty = written === undefined ? 1 : 0;
   return overlapPenalty + readPenalty;
 }

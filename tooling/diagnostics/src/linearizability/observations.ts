@@ -155,6 +155,7 @@ function explainContradiction(
   { key, ops }: RegisterResult,
   unlinearizable: ClientRegisterOp,
 ): FindingCase {
+  // The history is cut off at the unlinearizable reply. Operations that were open then become indeterminate.
   const prefix = ops
     .filter(({ invokedAt }) => invokedAt < unlinearizable.completedAt)
     .map((op) =>

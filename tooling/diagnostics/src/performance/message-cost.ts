@@ -18,8 +18,8 @@ const MIN_TRAFFIC_FRACTION = 0.1;
 
 /** Says which messages a value costs, and how to save some. Empty if there were no values or messages. */
 export function explainMessageCost(run: Run, nodes: readonly string[]): readonly Phrase[] {
-  const ways = traceValueRoutes(run);
-  const valueCount = ways.values.length;
+  const routes = traceValueRoutes(run);
+  const valueCount = routes.values.length;
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
   if (valueCount === 0 || messages.length === 0) return [];
   const requests = messages.filter(({ body }) => isExactRecord(body) && body.in_reply_to === undefined);
@@ -31,7 +31,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
       phrase("advice-send-nothing-when-idle"),
     ];
   }
-  return [describeCostPerValue(messages, valueCount), ...explainWaste(run, ways, requests, nodes.length)];
+  return [describeCostPerValue(messages, valueCount), ...explainWaste(run, routes, requests, nodes.length)];
 }
 
 function describeCostPerValue(messages: readonly SendEvent[], valueCount: number): Phrase {
@@ -46,7 +46,7 @@ function describeCostPerValue(messages: readonly SendEvent[], valueCount: number
 /** Checks the usual causes, from the most wasteful to the least. */
 function explainWaste(
   run: Run,
-  ways: ValueRoutes,
+  routes: ValueRoutes,
   requests: readonly SendEvent[],
   nodeCount: number,
 ): readonly Phrase[] {
@@ -58,11 +58,13 @@ function explainWaste(
     ];
   }
 
-  const value = ways.values[Math.floor(ways.values.length / 2)] ?? 0;
-  const carriers = ways.carriersOf(value);
+  // One value from the middle of the run stands for all.
+  const value = routes.values[Math.floor(routes.values.length / 2)] ?? 0;
+  const carriers = routes.carriersOf(value);
   const links = countByLink(carriers);
   const busiestLink = maxBy(links, ({ count }) => count);
-  if (busiestLink !== undefined && carriers.length >= 2 * links.length) {
+  const isSentTwicePerLink = carriers.length >= 2 * links.length;
+  if (busiestLink !== undefined && isSentTwicePerLink) {
     return [
       phrase("value-sent-repeatedly", { ...busiestLink, value }),
       phrase("advice-resends-delivered-values"),
@@ -70,10 +72,10 @@ function explainWaste(
   }
 
   // Without batching, a value needs one request for each node but the first.
-  const unbatchedMinimum = ways.values.length * (nodeCount - 1);
+  const unbatchedMinimum = routes.values.length * (nodeCount - 1);
   if (requests.length > unbatchedMinimum * (1 + MIN_TRAFFIC_FRACTION))
     return [phrase("advice-one-request-per-node")];
-  const isUnbatched = requests.every((request) => ways.carriedBy(request).length === 1);
+  const isUnbatched = requests.every((request) => routes.carriedBy(request).length === 1);
   return [isUnbatched ? phrase("advice-batch-values") : phrase("advice-batch-longer")];
 }
 

@@ -17,10 +17,10 @@ export interface SampleValue {
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /** Picks the typical, the fastest and the slowest of the values that reached all nodes. */
-export function pickSampleValues(ways: ValueRoutes, nodeCount: number): readonly SampleValue[] {
+export function pickSampleValues(routes: ValueRoutes, nodeCount: number): readonly SampleValue[] {
   const delivered: { value: number; start: Nanoseconds; latency: Nanoseconds }[] = [];
-  for (const value of ways.values) {
-    const arrivals = ways.arrivalsOf(value);
+  for (const value of routes.values) {
+    const arrivals = routes.arrivalsOf(value);
     if (arrivals.length < nodeCount) continue;
     const start = arrivals[0]?.at ?? 0;
     delivered.push({ value, start, latency: (arrivals.at(-1)?.at ?? 0) - start });
@@ -67,12 +67,12 @@ const MIN_HOPS_TO_REPORT = 3;
 const MIN_WAIT_FRACTION = 0.15;
 
 /** Returns null if no node received the value. */
-export function tracePropagation(run: Run, ways: ValueRoutes, value: number): Propagation | null {
-  const arrivals = ways.arrivalsOf(value);
+export function tracePropagation(run: Run, routes: ValueRoutes, value: number): Propagation | null {
+  const arrivals = routes.arrivalsOf(value);
   const first = arrivals[0];
   const last = arrivals.at(-1);
   if (first === undefined || last === undefined) return null;
-  const dropped = ways.carriersOf(value).filter(({ id, at }) => run.drops.has(id) && at <= last.at);
+  const dropped = routes.carriersOf(value).filter(({ id, at }) => run.drops.has(id) && at <= last.at);
 
   const delays: Phrase[] = [];
   const hops = countHopsToLast(arrivals);
@@ -92,10 +92,10 @@ export function explainLatency(
   nodes: readonly string[],
   name: SampleValue["name"],
 ): readonly Phrase[] {
-  const ways = traceValueRoutes(run);
-  const samples = pickSampleValues(ways, nodes.length);
+  const routes = traceValueRoutes(run);
+  const samples = pickSampleValues(routes, nodes.length);
   const sample = samples.find((candidate) => candidate.name === name) ?? samples[0];
-  const propagation = sample === undefined ? null : tracePropagation(run, ways, sample.value);
+  const propagation = sample === undefined ? null : tracePropagation(run, routes, sample.value);
   return propagation === null || propagation.delays.length === 0 ? [] : [describePropagation(propagation)];
 }
 

@@ -70,7 +70,7 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
     return { ...cause({ kind: "replied-with-failure", node: reply?.src ?? node, outcome }, advice), steps };
   }
 
-  const drop = run.drops.get(request?.id ?? -1);
+  const drop = request && run.drops.get(request.id);
   if (drop?.reason === "down") {
     const kill = faultSteps(run, 0, drop.at + MAX_KILL_DELAY_NS).findLast(
       (step) => step.role === "killed" && step.node === node,
@@ -110,7 +110,8 @@ export function findCasContention(run: Run, request: SendEvent, until: Nanosecon
   const allFailed = listServiceCalls(run)
     .filter((call) => call.node === node && call.type === "cas" && !call.isOk)
     .filter((call) => call.request.at >= since && call.reply.at <= until);
-  const service = allFailed[0]?.service ?? "";
+  const service = allFailed[0]?.service;
+  if (service === undefined) return undefined;
   const failed = allFailed.filter((call) => call.service === service);
   if (failed.length < MIN_FAILED_CAS_COUNT) return undefined;
   const isMissing = failed.every(isKeyMissing);
@@ -169,7 +170,7 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
 
   const reply = journal.replyTo(call);
   const callDrop = run.drops.get(call.id);
-  const replyDrop = run.drops.get(reply?.id ?? -1);
+  const replyDrop = reply && run.drops.get(reply.id);
   let outcome: CallOutcome = "no-reply";
   if (callDrop !== undefined) outcome = "request-lost";
   else if (replyDrop !== undefined) outcome = "reply-lost";

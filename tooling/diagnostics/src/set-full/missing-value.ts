@@ -88,7 +88,7 @@ export function traceMissingValue(
     spread,
     value: written.value,
     origin: add.node,
-    request: run.messages.get(add.request ?? -1),
+    request: add.request === undefined ? undefined : run.messages.get(add.request),
     lackingNodes: [firstNode, ...otherNodes],
     arrivals: findFirstArrivals(journal, spread, add.node, lastReadPosition),
   };

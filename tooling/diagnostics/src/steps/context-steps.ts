@@ -7,7 +7,13 @@
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
-import { type Delivery, isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
+import {
+  type Delivery,
+  isBetweenNodes,
+  isService,
+  Journal,
+  type TracePosition,
+} from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
 import { mayStoreKey } from "../evidence/service-calls.ts";
 import type { Step } from "../story.ts";
@@ -51,10 +57,11 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
   // Without a key, the calls for the other replies would look just like those for the wrong one.
   const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
   return [wrong, ...others].flatMap((step) => {
-    const { request, reply } = exchangeOf(run, step.operation ?? -1);
+    if (step.operation === undefined) return [];
+    const { request, reply } = exchangeOf(run, step.operation);
     if (request === undefined || reply === undefined) return [];
     const messages = findCalls(run, request, reply, key);
-    // Only the last few are kept, and errors say the most.
+    // Errors say the most, so they are sorted to the end, which is the part that is kept.
     messages.sort((a, b) => Number(containsError(a.body)) - Number(containsError(b.body)));
     const limit = step === wrong ? MAX_MESSAGES_PER_WRONG_REPLY : MAX_MESSAGES_PER_OTHER_REPLY;
     return messages.slice(-limit).map((message) => quotedStep(run, message, key));
@@ -89,10 +96,13 @@ function findCalls(run: Run, request: SendEvent, reply: SendEvent, key?: string)
 /** Quotes the last messages that peers sent to the node before its wrong reply. Gossip shows their state. */
 function quoteLastReceived(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
   const journal = Journal.of(run);
-  const { node = "", at = 0 } = steps.find(({ isWrong }) => isWrong) ?? {};
+  const wrong = steps.find(({ isWrong }) => isWrong);
+  if (wrong?.node === undefined) return [];
   const lastBySenderAndType = new Map<string, SendEvent>();
-  for (const { message } of journal.deliveriesTo(node)) {
-    if (isBetweenNodes(message) && (run.deliveries.get(message.id) ?? at) < at)
+  for (const { message } of journal.deliveriesTo(wrong.node)) {
+    const arrivalTime = run.deliveries.get(message.id);
+    const arrivedEarlier = arrivalTime !== undefined && arrivalTime < wrong.at;
+    if (arrivedEarlier && isBetweenNodes(message))
       lastBySenderAndType.set(`${message.src} ${typeOf(message)}`, message);
   }
   // Most requests about a key are for other clients, but the node may have reused an old reply.
@@ -119,17 +129,23 @@ export function warnOfOtherRequests(
 ): readonly Phrase[] {
   const journal = Journal.of(run);
   const wrong = completedSteps.find(({ isWrong }) => isWrong);
-  const { node = "", client } = run.operationEvents.get(wrong?.operation ?? -1) ?? {};
-  const callPositions = completedSteps
-    .filter(({ message }) => !originalSteps.some((original) => original.message === message))
-    .flatMap(({ message = -1 }) => run.messages.get(message) ?? [])
-    .flatMap((added) => journal.requestOf(added) ?? [])
-    .filter(({ src }) => src === node)
-    .map((call) => journal.sendPosition(call));
+  if (wrong?.operation === undefined) return [];
+  const { node, client } = run.operationEvents.get(wrong.operation) ?? {};
+  if (node === undefined) return [];
+
+  const originalIds = new Set(originalSteps.map(({ message }) => message));
+  const callPositions: TracePosition[] = [];
+  for (const { message: id } of completedSteps) {
+    if (id === undefined || originalIds.has(id)) continue;
+    const added = run.messages.get(id);
+    const call = added && journal.requestOf(added);
+    if (call?.src === node) callPositions.push(journal.sendPosition(call));
+  }
   if (callPositions.length === 0) return [];
 
   const spansCall = ({ message, position }: Delivery): boolean => {
-    const reply = isClient(message.src) && message.src !== client ? journal.replyTo(message) : undefined;
+    const isFromOtherClient = isClient(message.src) && message.src !== client;
+    const reply = isFromOtherClient ? journal.replyTo(message) : undefined;
     if (reply === undefined) return false;
     return callPositions.some((call) => position < call && call < journal.sendPosition(reply));
   };

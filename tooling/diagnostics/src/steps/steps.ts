@@ -51,7 +51,7 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
 /** `n0 answers 7`, or `n0 gives no answer`. */
 export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
   const { node: askedNode, reply: replyId } = run.operationEvents.get(completion.index) ?? {};
-  const reply = run.messages.get(replyId ?? -1);
+  const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
   const node = reply?.src ?? askedNode;
   const replier = node ?? `process ${completion.process}`;

@@ -40,7 +40,7 @@ const MIN_SETTLING_TIME_NS: Nanoseconds = 5e9;
 /** Anti-entropy may need a digest, a request and the data, possibly by way of another node. */
 const MAX_REPLICATION_HOPS = 6;
 
-/** An external read. */
+/** A read of a key that its transaction had not written before, so that it shows the state of the replica. */
 interface ReplicaRead extends TransactionAccess {
   readonly node: string;
   /** Undefined if a fault or a lost message overlaps the read. */
@@ -68,16 +68,19 @@ export function warnOfDivergence(context: TransactionContext): readonly Finding[
   const divergences: Divergence[] = [];
   for (const reads of groupBy(listReplicaReads(context), ({ step }) => step.keyIdentity).values()) {
     const ofKey = findDivergences(reads, settlingTime, hasCrashes);
-    const isMerelySlow = ofKey.some(
-      ({ settled, other }) =>
-        catchesUp(run, settled, other, reads) ||
-        (!isSuperseded(settled, other) && catchesUp(run, other, settled, reads)),
-    );
-    if (isMerelySlow) return [];
+    if (ofKey.some((divergence) => convergesLater(run, divergence, reads))) return [];
+    // One example for each key is enough.
     divergences.push(...ofKey.slice(0, 1));
   }
   const cases = divergences.map((divergence) => () => explainDivergence(context, divergence));
   return buildFindings(run, "diverged-replicas", "warning", cases);
+}
+
+/** Whether one of the two nodes later got the other's value, which shows that replication is merely slow. */
+function convergesLater(run: Run, { settled, other }: Divergence, reads: readonly ReplicaRead[]): boolean {
+  if (catchesUp(run, settled, other, reads)) return true;
+  // If the settled read has the older value, it is no progress that the other node receives that value.
+  return !isSuperseded(settled, other) && catchesUp(run, other, settled, reads);
 }
 
 function findMaxLatency({ messages, deliveries }: Run): Nanoseconds {
@@ -119,7 +122,8 @@ function findDivergences(reads: readonly ReplicaRead[], settlingTime: Nanosecond
       if (quietTime === undefined) continue;
       const areBothSettled =
         other.period === settled.period && measureSettling(other, settled, settlingTime) !== undefined;
-      if (areBothSettled || (!hasCrashes && isSuperseded(settled, other))) {
+      const isKnownToBeBehind = !hasCrashes && isSuperseded(settled, other);
+      if (areBothSettled || isKnownToBeBehind) {
         divergences.push({ settled, other, quietTime });
       }
     }
@@ -203,9 +207,11 @@ function explainDivergence(context: TransactionContext, divergence: Divergence):
     advice: phrase(lost === undefined ? "advice-make-replicas-converge" : "advice-resend-after-loss"),
     steps: [
       ...(lost === undefined ? [] : listCauseSteps(context, lost)),
-      ...readers.flatMap((txn) => listTransactionSteps(context, txn, keys, txn === settled.transaction)),
+      ...readers.flatMap((txn) =>
+        listTransactionSteps(context, txn, keys, { isWrong: txn === settled.transaction }),
+      ),
       ...allFaultSteps(context.run).filter(({ at }) => at === settled.period?.start),
-      ...writers.flatMap((txn) => listTransactionSteps(context, txn, keys, false)),
+      ...writers.flatMap((txn) => listTransactionSteps(context, txn, keys)),
     ],
     at: settled.transaction.completion.time,
     operations: [...writers, ...readers].map(({ completion }) => completion.index),

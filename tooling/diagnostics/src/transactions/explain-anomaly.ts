@@ -79,8 +79,8 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
   // The diagram keeps the first steps if it has no room for all.
   const steps = [
     ...(cause === undefined ? [] : [...listCauseSteps(context, cause), ...(cause.faultSteps ?? [])]),
-    ...listTransactionSteps(context, victim, keys, true),
-    ...others.flatMap((txn) => listTransactionSteps(context, txn, keys, false)),
+    ...listTransactionSteps(context, victim, keys, { isWrong: true }),
+    ...others.flatMap((txn) => listTransactionSteps(context, txn, keys)),
   ];
   const explained = buildCase({
     headline,

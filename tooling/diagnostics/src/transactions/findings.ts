@@ -81,6 +81,7 @@ function explainReportedAnomalies(
 ): readonly Finding[] {
   const groups = listWitnessGroups(analysis);
   const candidates = groups.flatMap((group) => listCandidates(context, group));
+  // The witness that is easiest to act on leads: one whose cause is evident, or else one with a familiar name.
   const lead =
     candidates.find(({ witness, explain }) => SELF_EXPLANATORY.has(witness.kind) || explain().hasCause) ??
     candidates.find(({ explain }) => explain().hasCommonName) ??

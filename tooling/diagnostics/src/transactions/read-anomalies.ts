@@ -133,6 +133,7 @@ export function describeIncompatibleOrder(
   { reader, step, other, otherStep }: WitnessOfKind<"incompatible-order">,
 ): Anomaly {
   const missedWrites: Miss[] = [];
+  // If the reader lacks an element that it had to see, "stale read" is the simpler explanation.
   const absent = elementsOf(otherStep.value).find((element) => !hasValue(step, element));
   const append = absent === undefined ? undefined : context.findWrite(step, absent);
   if (append?.transaction.status === "ok" && append.transaction !== reader) {
@@ -194,8 +195,9 @@ export function describeInternalAnomaly(
   const evidence = { victim: reader, others: intruder === undefined ? [] : [intruder], microOps: [read] };
 
   // A list keeps all appends, but a register only the last write.
-  const ownWrites = earlierSteps.filter(isWrite).slice(context.isList ? 0 : -1);
-  const unseen = ownWrites.findLast(({ value }) => !hasValue(read, value));
+  const ownWrites = earlierSteps.filter(isWrite);
+  const expectedWrites = context.isList ? ownWrites : ownWrites.slice(-1);
+  const unseen = expectedWrites.findLast(({ value }) => !hasValue(read, value));
   const previous = earlierSteps.at(-1);
   if (unseen !== undefined) {
     return {
@@ -261,7 +263,9 @@ export function findAlteredReply(context: TransactionContext, txn: Transaction):
   if (txn.status !== "ok" || txn.steps === txn.requestedSteps) return undefined;
   for (const [index, requested] of txn.requestedSteps.entries()) {
     const returned = txn.steps[index];
-    if (returned !== undefined && (!isWrite(requested) || isSameWrite(requested, returned))) continue;
+    // A reply fills in the values of reads, so only writes must come back unchanged.
+    const isIntact = returned !== undefined && (!isWrite(requested) || isSameWrite(requested, returned));
+    if (isIntact) continue;
     return {
       phenomenon: null,
       headline: {

@@ -29,7 +29,7 @@ export function listTransactionSteps(
   context: TransactionContext,
   txn: Transaction,
   keys: ReadonlySet<Identity>,
-  isWrong: boolean,
+  { isWrong = false }: { isWrong?: boolean } = {},
 ): readonly Step[] {
   const { run } = context;
   const hasRelevantKey = txn.requestedSteps.some(({ keyIdentity }) => keys.has(keyIdentity));

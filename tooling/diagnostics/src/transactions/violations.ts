@@ -85,7 +85,7 @@ function explainScalarRead(context: TransactionContext, { read }: ReadViolation)
     }),
     because: [phrase("advice-read-returns-list")],
     at: transaction.completion.time,
-    steps: listTransactionSteps(context, transaction, new Set([step.keyIdentity]), true),
+    steps: listTransactionSteps(context, transaction, new Set([step.keyIdentity]), { isWrong: true }),
     operations: [transaction.completion.index],
   };
 }
@@ -100,7 +100,7 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
   const keys = new Set(collectDataDependencies(cycle).map(({ toStep }) => toStep.keyIdentity));
   // If the diagram has no room for all transactions, those of the main cycle matter most.
   const byRelevance = new Set([...cycle.map(({ from }) => from), ...transactions]);
-  const allSteps = [...byRelevance].flatMap((txn) => listTransactionSteps(context, txn, keys, false));
+  const allSteps = [...byRelevance].flatMap((txn) => listTransactionSteps(context, txn, keys));
   const dependencies = cycle.map((dependency) => describeDependency(context, dependency));
   return {
     ...lead,

@@ -43,7 +43,9 @@ const MUTING_KINDS: ReadonlySet<string> = new Set([
   "late-reply",
 ]);
 
+/** Whether `effect` says nothing new once `cause` is known, so that the report can drop it. */
 export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean {
+  // No reply of a muted node reaches a client, so its later failures need no other explanation.
   if (isMuting(cause) && isFailure(run, effect) && isLaterOnSameNode(effect, cause)) return true;
   switch (questionAnsweredBy(cause)) {
     case "deadlock":
@@ -82,7 +84,9 @@ export function mayFollowFrom(run: Run, effect: Finding, cause: Finding): boolea
 /** Whether a finding reports only failures that a correct node would have had, too. */
 export function isExpectedAbsence(run: Run, { kind, operations }: Finding): boolean {
   if (!FAILURE_KINDS.has(kind)) return false;
-  const name = findOperation(run, operations[0] ?? -1)?.f;
+  // `unavailable` is about all operations, and `never-ok` about those with the `f` of its first one.
+  const [first] = operations;
+  const name = first === undefined ? undefined : findOperation(run, first)?.f;
   return listFailures(run)
     .filter(({ f }) => kind === "unavailable" || f === name)
     .every((failure) => isExpectedFailure(run, failure));
@@ -154,13 +158,11 @@ function haveSameFrame(a: Finding, b: Finding): boolean {
 
 function followsFromBadOutput(run: Run, effect: Finding, cause: Finding): boolean {
   if (cause.kind === "duplicate-reply") return effect.kind === "late-reply" && sharesEvidence(effect, cause);
-  if (
-    cause.kind === "malformed-reply" &&
-    (isNothingChecked(effect) || MISSING_UPDATE_KINDS.has(effect.kind))
-  ) {
-    // The reply may well have held the value, but the client could not read it.
+  if (cause.kind === "malformed-reply") {
+    if (isNothingChecked(effect)) return concernsRead(run, cause);
+    // The reply may well have held the update, but the client could not read it.
     const isMalformed = (index: number) => hasFailure(run, index, "malformed-reply");
-    return isNothingChecked(effect) ? concernsRead(run, cause) : effect.operations.some(isMalformed);
+    if (MISSING_UPDATE_KINDS.has(effect.kind)) return effect.operations.some(isMalformed);
   }
   if (isNothingChecked(effect)) return concernsRead(run, cause) || sharesEvidence(effect, cause);
   return isFailure(run, effect) && sharesEvidence(effect, cause);
@@ -171,8 +173,8 @@ function followsFromStorm(run: Run, effect: Finding): boolean {
   if (storm === null) return false;
   const { repetition, timeouts } = storm;
   // An add that circulates is counted each time that it arrives.
-  if (WRONG_SUM_KINDS.has(effect.kind) && repetition?.isClientRequest && isCirculating(repetition))
-    return true;
+  const doesRequestCirculate = repetition?.isClientRequest === true && isCirculating(repetition);
+  if (doesRequestCirculate && WRONG_SUM_KINDS.has(effect.kind)) return true;
   const question = questionAnsweredBy(effect);
   if (question === "blocked-handler" || question === "no-reply" || question === "busy-machine") return true;
   // Without timeouts, nothing shows that the storm delayed anything.
@@ -189,14 +191,17 @@ function followsFromMissingReply(run: Run, effect: Finding, cause: Finding): boo
     return effect.kind !== "late-reply" && sharesEvidence(effect, cause);
   }
   // To its peers, a node that sends nothing any more is as good as crashed.
-  if (MISSING_UPDATE_KINDS.has(effect.kind)) return isMute(cause) && isLater(effect, cause);
+  if (MISSING_UPDATE_KINDS.has(effect.kind)) return showsNodeStoppedSending(cause) && isLater(effect, cause);
   if (isNothingChecked(effect)) return cause.kind !== "late-reply" || concernsRead(run, cause);
   if (!isUnexplainedFailure(run, effect)) return false;
+  if (sharesEvidence(effect, cause)) return true;
+  // A finding cites only its first few requests, so the effect may be about one of the others.
+  return cause.kind !== "late-reply" && citesUnansweredRequest(run, effect, cause.node);
+}
+
+function citesUnansweredRequest(run: Run, { messages }: Finding, node: string | undefined): boolean {
   const unanswered = [...findSilences(run).flatMap(({ requests }) => requests), ...findSkippedRequests(run)];
-  const isAmongUnanswered =
-    cause.kind !== "late-reply" &&
-    unanswered.some(({ node, request }) => node === cause.node && effect.messages.includes(request.id));
-  return isAmongUnanswered || sharesEvidence(effect, cause);
+  return unanswered.some((open) => open.node === node && messages.includes(open.request.id));
 }
 
 /** The error that a client got says more than "never succeeded", which says more than "too few succeeded". */
@@ -211,7 +216,7 @@ function isMuting({ kind, severity }: Finding): boolean {
   return MUTING_KINDS.has(kind) && severity === "warning";
 }
 
-function isMute({ story }: Finding): boolean {
+function showsNodeStoppedSending({ story }: Finding): boolean {
   return story.phrases.because.some(
     ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate",
   );
@@ -262,6 +267,8 @@ function sharesEvidence(effect: Finding, cause: Finding): boolean {
   const { operations, messages } = effect;
   if (cause.operations.some((index) => operations.includes(index))) return true;
   if (cause.messages.some((id) => messages.includes(id))) return true;
-  // The real Maelstrom does not record which messages carried an operation, so the cause's may have.
-  return messages.length === 0 && cause.operations.length === 0 && cause.messages.length > 0;
+  // The real Maelstrom does not record which messages carried an operation. If the effect cites no messages
+  // and the cause nothing else, the two cannot be compared, and are assumed to concern the same operation.
+  const causeCitesOnlyMessages = cause.operations.length === 0 && cause.messages.length > 0;
+  return messages.length === 0 && causeCitesOnlyMessages;
 }

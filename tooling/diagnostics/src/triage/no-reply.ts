@@ -36,8 +36,10 @@ import {
 /** After a stall of the machine this long, a single missing reply proves nothing. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
 
-/** A node's output about a request begins within this time, and has no longer gaps than the second one. */
+/** A node's output about a request is expected within this time of the request. */
 const LOG_DELAY_NS: Nanoseconds = 1e8;
+
+/** A longer pause between two lines ends the output about one request. */
 const LOG_GAP_NS: Nanoseconds = 5e6;
 
 /** The handlers of earlier messages may still send for this long after a later one has taken the lock. */
@@ -121,7 +123,7 @@ function describeSilence({ node, lastReply, first, requests }: Silence, { claims
     const { id, src: client } = first.request;
     return { kind: "request-unanswered", node, type: typeOf(first.request), client, messages: [id] };
   }
-  if (lastReply < 0) return { kind: "never-replied", node };
+  if (lastReply === null) return { kind: "never-replied", node };
   return { kind: "stopped-replying", node, count: requests.length };
 }
 
@@ -174,22 +176,30 @@ interface TypePattern {
   readonly evidence: Evidence;
 }
 
-/** Detects that no node ever replied to this type of request, while no other type went unanswered. */
+/** Recognises that no node ever replied to this type of request, which suggests a missing or broken handler. */
 function findTypePattern(run: Run, { node, request }: ClientRequest): TypePattern | null {
   const type = typeOf(request);
-  const tallies = tallyRequests(run);
-  const own = tallies.get(type);
-  const others = [...tallies].filter(([name]) => name !== type && name !== "init");
-  if (own === undefined || own.answered > 0) return null;
+  const tally = tallyRequests(run).get(type);
+  if (tally === undefined || tally.answered > 0) return null;
+  return findOnlyUnansweredType(run, type, tally) ?? findOnlyInitAnswered(run, node, type);
+}
 
-  const isOnlyType = others.every(([, { timedOut, answered }]) => answered > 0 && timedOut === 0);
-  const [name] = others.at(-1) ?? [];
-  if (name !== undefined && isOnlyType && own.timedOut >= MIN_REQUESTS_OF_TYPE) {
-    return {
-      headline: { kind: "type-never-answered", request: type, answered: name },
-      evidence: { claims: [], advice: phrase("advice-handler-replies", { name: type }) },
-    };
-  }
+/** Recognises that the requests of one type timed out, while all other types were answered. */
+function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePattern | null {
+  if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
+  const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
+  const areOthersAnswered = otherTypes.every(([, { timedOut, answered }]) => answered > 0 && timedOut === 0);
+  // The headline names one type that does work, for contrast.
+  const [answeredType] = otherTypes.at(-1) ?? [];
+  if (answeredType === undefined || !areOthersAnswered) return null;
+  return {
+    headline: { kind: "type-never-answered", request: type, answered: answeredType },
+    evidence: { claims: [], advice: phrase("advice-handler-replies", { name: type }) },
+  };
+}
+
+/** Recognises a node that replied to `init` and to nothing else. It may be written for another workload. */
+function findOnlyInitAnswered(run: Run, node: string, type: string): TypePattern | null {
   const replies = Journal.of(run)
     .sentBy(node)
     .filter(({ dest }) => isClient(dest));
@@ -247,7 +257,7 @@ function listServiceReplies(run: Run, { node, request }: ClientRequest, until: N
 
 /** In Python and on the JVM, an uncaught error ends the main thread, and the process lives on in the others. */
 function findEarlierError(run: Run, { node, lastReply, first }: Silence): Evidence | null {
-  const since = lastReply < 0 ? 0 : Journal.of(run).timeAt(lastReply);
+  const since = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
   const logs = (run.logs.get(node) ?? []).filter(({ at }) => at >= since && at < first.at);
   const error = findLoggedError(logs.map(({ line }) => line));
   if (error === null || error.frame === null) return null;
@@ -269,12 +279,18 @@ function findStall(run: Run, { node, first }: Silence): Evidence | null {
   const isLogging = (run.logs.get(node) ?? []).some(({ at }) => at >= first.at);
   if (lastSent === undefined || !isLogging) return null;
   const firstByFields = new Map<string, SendEvent>();
-  for (const { message, position: at } of journal.deliveriesTo(node)) {
-    if (at >= journal.arrivalPosition(first.request)) break;
+  for (const { message, position } of journal.deliveriesTo(node)) {
+    if (position >= journal.arrivalPosition(first.request)) break;
     const fields = fingerprintFields(message);
     const original = firstByFields.get(fields);
-    if (original === undefined) firstByFields.set(fields, message);
-    else if (journal.timeAt(at) >= lastSent.at - REACTION_NS && fields !== "{}" && isBetweenNodes(message)) {
+    if (original === undefined) {
+      firstByFields.set(fields, message);
+      continue;
+    }
+    // Messages without fields, such as acknowledgements, are all equal, and do not repeat a value.
+    const repeatsPeerValue = fields !== "{}" && isBetweenNodes(message);
+    const isFollowedBySilence = lastSent.at <= journal.timeAt(position) + REACTION_NS;
+    if (repeatsPeerValue && isFollowedBySilence) {
       const messages = [original.id, message.id];
       return cause({ kind: "silent-since-duplicate", node, messages }, phrase("advice-lock-still-held"));
     }

@@ -61,15 +61,13 @@ function detectStorm(run: Run): Storm | null {
 
   const sample = sampleFinalTraffic(run, traffic);
   const replyChain = findReplyChain(run, sample);
+  // Heavy traffic is a storm if it is also fast. Light traffic is one only if a value never stops circulating.
   const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
   const repeated = isHeavy ? findMostRepeated(traffic) : findCirculatingValue(run, sample);
   const repetition = repeated === null ? null : traceRepetition(run, repeated);
-  const goesRound = repetition !== null && isCirculating(repetition);
-  // Slow nodes or a slow machine limit the rate, but a client's request never has a reason to circulate.
   const isStorm = isHeavy
-    ? isFast(run, traffic) ||
-      (goesRound && (repetition.isClientRequest || findCirculatingValue(run, sample) !== null))
-    : goesRound;
+    ? isFast(run, traffic) || circulatesNeedlessly(run, repetition, sample)
+    : repetition !== null && isCirculating(repetition);
   if (!isStorm && replyChain === null) return null;
   return {
     messagesPerOperation: Math.round(traffic.length / operations.length),
@@ -77,6 +75,20 @@ function detectStorm(run: Run): Storm | null {
     replyChain,
     timeouts: run.drops.size === 0 ? run.history.filter((op) => isTimeout(run, op)).length : 0,
   };
+}
+
+/**
+ * Recognises a heavy storm whose rate slow nodes or a slow machine keep low. Periodic gossip repeats itself too,
+ * so the message must be a client's request, which never has a reason to circulate, or a value must still be
+ * circulating at the end of the run.
+ */
+function circulatesNeedlessly(
+  run: Run,
+  repetition: Repetition | null,
+  finalTraffic: readonly SendEvent[],
+): boolean {
+  if (repetition === null || !isCirculating(repetition)) return false;
+  return repetition.isClientRequest || findCirculatingValue(run, finalTraffic) !== null;
 }
 
 function isFast(run: Run, traffic: readonly SendEvent[]): boolean {
@@ -93,7 +105,8 @@ export function isCirculating({ first, received }: Repetition): boolean {
 function findMostRepeated(traffic: readonly SendEvent[]): SendEvent | null {
   const requests = traffic.filter((message) => (bodyField(message, "in_reply_to") ?? null) === null);
   const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
-  return [...groups].toSorted((a, b) => b.length - a.length)[0]?.[0] ?? null;
+  const [largestGroup] = [...groups].toSorted((a, b) => b.length - a.length);
+  return largestGroup?.[0] ?? null;
 }
 
 function traceRepetition(run: Run, sample: SendEvent): Repetition | null {
@@ -179,47 +192,73 @@ function adviseOnCirculation({ first, isClientRequest }: Repetition): Phrase {
   return phrase("advice-forward-under-own-type", { type: typeOf(first) });
 }
 
-/** A retry loop has three parts that can be broken: the pause, the acknowledgement, and the check for it. */
-function explainResending(run: Run, { first, copies }: Repetition): Cause {
+/** A retry loop has three parts that can be broken: the acknowledgement, the pause, and the check for it. */
+function explainResending(run: Run, repetition: Repetition): Cause {
   const journal = Journal.of(run);
-  const messages = [first.id];
-  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
-  const replies = copies
+  const replies = repetition.copies
     .flatMap((copy) => journal.replyTo(copy) ?? [])
     .filter((reply) => bodyField(reply, "in_reply_to") !== undefined)
     .sort((a, b) => a.id - b.id);
-  const firstReplyAt = replies.reduce(
+  const cause =
+    explainMissingAcknowledgement(run, repetition) ??
+    explainMissingPause(journal, repetition, replies) ??
+    explainIgnoredAcknowledgements(journal, repetition, replies);
+  return cause ?? { claims: [], advice: phrase("advice-pause-before-repeating") };
+}
+
+/** Recognises a receiver that got many copies of a request, but never replied to anything from that sender. */
+function explainMissingAcknowledgement(run: Run, { first, copies }: Repetition): Cause | undefined {
+  const journal = Journal.of(run);
+  const deliveredCount = copies.filter(({ id }) => run.deliveries.has(id)).length;
+  if (!expectsReply(first) || deliveredCount < MIN_REPEATS) return undefined;
+  const isEverAnswered = journal.sentOnLink(first.dest, first.src).some((sent) => journal.requestOf(sent));
+  if (isEverAnswered) return undefined;
+  return { claims: [], advice: phrase("advice-acknowledge-request", { to: first.dest }) };
+}
+
+/** Recognises a sender that sent a burst of copies before the first reply arrived. */
+function explainMissingPause(
+  journal: Journal,
+  { first, copies }: Repetition,
+  replies: readonly SendEvent[],
+): Cause | undefined {
+  const firstReplyPosition = replies.reduce(
     (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
     Number.POSITIVE_INFINITY,
   );
+  const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
+  if (!expectsReply(first) || !isBurst(earlyCopies)) return undefined;
+  const claim: Claim = { kind: "resent-without-pause", count: earlyCopies.length, messages: [first.id] };
+  return { claims: [claim], advice: phrase("advice-timeout-already-expired") };
+}
 
-  const unanswered = copies.filter((copy) => journal.sendPosition(copy) < firstReplyAt);
-  const delivered = copies.filter(({ id }) => run.deliveries.has(id));
-  const expectsReply = bodyField(first, "msg_id") !== undefined && delivered.length >= MIN_REPEATS;
-  const isEverAnswered = journal.sentOnLink(first.dest, first.src).some((sent) => journal.requestOf(sent));
-  if (expectsReply && !isEverAnswered) {
-    return { claims: [], advice: phrase("advice-acknowledge-request", { to: first.dest }) };
-  }
-  if (bodyField(first, "msg_id") !== undefined && isBurst(unanswered)) {
-    const claim: Claim = { kind: "resent-without-pause", count: unanswered.length, messages };
-    return { claims: [claim], advice: phrase("advice-timeout-already-expired") };
-  }
-
-  const type = replies[0] === undefined ? "error" : typeOf(replies[0]);
+/** Recognises a sender that went on although many acknowledgements had reached it. */
+function explainIgnoredAcknowledgements(
+  journal: Journal,
+  { first, copies }: Repetition,
+  replies: readonly SendEvent[],
+): Cause | undefined {
+  const [firstReply] = replies;
+  // It is normal to retry after an error, and to poll a service.
+  if (firstReply === undefined || typeOf(firstReply) === "error" || isService(first.dest)) return undefined;
+  const type = typeOf(firstReply);
+  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
   const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
-  if (type !== "error" && acks.length >= MIN_REPEATS && !isService(first.dest)) {
-    const claim: Claim = { kind: "resent-despite-replies", type, count: acks.length, messages };
-    return { claims: [claim], advice: phrase("advice-recognize-acknowledgement") };
-  }
+  if (acks.length < MIN_REPEATS) return undefined;
+  const claim: Claim = { kind: "resent-despite-replies", type, count: acks.length, messages: [first.id] };
+  return { claims: [claim], advice: phrase("advice-recognize-acknowledgement") };
+}
 
-  return { claims: [], advice: phrase("advice-pause-before-repeating") };
+function expectsReply(message: SendEvent): boolean {
+  return bodyField(message, "msg_id") !== undefined;
 }
 
 /** Whether there are many copies, and most of them followed the previous one immediately. */
 function isBurst(copies: readonly SendEvent[]): boolean {
-  const immediate = copies.filter(
-    ({ at }, index) => at - (copies[index - 1]?.at ?? Number.NEGATIVE_INFINITY) <= MAX_BURST_GAP_NS,
-  );
+  const immediate = copies.filter(({ at }, index) => {
+    const previous = copies[index - 1];
+    return previous !== undefined && at - previous.at <= MAX_BURST_GAP_NS;
+  });
   return immediate.length >= MIN_REPEATS && immediate.length > copies.length / 2;
 }
 

@@ -30,8 +30,8 @@ const SLOW_REPLY_NS: Nanoseconds = 1e9;
 /** A node that replied to no request from some point until the end of the run. */
 export interface Silence {
   readonly node: string;
-  /** The trace index of its last reply, or -1 if there was none. */
-  readonly lastReply: TracePosition;
+  /** The position of its last reply, or null if it never replied. */
+  readonly lastReply: TracePosition | null;
   /** The first of `requests`. */
   readonly first: ClientRequest;
   /** The requests that it received after its last reply. */
@@ -43,30 +43,33 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const silences: Silence[] = [];
   for (const [node, received] of groupBy(clientRequests(run), (request) => request.node)) {
     const lastReply = findLastReply(run, node, received);
-    const requests = received.filter(
-      ({ request }) =>
-        journal.arrivalPosition(request) > lastReply && typeof bodyField(request, "msg_id") === "number",
-    );
+    const requests = received.filter(({ request }) => {
+      const isAfterLastReply = lastReply === null || journal.arrivalPosition(request) > lastReply;
+      const expectsReply = typeof bodyField(request, "msg_id") === "number";
+      return isAfterLastReply && expectsReply;
+    });
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some(hasTimedOut)) continue;
-    if (isStop(allFaultSteps(run).findLast((step) => step.node === node))) continue;
-    if (!isBlockedByNetwork(run, first)) silences.push({ node, lastReply, first, requests });
+    const isStoppedAtEnd = isStop(allFaultSteps(run).findLast((step) => step.node === node));
+    if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
+    silences.push({ node, lastReply, first, requests });
   }
   return silences;
 });
 
-function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition {
+function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition | null {
   const requestKeys = new Set(
     received.map(({ request }) => `${request.src} ${bodyField(request, "msg_id")}`),
   );
-  return run.events.findLastIndex((event) => {
+  const position = run.events.findLastIndex((event) => {
     // A broken or late reply is a sign of life, and has a finding of its own.
     if (event.kind === "fault") return event.node === node && !CONCURRENCY_FAULTS.has(event.fault.fault);
     if (event.kind !== "send" || isClient(event.src) || !isClient(event.dest)) return false;
     // Another node may reply in its place, as a Raft leader does for its followers.
     return event.src === node || requestKeys.has(`${event.dest} ${bodyField(event, "in_reply_to")}`);
   });
+  return position < 0 ? null : position;
 }
 
 /** Whether the node's RPC for this request was lost, or it kept retrying after a later loss. */
@@ -151,7 +154,7 @@ function isAround({ at, until }: ClientRequest, time: Nanoseconds): boolean {
   return time > at - MAX_PEER_WAIT_NS && time < until + MAX_KILL_DELAY_NS;
 }
 
-/** A pause has the role of a cut. */
+/** Whether a node's fault step is a kill or a pause. The step of a pause has the role "cut". */
 function isStop(fault: Step | undefined): boolean {
   return fault?.role === "cut" || fault?.role === "killed";
 }

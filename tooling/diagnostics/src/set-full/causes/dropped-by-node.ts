@@ -44,9 +44,12 @@ function chooseNode(missing: MissingValue): string | undefined {
   const { lackingNodes, readsAt } = missing;
 
   // A read with the value is stronger evidence than a delivery. The node that kept it longest is chosen.
-  const getLastReturnTime = (node: string) => findLastReadWith(missing, node)?.completion.time ?? -1;
-  const forgetful = lackingNodes.filter((node) => getLastReturnTime(node) >= 0);
-  if (forgetful.length > 0) return forgetful.sort((a, b) => getLastReturnTime(b) - getLastReturnTime(a))[0];
+  const forgetful = lackingNodes.flatMap((node) => {
+    const lastReadWith = findLastReadWith(missing, node);
+    return lastReadWith === undefined ? [] : [{ node, keptUntil: lastReadWith.completion.time }];
+  });
+  const [keptLongest] = forgetful.sort((a, b) => b.keptUntil - a.keptUntil);
+  if (keptLongest !== undefined) return keptLongest.node;
 
   // The node that received the value first may have kept it from the others.
   const receivers = lackingNodes.filter(

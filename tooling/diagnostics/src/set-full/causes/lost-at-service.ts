@@ -25,7 +25,7 @@ export function explainLostAtService(missing: MissingValue): MissingValueCause |
       origin,
       lastAttempt,
       lastAttempt.reply,
-      explainIgnoredFailure(lastAttempt, value, false),
+      explainIgnoredFailure(lastAttempt, value, { isAdd: false }),
     );
 
   const lastRead = calls.findLast(({ type, node }) => type === "read" && lackingNodes.includes(node));

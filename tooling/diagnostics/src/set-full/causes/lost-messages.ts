@@ -44,7 +44,8 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   const { src: from, dest: to } = last;
   const site = { kind: "network", from, to } as const;
   const steps = otherLinks.slice(0, MAX_OTHER_LINKS).map((other) => carrierStep(missing, other.last));
-  const describeLoss = (isFinal: boolean): Claim => ({
+  // `isFinal` lets the claim add that the sender never tried again.
+  const describeLoss = ({ isFinal }: { isFinal: boolean }): Claim => ({
     kind: "value-messages-lost",
     from,
     to,
@@ -62,7 +63,8 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
     journal.sendPosition(last),
     journal.positionAt(last.at + MAX_RETRY_DELAY_NS),
   );
-  if (kill !== undefined) return { ...kill, site, claims: [describeLoss(false), ...kill.claims] };
+  if (kill !== undefined)
+    return { ...kill, site, claims: [describeLoss({ isFinal: false }), ...kill.claims] };
 
   // Unless all carriers are known, the sender may have tried again in a form that is not visible.
   const areAllAttemptsKnown = spread.listsAllCarriersTo([to]);
@@ -74,11 +76,11 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   if (areAllAttemptsKnown && hasGivenUpOnPeer) {
     const stopped: Claim = { kind: "stopped-sending-to-peer", from, to, messages: [last.id] };
     const advice = phrase("advice-peer-considered-down", { to });
-    return { site, claims: [describeLoss(false), stopped], advice, rootCause: last, steps };
+    return { site, claims: [describeLoss({ isFinal: false }), stopped], advice, rootCause: last, steps };
   }
 
   const advice = chooseRetryAdvice(missing, link, laterMessages);
-  return { site, claims: [describeLoss(areAllAttemptsKnown)], advice, rootCause: last, steps };
+  return { site, claims: [describeLoss({ isFinal: areAllAttemptsKnown })], advice, rootCause: last, steps };
 }
 
 /** The links to nodes that no message with the value reached, in the order of the first attempt. */
