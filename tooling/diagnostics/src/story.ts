@@ -48,7 +48,7 @@ export type StoryCase = {
   };
 };
 
-/** The role decides how a step is drawn. The names are part of `--json` and of stored runs, and cannot change. */
+/** The role decides how a step is drawn. `--json` and stored runs contain these names, so they are fixed. */
 export type StepRole =
   /** A request: a client sends it to a node. */
   | "request"

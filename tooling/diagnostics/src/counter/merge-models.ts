@@ -136,7 +136,10 @@ function predictsReads(model: MergeModel, inputs: readonly Input[], { node, tota
     }
   }
   // A field that had no effect in the end says nothing about how the node merges.
-  return total !== ownSum && total === sumCounts() && predictedCount >= MIN_SHARE_OF_READS * readCount;
+  if (total === ownSum) return false;
+  const predictsWrongRead = total === sumCounts();
+  const predictsEarlierReads = predictedCount >= MIN_SHARE_OF_READS * readCount;
+  return predictsWrongRead && predictsEarlierReads;
 }
 
 function listEntries(model: MergeModel, message: SendEvent, receiver: string): ReadonlyMap<string, number> {

@@ -132,7 +132,7 @@ function readObject(message: SendEvent, field: string): ExactRecord {
   return isExactRecord(value) ? value : {};
 }
 
-/** Whether a listing of committed offsets shows less than a commit. A listing without the key shows less than any. */
+/** Whether a listing shows a lower offset than a commit. No offset at all counts as lower than any. */
 export function listsLessThan(listing: Exchange, commit: Exchange): boolean {
   const listedOffset = listing.offset ?? BEFORE_FIRST_OFFSET;
   return listedOffset < (commit.offset ?? 0);

@@ -51,14 +51,16 @@ export function explainOmission(run: Run, omission: Omission): Cause | undefined
     storingCall === undefined ? explainAmongNodes(run, traced) : explainAtService(run, traced, storingCall);
   const offByOne = explainExclusiveStart(run, omission);
   if (brokenLink === undefined || offByOne === undefined) return brokenLink ?? offByOne;
+  // If both fit, the mistake that affects every poll is the one to fix first, so its advice is given.
   return { ...brokenLink, claims: [...brokenLink.claims, ...offByOne.claims], advice: offByOne.advice };
 }
 
 function explainAtService(run: Run, omission: TracedOmission, storingCall: ServiceCall): Cause | undefined {
   const { record, pollHandling } = omission;
   const journal = Journal.of(run);
-  if (journal.arrivalPosition(storingCall.request) > journal.arrivalPosition(pollHandling.request))
-    return explainPollPastGap(omission, "received", storingCall.request);
+  const wasStoredAfterPoll =
+    journal.arrivalPosition(storingCall.request) > journal.arrivalPosition(pollHandling.request);
+  if (wasStoredAfterPoll) return explainPollPastGap(omission, "received", storingCall.request);
 
   const read = listHandlerReads(run, pollHandling).findLast(({ key }) => key === storingCall.key);
   if (read === undefined) return explainUnreplicatedRecord(run, omission);

@@ -84,6 +84,7 @@ function explainSwappedPairs(
 ): FindingCase | undefined {
   const examples: PairExample[] = [];
   for (const pair of pairs) {
+    // If the pair is swapped, its `offset` holds the value that was sent, and its `value` holds the offset.
     const send = findSend(pair.poll.key, pair.offset);
     if (send === undefined) return undefined;
     if (!isAcknowledged(send)) continue;
@@ -117,8 +118,9 @@ function explainShiftedOffsets(
     examples.push({ ...pair, send });
   }
   const [first] = examples;
-  const [shift = 0] = shifts;
-  if (first === undefined || shifts.size > 1 || shift === 0) return undefined;
+  const [shift] = shifts;
+  const isShiftedUniformly = shift !== undefined && shift !== 0 && shifts.size === 1;
+  if (first === undefined || !isShiftedUniformly) return undefined;
   if (countRecords(examples) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, first, quotePair(first), {

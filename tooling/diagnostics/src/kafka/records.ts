@@ -36,7 +36,9 @@ export function findSentRecord(analysis: LogAnalysis, { key, value }: LogRecord)
   if (writer === undefined) return undefined;
   const acknowledged = messagesOf(writer.sends, key)?.find((sent) => sent.value === value);
   const order = analysis.orders.get(key);
-  const offset = acknowledged?.offset ?? order?.log[order.indexOf.get(value) ?? -1]?.offset;
+  const logIndex = order?.indexOf.get(value);
+  const offsetInLog = logIndex === undefined ? undefined : order?.log[logIndex]?.offset;
+  const offset = acknowledged?.offset ?? offsetInLog;
   return offset === undefined ? undefined : { key, value, offset, send: writer.operation };
 }
 

@@ -7,20 +7,20 @@ import { citeRequests, type RegisterCall, summarizeCall } from "./operations.ts"
 export interface Conflict {
   /** All operations on the key, failed ones included. */
   readonly history: readonly RegisterCall[];
-  /** The operations that contradict `blocked`, in the order of completion. */
+  /** The operations that contradict `unlinearizable`, in the order of completion. */
   readonly partners: readonly RegisterCall[];
   /** The first operation that the checker could not linearize. */
-  readonly blocked: RegisterCall;
+  readonly unlinearizable: RegisterCall;
 }
 
-/** The updates, failed ones included, that asked for the value which the blocked operation found. */
-export function listSuppliers({ history, blocked }: Conflict): readonly RegisterCall[] {
+/** The updates, failed ones included, that asked for the value which the unlinearizable operation found. */
+export function listSuppliers({ history, unlinearizable }: Conflict): readonly RegisterCall[] {
   return history.filter(
     (call) =>
-      call !== blocked &&
+      call !== unlinearizable &&
       call.f !== "read" &&
-      call.invokedAt < blocked.completedAt &&
-      isSameDatum(call.newValue, blocked.expected),
+      call.invokedAt < unlinearizable.completedAt &&
+      isSameDatum(call.newValue, unlinearizable.expected),
   );
 }
 
@@ -29,10 +29,10 @@ export function isNeverWritten(conflict: Conflict): boolean {
 }
 
 export function describeConflict(run: Run, conflict: Conflict): Claim {
-  const { partners, blocked } = conflict;
-  const key = formatValue(blocked.key);
-  const messages = citeRequests(...partners, blocked);
-  const operation = summarizeCall(run, blocked);
+  const { partners, unlinearizable } = conflict;
+  const key = formatValue(unlinearizable.key);
+  const messages = citeRequests(...partners, unlinearizable);
+  const operation = summarizeCall(run, unlinearizable);
   const [partner] = partners;
   if (isNeverWritten(conflict)) {
     const hasFailedUpdate = listSuppliers(conflict).length > 0;
@@ -40,12 +40,15 @@ export function describeConflict(run: Run, conflict: Conflict): Claim {
   }
   if (partner === undefined) return { kind: "register-result-fits-no-order", key, operation, messages };
 
-  if (partners.length === 1 && isDoubleCas(partner, blocked)) {
-    const from = formatValue(blocked.expected ?? null);
-    const targets = { firstTo: formatValue(partner.newValue), secondTo: formatValue(blocked.newValue) };
+  if (partners.length === 1 && isDoubleCas(partner, unlinearizable)) {
+    const from = formatValue(unlinearizable.expected ?? null);
+    const targets = {
+      firstTo: formatValue(partner.newValue),
+      secondTo: formatValue(unlinearizable.newValue),
+    };
     return { kind: "register-double-cas", key, from, ...targets, messages };
   }
-  if (partners.length === 1 && partner.completedAt < blocked.invokedAt) {
+  if (partners.length === 1 && partner.completedAt < unlinearizable.invokedAt) {
     const { node: _, ...earlier } = summarizeCall(run, partner);
     return { kind: "register-stale-result", key, operation, earlier, messages };
   }
@@ -58,28 +61,29 @@ function isDoubleCas(a: RegisterCall, b: RegisterCall): boolean {
 
 /** Answers the reader's first objection to a stale result: that somebody wrote the old value again. */
 export function stateNoRewrite(conflict: Conflict): readonly Claim[] {
-  const { partners, blocked } = conflict;
+  const { partners, unlinearizable } = conflict;
   const [partner] = partners;
-  if (partner === undefined || partners.length > 1 || partner.completedAt > blocked.invokedAt) return [];
+  if (partner === undefined || partners.length > 1 || partner.completedAt > unlinearizable.invokedAt)
+    return [];
   const isRewritten = listSuppliers(conflict).some(
     ({ outcome, completedAt }) => outcome === "ok" && completedAt > partner.invokedAt,
   );
-  if (isRewritten || isDoubleCas(partner, blocked)) return [];
-  const value = formatValue(blocked.expected ?? null);
-  return [{ kind: "register-value-not-rewritten", value, messages: citeRequests(partner, blocked) }];
+  if (isRewritten || isDoubleCas(partner, unlinearizable)) return [];
+  const value = formatValue(unlinearizable.expected ?? null);
+  return [{ kind: "register-value-not-rewritten", value, messages: citeRequests(partner, unlinearizable) }];
 }
 
 /** Without a cause, the advice only restates the rule that was broken. */
 export function citeBrokenRule(conflict: Conflict): Phrase | undefined {
-  const { history, partners, blocked } = conflict;
+  const { history, partners, unlinearizable } = conflict;
   if (isNeverWritten(conflict)) {
     const mayExist = history.some(
-      (call) => call !== blocked && call.f === "write" && call.invokedAt < blocked.completedAt,
+      (call) => call !== unlinearizable && call.f === "write" && call.invokedAt < unlinearizable.completedAt,
     );
-    if (blocked.expected === 0 && !mayExist) return phrase("advice-missing-key-counts-as-zero");
-    if (blocked.f === "read" && listSuppliers(conflict).length > 0)
+    if (unlinearizable.expected === 0 && !mayExist) return phrase("advice-missing-key-counts-as-zero");
+    if (unlinearizable.f === "read" && listSuppliers(conflict).length > 0)
       return phrase("advice-failure-changes-nothing");
   }
   if (partners.length > 1) return phrase("no-order-fits-results-and-times");
-  return blocked.f === "cas" ? phrase("advice-compare-and-set-atomically") : undefined;
+  return unlinearizable.f === "cas" ? phrase("advice-compare-and-set-atomically") : undefined;
 }

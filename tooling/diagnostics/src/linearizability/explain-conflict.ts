@@ -37,35 +37,36 @@ export interface ExplainedConflict extends FindingCase {
 interface Diagnosis {
   /** The operations to show. */
   readonly conflict: Conflict;
-  /** The operation whose reply is wrong. A cause can show that this is not the blocked one. */
+  /** The operation whose reply is wrong. A cause can show that this is not the unlinearizable one. */
   readonly wrong: RegisterCall;
   readonly cause?: CauseWithFaults;
   /** An update that the cause rests on, to be shown beside the conflict. */
   readonly update?: RegisterCall;
 }
 
-/** @param blockedIndex the index in the history of the first operation that cannot be linearized */
-export function explainConflict(run: Run, key: Datum, blockedIndex: number): ExplainedConflict {
+/** @param unlinearizableIndex the history index of the first operation that cannot be linearized */
+export function explainConflict(run: Run, key: Datum, unlinearizableIndex: number): ExplainedConflict {
   const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, key));
   const possible = history.filter(({ outcome }) => outcome !== "fail");
-  const blocked = possible.find(({ end }) => end.index === blockedIndex);
-  if (blocked === undefined) {
+  const unlinearizable = possible.find(({ end }) => end.index === unlinearizableIndex);
+  if (unlinearizable === undefined) {
     return { headline: phrase("key-not-linearizable", { key: formatValue(key) }), hasCause: false };
   }
-  const calls = findMinimalConflict(possible, blocked) ?? findUnreachablePair(possible, blocked) ?? [blocked];
+  const calls = findMinimalConflict(possible, unlinearizable) ??
+    findUnreachablePair(possible, unlinearizable) ?? [unlinearizable];
   const failure = findFailureThatResolves(run, history, calls);
   if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
 
-  const conflict = { history, partners: calls.slice(0, -1), blocked };
+  const conflict = { history, partners: calls.slice(0, -1), unlinearizable };
   const diagnosis = diagnoseConflict(run, conflict) ?? diagnoseRestart(run, conflict);
-  return presentConflict(run, diagnosis ?? { conflict, wrong: blocked });
+  return presentConflict(run, diagnosis ?? { conflict, wrong: unlinearizable });
 }
 
 function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ExplainedConflict {
-  const calls = [...conflict.partners, conflict.blocked];
+  const calls = [...conflict.partners, conflict.unlinearizable];
   // If the headline says that every update to the value failed, the diagram shows the last of them.
   const extra = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;
-  const witnesses = [...listWitnesses(conflict), conflict.blocked];
+  const witnesses = [...listWitnesses(conflict), conflict.unlinearizable];
   const shown = extra === undefined || witnesses.includes(extra) ? witnesses : [extra, ...witnesses];
   const explained = buildCase({
     headline: describeConflict(run, conflict),
@@ -82,12 +83,12 @@ function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis
   return { ...explained, hasCause: cause !== undefined };
 }
 
-/** The operations that contradict the blocked one. If they are unknown, the latest results stand for them. */
+/** The other operations of the conflict. If they are unknown, the latest results stand for them. */
 function listWitnesses(conflict: Conflict): readonly RegisterCall[] {
-  const { history, partners, blocked } = conflict;
+  const { history, partners, unlinearizable } = conflict;
   if (partners.length > 0 || isNeverWritten(conflict)) return partners;
   const confirmed = history.filter(
-    (call) => call !== blocked && call.outcome === "ok" && call.invokedAt < blocked.completedAt,
+    (call) => call !== unlinearizable && call.outcome === "ok" && call.invokedAt < unlinearizable.completedAt,
   );
   const updates = confirmed.filter(({ written }) => written !== undefined).slice(-MAX_RECENT_UPDATES);
   return [...new Set([...updates, ...confirmed.slice(-1)])];
@@ -98,11 +99,13 @@ function listWitnesses(conflict: Conflict): readonly RegisterCall[] {
  * needs no proof of which update was lost, which timed-out updates often make impossible.
  */
 function diagnoseRestart(run: Run, conflict: Conflict): Diagnosis | undefined {
-  const latestFirst = [conflict.blocked, ...listWitnesses(conflict).toReversed()];
+  const latestFirst = [conflict.unlinearizable, ...listWitnesses(conflict).toReversed()];
   for (const stale of latestFirst) {
     if (stale.expected === undefined) continue;
     for (const { completedAt, written, expected, end } of latestFirst) {
-      if (completedAt > stale.invokedAt || isSameDatum(written ?? expected, stale.expected)) continue;
+      const isEarlier = completedAt <= stale.invokedAt;
+      const leftOtherValue = !isSameDatum(written ?? expected, stale.expected);
+      if (!isEarlier || !leftOtherValue) continue;
       const cause = explainRestart(run, nameHandler(run, stale.end), end.time, stale.end.time);
       if (cause !== undefined) return { conflict, cause, wrong: stale };
     }
@@ -111,11 +114,11 @@ function diagnoseRestart(run: Run, conflict: Conflict): Diagnosis | undefined {
 }
 
 function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
-  const { history, partners, blocked } = conflict;
-  const latestFirst = [blocked, ...partners.toReversed()];
+  const { history, partners, unlinearizable } = conflict;
+  const latestFirst = [unlinearizable, ...partners.toReversed()];
   for (const call of latestFirst) {
     const cause = explainAtService(run, call);
-    if (cause !== undefined) return { conflict, cause, wrong: blocked };
+    if (cause !== undefined) return { conflict, cause, wrong: unlinearizable };
   }
 
   // If the trace proves one result stale, that and the missed update are clearer than the whole conflict.
@@ -123,23 +126,32 @@ function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
     const update = findMissedUpdate(history, stale);
     const cause = update && explainStaleResult(run, stale, update);
     if (update === undefined || cause === undefined) continue;
-    return { conflict: { history, partners: [update], blocked: stale }, cause, wrong: stale };
+    return { conflict: { history, partners: [update], unlinearizable: stale }, cause, wrong: stale };
   }
 
   const [partner] = partners;
   if (partner === undefined) return diagnoseLargeConflict(run, conflict);
   if (partners.length > 1) return undefined;
   // Of two results that contradict each other, either may be the stale one.
-  return diagnosePair(run, conflict, blocked, partner) ?? diagnosePair(run, conflict, partner, blocked);
+  return (
+    diagnosePair(run, conflict, unlinearizable, partner) ??
+    diagnosePair(run, conflict, partner, unlinearizable)
+  );
 }
 
 /** If a conflict has too many operations to be found, the last confirmed update stands for them. */
 function diagnoseLargeConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
-  const { history, blocked } = conflict;
-  const update = history.findLast(({ f, completedAt }) => f !== "read" && completedAt < blocked.invokedAt);
-  if (update === undefined || isNeverWritten(conflict) || isSameDatum(update.newValue, blocked.expected))
+  const { history, unlinearizable } = conflict;
+  const update = history.findLast(
+    ({ f, completedAt }) => f !== "read" && completedAt < unlinearizable.invokedAt,
+  );
+  if (
+    update === undefined ||
+    isNeverWritten(conflict) ||
+    isSameDatum(update.newValue, unlinearizable.expected)
+  )
     return undefined;
-  return diagnosePair(run, { history, partners: [update], blocked }, blocked, update);
+  return diagnosePair(run, { history, partners: [update], unlinearizable }, unlinearizable, update);
 }
 
 function diagnosePair(

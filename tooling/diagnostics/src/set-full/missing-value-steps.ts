@@ -26,11 +26,12 @@ export function missingValueSteps(missing: MissingValue, cause: MissingValueCaus
     const message = flow.run.messages.get(id);
     // The client's request has a step already.
     if (message === undefined || message === request) continue;
-    steps.push(carrierStep(missing, message, site.kind === "node"));
+    steps.push(carrierStep(missing, message, { quotesBody: site.kind === "node" }));
   }
 
   const hasRootCause = rootCause !== undefined || ownSteps.some(({ isGuilty }) => isGuilty);
-  if (site.kind === "node") steps.push(...readWithoutValueSteps(missing, site.node, !hasRootCause));
+  if (site.kind === "node")
+    steps.push(...readWithoutValueSteps(missing, site.node, { isRootCause: !hasRootCause }));
   if (site.kind === "sender" && !hasRootCause) steps.push(...omissionSteps(missing, site.from, site.to));
 
   steps.push(...routeSteps(missing, site.kind === "node" ? site.node : site.from));
@@ -47,12 +48,12 @@ export function missingValueSteps(missing: MissingValue, cause: MissingValueCaus
  * `n1 tells n0`. If the message is not certain to carry the value, the step claims only that it contains the
  * number: `n1 sends n0 "gossip" with 5 in it`. A message without the value is quoted.
  *
- * @param quotesBody for a mistake inside the receiver, which may depend on the rest of the message
+ * Set `quotesBody` for a mistake inside the receiver, which may depend on the rest of the message.
  */
 export function carrierStep(
   { flow, spread, value }: MissingValue,
   message: SendEvent,
-  quotesBody = false,
+  { quotesBody = false }: { quotesBody?: boolean } = {},
 ): Step {
   const { run } = flow;
   if (!spread.messages.includes(message)) return quotedStep(run, message);
@@ -105,7 +106,11 @@ function routeSteps(missing: MissingValue, destination: string): readonly Step[]
 }
 
 /** The first read that lacks the value although the node had it. */
-function readWithoutValueSteps(missing: MissingValue, node: string, isRootCause: boolean): readonly Step[] {
+function readWithoutValueSteps(
+  missing: MissingValue,
+  node: string,
+  { isRootCause }: { isRootCause: boolean },
+): readonly Step[] {
   const read = findFirstReadWithout(missing, node);
   if (read === undefined) return [];
   const step = replyStep(missing.flow.run, read.completion, {
@@ -116,7 +121,7 @@ function readWithoutValueSteps(missing: MissingValue, node: string, isRootCause:
   return [isRootCause ? { ...step, isGuilty: true } : step];
 }
 
-/** The first message on a link that lacks the value although the sender had it, or that there was none. */
+/** Shows the first message on a link that lacks the value although the sender had it, or that none was sent. */
 function omissionSteps(missing: MissingValue, from: string, to: string): readonly Step[] {
   const { flow, spread, value } = missing;
   const since = findProcessedPosition(missing, from);

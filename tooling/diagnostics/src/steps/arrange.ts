@@ -32,13 +32,19 @@ export function sortSteps(steps: readonly Step[]): readonly Step[] {
  */
 export function annotateLateArrivals(sortedSteps: readonly Step[]): readonly Step[] {
   return sortedSteps.map((step, index) => {
-    const { to, arrives = 0 } = step;
-    if (to === undefined) return step;
+    const { to, arrives } = step;
+    if (to === undefined || arrives === undefined) return step;
     const later = sortedSteps.slice(index + 1);
-    if (later.some((next) => next.node === to && next.role !== "request" && next.at < arrives))
+    // A request is the client's act, although its step names the node.
+    const doesReceiverActFirst = later.some(
+      (next) => next.node === to && next.role !== "request" && next.at < arrives,
+    );
+    if (doesReceiverActFirst)
       return { ...step, phrase: phrase("step-arriving-at", { step: step.phrase, at: arrives }) };
-    if (later.some((next) => next.to === to && (next.arrives ?? arrives) < arrives))
-      return { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) };
+    const isOvertaken = later.some(
+      (next) => next.to === to && next.arrives !== undefined && next.arrives < arrives,
+    );
+    if (isOvertaken) return { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) };
     return step;
   });
 }

@@ -77,6 +77,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
     if (isIntermediate) return describeIntermediateRead(context, { reader, step, writer, value });
   }
 
+  // The cycle has two edges: `miss`, and the one that leads back. See the table at the top of the file.
   const back = dataDependencies.find((dependency) => dependency !== miss);
   if (back?.type === "wr") return describePartialRead(context, miss, back);
   if (isLostUpdate(miss)) return { ...general, ...describeLostUpdate(context, miss) };

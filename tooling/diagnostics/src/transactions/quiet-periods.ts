@@ -45,6 +45,7 @@ function listDisturbances(run: Run): readonly Disturbance[] {
     const f = nemesisOperations.find(({ index }) => index === operation)?.f ?? "";
     // A node can be paused while it is down, and a one-way cut can overlap a partition.
     const kind = role === "killed" || role === "restarted" ? "down" : "unreachable";
+    // A partition names no node, so it is identified by the name that its `start-` and `stop-` share.
     const fault = node === undefined ? f.replace(/^(start|stop)-/, "") : `${node} ${kind}`;
     disturbances.push({ at, fault, isEnd: role === "healed" || role === "restarted" });
   }

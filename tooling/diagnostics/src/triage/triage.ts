@@ -17,7 +17,8 @@ const CLIENT_ERROR_RANK = QUESTIONS.length;
 const ANOMALY_RANK = CLIENT_ERROR_RANK + 1;
 
 export function triage(run: Run, findings: readonly Finding[]): readonly Finding[] {
-  const causes = putSuspectsFirst(run, dropConsequences(run, findings.toSorted(compareByQuestion)));
+  const inOrderOfQuestions = findings.toSorted(compareByQuestion);
+  const causes = putSuspectsFirst(run, dropConsequences(run, inOrderOfQuestions));
   const anomalies = causes.filter(
     (finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK,
   );
@@ -29,12 +30,21 @@ export function triage(run: Run, findings: readonly Finding[]): readonly Finding
     // A wrong answer is certainly a bug, while regular errors and the test's own kills are not.
     return hasWrongAnswer && isExpectedAbsence(run, finding);
   };
-  // The reason for the verdict comes before any warning.
-  return mergeAcrossNodes(causes).toSorted(
-    (a, b) =>
-      Number(a.severity === "warning") - Number(b.severity === "warning") ||
-      Number(isAfterthought(a)) - Number(isAfterthought(b)),
-  );
+  // Errors are the reason for the verdict, so they come first. Within a severity, afterthoughts come last.
+  const merged = mergeAcrossNodes(causes);
+  const errors = merged.filter(({ severity }) => severity === "error");
+  const warnings = merged.filter(({ severity }) => severity === "warning");
+  return [...moveToEnd(errors, isAfterthought), ...moveToEnd(warnings, isAfterthought)];
+}
+
+function moveToEnd(
+  findings: readonly Finding[],
+  shouldMove: (finding: Finding) => boolean,
+): readonly Finding[] {
+  // The predicate can be slow, and a single finding has no order to change.
+  if (findings.length < 2) return findings;
+  const moved = findings.filter(shouldMove);
+  return [...findings.filter((finding) => !moved.includes(finding)), ...moved];
 }
 
 function rank(finding: Finding): number {
@@ -51,6 +61,7 @@ function compareByQuestion(a: Finding, b: Finding): number {
 
 /** Moves each finding in front of the first one that may follow from it. */
 function putSuspectsFirst(run: Run, ordered: readonly Finding[]): readonly Finding[] {
+  // A set keeps each finding at the place where it was first added.
   const result = new Set<Finding>();
   for (const effect of ordered) {
     for (const suspect of ordered) {
@@ -70,6 +81,7 @@ function dropConsequences(run: Run, ordered: readonly Finding[]): readonly Findi
     const cause = others.find((finding) => followsFrom(run, effect, finding));
     if (cause !== undefined) kept.delete(effect);
     if (!errors.has(effect)) continue;
+    // The finding that replaces or leads an error becomes an error itself.
     const lead = cause ?? others.find((finding) => mayFollowFrom(run, effect, finding));
     if (lead !== undefined) errors.add(lead);
   }

@@ -58,7 +58,9 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
       fingerprintMessage(attempt.request) === fingerprintMessage(accepted.request),
   );
   const failure = { update, code: Number(bodyField(reply, "code")), accepted, rejected };
-  // A service's reply has one meaning. A node's may be a vote, after which a comparison can still fail.
+  // A service that accepts an update has applied it. A node's acceptance may be only a vote, after which the
+  // update can still rightly fail with an error that reports the state. That doubt is gone if an identical
+  // request was rejected, because then the error stems from the retry.
   const isCertain = rejected !== undefined || isService(accepted.request.dest) || !reportsState(update);
   return isCertain ? failure : undefined;
 }
@@ -87,16 +89,16 @@ function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, 
 function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEvent): boolean {
   const journal = Journal.of(run);
   const sentAt = journal.sendPosition(message);
-  return listRegisterCalls(run).some(
-    (other) =>
-      other !== update &&
-      other.f !== "read" &&
-      isSameDatum(other.key, update.key) &&
-      isSameDatum(other.newValue, update.newValue) &&
-      other.invokedAt < sentAt &&
-      (other.reply === undefined || journal.sendPosition(other.reply) > sentAt) &&
-      (other.request?.dest === message.src || other.findHandling()?.node === message.src),
-  );
+  return listRegisterCalls(run).some((other) => {
+    if (other === update || other.f === "read") return false;
+    const isSameUpdate = isSameDatum(other.key, update.key) && isSameDatum(other.newValue, update.newValue);
+    if (!isSameUpdate) return false;
+    const wasAnswered = other.reply !== undefined && journal.sendPosition(other.reply) <= sentAt;
+    const wasOpen = other.invokedAt < sentAt && !wasAnswered;
+    if (!wasOpen) return false;
+    // The other request may have come from its client, or have been forwarded to this node.
+    return other.request?.dest === message.src || other.findHandling()?.node === message.src;
+  });
 }
 
 /**

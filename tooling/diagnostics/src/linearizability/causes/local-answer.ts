@@ -49,9 +49,8 @@ export function explainLocalAnswer(run: Run, stale: RegisterCall, update: Regist
 
   const fate = traceUpdate(run, missed);
   if (fate === undefined) {
-    return stale.f === "read"
-      ? { claims: [answeredAlone], advice: phrase("advice-same-node-or-majority") }
-      : undefined;
+    if (stale.f !== "read") return undefined;
+    return { claims: [answeredAlone], advice: phrase("advice-same-node-or-majority") };
   }
   // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
   if (fate.kind === "register-update-lost" && reachedMajority(run, missed)) {

@@ -80,7 +80,7 @@ function explainOmission(missing: MissingValue, link: Link, wait: Wait): Missing
   if (kill !== undefined) return { ...kill, site, claims: [omitted, ...kill.claims] };
 
   const ack = wait.ack?.message;
-  if (ack !== undefined && getOrAdd(getAckVerdicts(flow.run), link, () => doAcksClearQueue(flow, link))) {
+  if (ack !== undefined && doAcksClearQueue(flow, link)) {
     const messages = [wait.receipt.message.id, ack.id];
     const claim: Claim = {
       kind: "ack-before-value-was-sent",
@@ -128,11 +128,18 @@ function findFirstAfter<Item extends Receipt | Transmission>(items: readonly Ite
 
 function sendsOnlyOwnValues(flow: ValueFlow, { from, sentValues }: Link): boolean {
   const firstReceipts = flow.firstReceiptsAt(from);
-  return [...sentValues].every((value) => isClient(firstReceipts.get(value)?.message.src ?? ""));
+  return [...sentValues].every((value) => {
+    const receipt = firstReceipts.get(value);
+    return receipt !== undefined && isClient(receipt.message.src);
+  });
 }
 
 /** Whether the values that were omitted are those whose wait included an acknowledgement. */
 function doAcksClearQueue(flow: ValueFlow, link: Link): boolean {
+  return getOrAdd(getAckVerdicts(flow.run), link, () => doOmissionsCoincideWithAcks(flow, link));
+}
+
+function doOmissionsCoincideWithAcks(flow: ValueFlow, link: Link): boolean {
   const forwardsPeerValues = !sendsOnlyOwnValues(flow, link);
   const sent: Wait[] = [];
   const omitted: Wait[] = [];
