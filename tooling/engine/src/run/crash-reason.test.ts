@@ -14,14 +14,14 @@ const initRequest: readonly TraceEvent[] = [
   { kind: "recv", at: 0, id: 0 },
 ];
 
-test("an init_ok without in_reply_to is named as the first cause", () => {
+test("an init_ok without in_reply_to is reported instead of the timeout", () => {
   const run = runOfEvents([
     ...initRequest,
     { kind: "send", at: 1_000_000, id: 1, src: "n0", dest: "c0", body: { type: "init_ok" } },
     { kind: "recv", at: 1_000_000, id: 1 },
   ]);
   expect(explainCrash(error, run)).toMatch(
-    /^n0 did not reply to init within 10 s\nn0 answered an init request without in_reply_to\. .*\nIt wrote nothing to stderr\.\nReply to it\.$/,
+    /^n0 answered an init request without in_reply_to\. .*\nIt wrote nothing to stderr\.\nReply to it\.$/,
   );
 });
 

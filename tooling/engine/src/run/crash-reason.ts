@@ -13,7 +13,8 @@ const NO_OUTPUT_ADVICE =
 /**
  * Returns the error's message, with evidence from the run inserted after its first line. The message alone
  * can mislead: "n0 did not reply to init within 10 s" is also true of a node that replied immediately with
- * `"in_reply_to": "1"`, and of one whose reply is still in a buffer.
+ * `"in_reply_to": "1"`, and of one whose reply is still in a buffer. So a reply that the client dropped
+ * replaces the line about the timeout.
  */
 export function explainCrash(thrown: unknown, run: Run): string {
   const message = thrown instanceof Error ? thrown.message : String(thrown);
@@ -21,7 +22,11 @@ export function explainCrash(thrown: unknown, run: Run): string {
   const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
   if (!(thrown instanceof SetupError)) return [firstLine, ...unmatchedReplies, ...hints].join("\n");
 
-  const lines = [firstLine, ...unmatchedReplies];
+  const ownUnmatched = explainUnmatchedReplies(run).find(({ node }) => node === thrown.node);
+  const lines =
+    thrown.isTimeout && ownUnmatched !== undefined
+      ? [ownUnmatched.summary]
+      : [firstLine, ...unmatchedReplies];
   const faults = describeFaults(run, thrown.node);
   const stderr = readStderrTail(run, thrown.node);
   const typeScriptAdvice = adviseOnTypeScript([...faults, ...stderr].join("\n"));

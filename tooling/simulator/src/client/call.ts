@@ -19,6 +19,7 @@ import { type NetworkClient, RpcTimeout } from "./network-client.ts";
 export class MalformedReply extends Error {
   override readonly name: string = "MalformedReply";
   readonly violation: Violation;
+  readonly reply: ExactJson;
 
   constructor(node: string, request: ExactJson, reply: ExactJson, violation: Violation) {
     const location = violation.path === "" ? "the body" : `${violation.path} in the body`;
@@ -29,6 +30,7 @@ export class MalformedReply extends Error {
         "replies have exactly the fields of their schema",
     );
     this.violation = violation;
+    this.reply = reply;
   }
 }
 

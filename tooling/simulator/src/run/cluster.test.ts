@@ -181,6 +181,26 @@ test("an error reply during the workload's setup fails the run", async () => {
   );
 });
 
+test("a timeout of the workload's setup has no advice on slow operations", async () => {
+  const { error } = await expectSetupError(
+    afterInit(() => {}),
+    {},
+    withTopology,
+  );
+  expect(error.isTimeout).toBe(true);
+  expect(error.message.split("\n")[0]).toBe(
+    "n0 could not be set up for echo: the topology request timed out",
+  );
+});
+
+test("an extra field in the reply to the workload's setup is named in the first line", async () => {
+  const echoesTopology = afterInit((_, self) => self.reply({ type: "topology_ok", topology: {} }));
+  const { error } = await expectSetupError(echoesTopology, {}, withTopology);
+  const [first, second] = error.message.split("\n");
+  expect(first).toMatch(/its reply to topology is malformed, because \/topology /);
+  expect(second).toMatch(/^Its reply was \{.*"topology":\{\}/);
+});
+
 test("if the reply to the workload's setup lacks its newline, the error blames only that", async () => {
   const { config, host } = prepareScenario({ behaviour: afterInit(() => {}), workload: withTopology });
   const start: SimulationConfig["host"]["start"] = async (node, network, events) => ({

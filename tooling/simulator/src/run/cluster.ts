@@ -1,5 +1,6 @@
 /** The lifecycle of the nodes, from start and init to restart and shutdown (MAELSTROM.md section 2). */
 import { printExactJson } from "@gossip-glomers/history";
+import { MalformedReply } from "../client/call.ts";
 import { RpcTimeout } from "../client/network-client.ts";
 import type { Host, HostedNode } from "../host/host.ts";
 import { seconds } from "../vocabulary.ts";
@@ -11,6 +12,8 @@ const INIT_TIMEOUT_NS = seconds(10);
 const INIT_ADVICE =
   'Reply to init with exactly {"type":"init_ok","in_reply_to":1} in the body, ' +
   "on one line of stdout, and flush it.";
+
+const SCHEMA_ADVICE = "A reply has exactly the fields of its schema.";
 
 const EXIT_ADVICE =
   "A node must run until it is killed. " +
@@ -24,6 +27,8 @@ export class SetupError extends Error {
   readonly node: string;
   /** Whether the failure is that `init` got no reply in time. */
   readonly isInitTimeout: boolean;
+  /** Whether the failure is that any request, `init` included, got no reply in time. */
+  readonly isTimeout: boolean;
   /** Whether the node's last output lacks its newline, so that it was never read. */
   readonly hasUnfinishedLine: boolean;
   /** The last line of the message, if it is advice that is needless once the cause is known. */
@@ -36,13 +41,15 @@ export class SetupError extends Error {
     hints: readonly string[],
     {
       isInitTimeout = false,
+      isTimeout = isInitTimeout,
       hasUnfinishedLine = false,
       fallbackAdvice = null,
-    }: Partial<Pick<SetupError, "isInitTimeout" | "hasUnfinishedLine" | "fallbackAdvice">> = {},
+    }: Partial<Pick<SetupError, "isInitTimeout" | "isTimeout" | "hasUnfinishedLine" | "fallbackAdvice">> = {},
   ) {
     super([`${node} ${problem}`, ...hints, ...(fallbackAdvice === null ? [] : [fallbackAdvice])].join("\n"));
     this.node = node;
     this.isInitTimeout = isInitTimeout;
+    this.isTimeout = isTimeout;
     this.hasUnfinishedLine = hasUnfinishedLine;
     this.fallbackAdvice = fallbackAdvice;
   }
@@ -237,14 +244,19 @@ export class Cluster {
 
   async #setUp({ node, network, workload }: OpenClient): Promise<void> {
     const setup = workload.setup?.().catch(async (error: unknown) => {
-      const reason = error instanceof Error ? error.message : error;
-      const problem = `could not be set up for ${this.#context.workload.name}: ${reason}`;
       const { type, msg_id } = network.lastRequest;
+      const reason = describeSetupFailure(String(type), error);
+      const problem = `could not be set up for ${this.#context.workload.name}: ${reason}`;
       const advice = `Reply to ${type} with "type":"${type}_ok" and "in_reply_to":${msg_id} in the body.`;
       const hints = await this.#collectHints(node);
       const hasUnfinishedLine = (await this.#getInstance(node)).unfinishedLine !== undefined;
-      if (!hasUnfinishedLine) hints.push(advice);
-      throw new SetupError(node, problem, hints, { hasUnfinishedLine });
+      if (error instanceof MalformedReply)
+        hints.push(`Its reply was ${printExactJson(error.reply)}`, SCHEMA_ADVICE);
+      else if (!hasUnfinishedLine) hints.push(advice);
+      throw new SetupError(node, problem, hints, {
+        isTimeout: error instanceof RpcTimeout,
+        hasUnfinishedLine,
+      });
     });
     await this.#failOnExit(node, "while its client was set up", setup);
   }
@@ -287,4 +299,14 @@ function timeoutToNull(error: unknown): null {
 
 function describeExit({ code, signal }: ExitFault): string {
   return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
+}
+
+/** One line. The client's own errors are worded for the history, and give advice that is about operations. */
+function describeSetupFailure(requestType: string, error: unknown): string {
+  if (error instanceof RpcTimeout) return `the ${requestType} request timed out`;
+  if (error instanceof MalformedReply) {
+    const { path, message } = error.violation;
+    return `its reply to ${requestType} is malformed, because ${path === "" ? "the body" : path} ${message}`;
+  }
+  return error instanceof Error ? error.message : String(error);
 }
