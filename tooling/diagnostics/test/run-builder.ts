@@ -122,26 +122,32 @@ export class RunBuilder {
     }
   }
 
-  /** A new client sends a request. `value` is the argument of its operation in the history. */
-  call(node: string, body: ExactRecord & { readonly type: string }, value: Datum = null): Call {
+  /** A new client sends a request, or the client of `previous` sends its next one. `value` is the argument of its operation in the history. */
+  call(
+    node: string,
+    body: ExactRecord & { readonly type: string },
+    value: Datum = null,
+    previous?: Call,
+  ): Call {
     this.wait(1);
     const index = this.#operationCount++;
-    const client = `c${index}`;
+    const client = previous?.client ?? `c${index}`;
+    const msgId = (previous?.msgId ?? 0) + 1;
     const invocation: Operation = {
       index,
       time: this.#now,
       type: "invoke",
-      process: index,
+      process: previous?.invocation.process ?? index,
       f: body.type,
       value,
     };
     const request = this.#messageCount;
     this.events.push({ kind: "op", at: this.#now, op: invocation, client, node, request });
-    this.sendInFlight(client, node, { ...body, msg_id: 1 });
+    this.sendInFlight(client, node, { ...body, msg_id: msgId });
     if (this.#downNodes.has(node))
       this.events.push({ kind: "drop", at: this.#now, id: request, reason: "down" });
     else this.deliver(request);
-    return { invocation, client, node, request, msgId: 1 };
+    return { invocation, client, node, request, msgId };
   }
 
   /** Sends a reply without completing the operation. */
@@ -163,6 +169,12 @@ export class RunBuilder {
       this.#now = Math.max(this.#now, call.invocation.time + CLIENT_TIMEOUT_MS * NS_PER_MS);
       this.#complete(call, { type: "info", error: keyword("net-timeout") });
     }
+  }
+
+  /** The operation's first request got `reply`, but a later one timed out. */
+  timeOutAfterReply(call: Call, reply: number): void {
+    this.wait(CLIENT_TIMEOUT_MS);
+    this.#complete(call, { type: "info", error: keyword("net-timeout") }, reply);
   }
 
   #complete({ invocation, client, node, request }: Call, outcome: Outcome, reply?: number): void {

@@ -50,7 +50,16 @@ export function findLastExchange(run: Run, op: Operation): Exchange {
   return { request, reply: arrival?.message };
 }
 
-/** For each operation that ended in an exception after several RPCs, the last of them. */
+/** Returns the RPC in which an operation failed, if that was not its first. */
+export function findFailedFollowUp(run: Run, op: Operation): Exchange | undefined {
+  return hasFailed(op) ? findFollowUps(run).get(op.index) : undefined;
+}
+
+function hasFailed({ type }: Operation): boolean {
+  return type === "fail" || type === "info";
+}
+
+/** For each operation that failed after several RPCs, the last of them. */
 const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
   const latestByClient = new Map<string, Exchange>();
   const followUps = new Map<number, Exchange>();
@@ -63,7 +72,7 @@ const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
       if (message === undefined || request === undefined || reply !== undefined) continue;
       if (bodyField(message, "in_reply_to") !== bodyField(request, "msg_id")) continue;
       latestByClient.set(message.dest, { request, reply: message });
-    } else if (event.kind === "op" && event.op.exception !== undefined && event.reply !== undefined) {
+    } else if (event.kind === "op" && hasFailed(event.op) && event.reply !== undefined) {
       const latest = latestByClient.get(event.client ?? "");
       if (latest !== undefined && latest.request?.id !== event.request) followUps.set(event.op.index, latest);
     }

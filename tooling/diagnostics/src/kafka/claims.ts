@@ -61,6 +61,8 @@ interface StaleCommit {
 /** Symptoms, which serve as headlines. */
 export const KAFKA_CLAIMS = {
   // Patterns in all polls
+  "all-sends-got-one-offset": (p: { count: number; offset: number }): string =>
+    `All ${p.count} acknowledged sends got offset ${p.offset}.`,
   "all-polls-empty": "No poll ever returned a message, of any key.",
   "all-pairs-swapped": "Polls return each message as [value, offset] instead of [offset, value].",
   "all-offsets-shifted": (p: { shift: number }): string =>
@@ -92,6 +94,8 @@ export const KAFKA_CLAIMS = {
     `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
   "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
     `No poll ever showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+  "record-polled-only-by-failed-polls": (p: RecordParams, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} was returned only to polls that then failed.`,
   "record-never-polled-at-node": (p: RecordAtNode, renderer: Renderer): string =>
     `Polls at ${p.node} never showed value ${formatRecord(p, renderer)}, which another node acknowledged.`,
 
@@ -117,7 +121,7 @@ export const KAFKA_CLAIMS = {
     `Value ${formatRecord(p, renderer)} has offset ${p.offset}.`,
   "key-always-polled-empty": (p: { key: string }): string =>
     `Polls always got an empty list for key ${p.key}.`,
-  "no-key-polled": "No poll that was answered had a key, so nothing was checked.",
+  "no-key-polled": "No successful poll had a key, so nothing was checked.",
 
   // Committed offsets
   "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>

@@ -18,6 +18,7 @@ import { findPoll, listPolls, readOffset } from "./exchanges.ts";
 import { explainOmission, type Omission } from "./missing-record-cause.ts";
 import { buildRecordCase, nameClient } from "./record-case.ts";
 import { findSentRecord, type LogRecord, recordParams, type SentRecord, wasPolled } from "./records.ts";
+import { explainUncommittedPoll, findPollOfRecord } from "./uncommitted-polls.ts";
 
 export interface MissingRecord extends SentRecord {
   /** Maelstrom's name for the first anomaly that has the record. */
@@ -76,6 +77,11 @@ export function explainMissingRecord(
   const { run } = analysis;
   const neverPolled: Claim = { kind: "record-never-polled", ...recordParams(record) };
   const omission = findOmission(analysis, record);
+  const uncommittedPoll = wasPolled(analysis, record) ? undefined : findPollOfRecord(run, record);
+  const wasSkipped = omission?.nextOffset !== undefined || record.skippingPoll !== undefined;
+  if (uncommittedPoll !== undefined && !wasSkipped)
+    return explainUncommittedPoll(run, record, uncommittedPoll);
+
   // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
   const poll = omission?.poll ?? record.skippingPoll;
   if (poll === undefined) {
@@ -95,7 +101,7 @@ export function explainMissingRecord(
     client: nameClient(analysis, poll),
   };
   return buildRecordCase(analysis, {
-    headline: wasPolled(analysis, record) ? skipped : neverPolled,
+    headline: wasPolled(analysis, record) || uncommittedPoll !== undefined ? skipped : neverPolled,
     record,
     operations: [record.send, poll],
     cause: omission && explainOmission(run, omission),
@@ -110,6 +116,8 @@ export function explainMissingRecord(
 function findOmission({ run, completed }: LogAnalysis, record: SentRecord): Omission | undefined {
   let lastOmission: Omission | undefined;
   for (const { operation: poll, polls } of completed) {
+    // The history does not have what a failed poll returned.
+    if (poll.type !== "ok") continue;
     const exchange = findPoll(run, poll.index, String(record.key));
     if (exchange === undefined || (exchange.offset ?? 0) > record.offset) continue;
     const polled = messagesOf(polls, record.key) ?? [];

@@ -2,8 +2,8 @@
  * Recognises why offsets conflict. The recognisers for nodes that take their offsets from a key-value service
  * are in offset-service-causes.ts.
  */
-import { exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import { exchangeOf, type Identity, type Run, typeOf } from "@gossip-glomers/checkers";
+import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { isBetweenNodes, Journal } from "../evidence/journal.ts";
@@ -137,10 +137,15 @@ function explainIndependentCounters(first: HandledSend, second: HandledSend): Ca
 
 /** A poll that starts below the requested offset numbers its records by their index in the reply. */
 function explainRenumberedPoll(run: Run, { key }: SentRecord, { poll }: Observation): Cause | undefined {
+  const claim = describeEarlyStart(run, key, poll);
+  return claim && cause(claim, phrase("advice-show-own-offset"));
+}
+
+/** Returns undefined unless the poll's reply begins below the requested offset. */
+export function describeEarlyStart(run: Run, key: Identity, poll: Operation): Claim | undefined {
   const exchange = findPoll(run, poll.index, String(key));
   const fromOffset = exchange?.offset ?? 0;
   const firstOffset = readOffset(exchange?.pairs[0]);
   if (firstOffset === undefined || firstOffset >= fromOffset) return undefined;
-  const claim: Claim = { kind: "poll-starts-early", key: keyParam(key), fromOffset, firstOffset };
-  return cause(claim, phrase("advice-show-own-offset"));
+  return { kind: "poll-starts-early", key: keyParam(key), fromOffset, firstOffset };
 }

@@ -1,12 +1,14 @@
 /**
- * Explains operations that contradict the order of a log, or the outcome of a send. These anomalies have no
- * recognisers, because their steps already show the mistake.
+ * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies have
+ * no recognisers, because their steps already show the mistake.
  */
 import type { CasesByType, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
+import { describeEarlyStart } from "./offset-causes.ts";
 import { buildRecordCase, labelRecord, nameClient, nameReplier } from "./record-case.ts";
 import { keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
 
@@ -23,12 +25,14 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
       ? { kind: "record-polled-again", ...params }
       : { kind: "record-polled-out-of-order", ...params, previousValue: valueParam(previousValue) };
   const isWithinOnePoll = operations.length === 1 && distance !== 0;
+  const earlyStart = poll && describeEarlyStart(analysis.run, key, poll);
+  const ignoredOffset = earlyStart && cause(earlyStart, phrase("advice-poll-starts-at-offset"));
   return buildRecordCase(analysis, {
     headline,
     // Without a value, the steps show the order of the offsets instead of one record.
     record: { key, value: null },
     operations,
-    cause: isWithinOnePoll ? { claims: [], advice: phrase("advice-sort-by-offset") } : undefined,
+    cause: isWithinOnePoll ? { claims: [], advice: phrase("advice-sort-by-offset") } : ignoredOffset,
     label: labelRecord({ key, value }),
   });
 }

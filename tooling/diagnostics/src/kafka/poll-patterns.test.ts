@@ -55,3 +55,10 @@ test("a single correct pair rules out that offsets are shifted", () => {
   const entries = LOG.map((entry) => (entry.offset === 0 ? entry : shift(entry)));
   expect(explainPolls(entries).join()).not.toContain("Polls show each");
 });
+
+test("sends that all get the same offset are one finding, which leads the empty polls", () => {
+  const run = new LogRun();
+  for (const value of [1, 2, 3]) run.send("n0", { value, offset: 0 });
+  const [finding] = run.poll("n0", []).poll("n0", []).poll("n0", []).diagnose();
+  expect(finding?.story.headline).toBe("All 3 acknowledged sends got offset 0.");
+});

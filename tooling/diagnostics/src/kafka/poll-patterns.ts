@@ -1,11 +1,11 @@
 /**
- * Recognises mistakes that affect every poll of a run, by comparing all polled pairs with the offsets that
+ * Recognises mistakes that affect every send or poll of a run, by comparing all polled pairs with the offsets that
  * the sends returned. Maelstrom reports such a slip as dozens of unrelated anomalies.
  *
  * A pattern must hold without exception. To add one, write a function that returns its case, and call it in
  * `findPollPattern`.
  */
-import { bodyField, type Run } from "@gossip-glomers/checkers";
+import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
@@ -42,11 +42,37 @@ interface PairExample extends Example, PolledPair {}
 type FindSend = (key: string, value: number) => Exchange | undefined;
 
 export function findPollPattern(run: Run): FindingCase | undefined {
+  const constantOffset = explainConstantOffset(run);
+  if (constantOffset !== undefined) return constantOffset;
   const pairs = listPolledPairs(run);
   if (pairs === undefined) return undefined;
   if (pairs.length === 0) return explainEmptyPolls(run);
   const findSend = indexSends(run);
   return explainSwappedPairs(run, pairs, findSend) ?? explainShiftedOffsets(run, pairs, findSend);
+}
+
+/** Every send returned the same offset, even those that one node got for one key. */
+function explainConstantOffset(run: Run): FindingCase | undefined {
+  const sends = [...groupExchangesByKey(run).keys()].flatMap((key) => listAcknowledged(run, "send", key));
+  const offset = sends[0]?.offset ?? null;
+  if (offset === null || sends.some((send) => send.offset !== offset)) return undefined;
+  const logs = [...groupBy(sends, ({ node, key }) => `${node} ${key}`).values()];
+  const [first, ...later] = logs.find((log) => log.length >= MIN_EXAMPLES) ?? [];
+  // Sends that overlap may share an offset because of a race, which is another mistake.
+  const second = later.find(({ request }) => first !== undefined && request.id > first.reply.id);
+  if (first === undefined || second === undefined) return undefined;
+
+  return buildCase({
+    headline: { kind: "all-sends-got-one-offset", count: sends.length, offset },
+    advice: phrase("advice-log-must-grow"),
+    steps: [
+      messageStep(run, first.request),
+      messageStep(run, first.reply),
+      messageStep(run, second.request),
+      messageStep(run, second.reply, { isWrong: true }),
+    ],
+    at: second.reply.at,
+  });
 }
 
 /** No poll returned anything, not even at the node that had acknowledged a record that it asked for. */

@@ -21,6 +21,8 @@ interface PollReply {
 export const KAFKA_WORDING = {
   // Patterns in all polls
   "advice-send-and-poll-share-log": "Does send really store the message, and where poll looks it up?",
+  "advice-log-must-grow":
+    "Each message of a key needs a higher offset. Does a send keep the earlier messages?",
   "advice-offset-comes-first": "Put the offset first.",
   "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
 
@@ -42,11 +44,14 @@ export const KAFKA_WORDING = {
   // Missing records
   "advice-hold-back-later-records":
     "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
+  "advice-poll-needs-commit":
+    "A poll counts only if its reply is well-formed and the commit_offsets that follows it succeeds.",
   "advice-poll-includes-offset": "A poll must include the requested offset.",
   "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
   "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
 
   // Order and outcome
+  "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
   "advice-failed-send-has-no-effect": "A refused request must have no effect.",
   "advice-operations-form-cycle":

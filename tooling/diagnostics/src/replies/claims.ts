@@ -56,6 +56,8 @@ export const REPLY_CLAIMS = {
   "replied-with-failure": (p: FailureReply, renderer: Renderer): string =>
     `${p.node} ${renderer.phrase(p.outcome)}.`,
   "failed-without-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
+  "follow-up-unanswered": (p: NodeRequest): string =>
+    `${p.node} answered it, but the ${p.type} that followed timed out.`,
   "sent-no-reply": (p: { node: string }): string => `${p.node} gave no answer.`,
 
   // Operations that ended in an exception

@@ -13,7 +13,12 @@ import {
 import { Journal } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
-import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
+import {
+  classifyFailure,
+  findErrorReply,
+  findFailedFollowUp,
+  isTimeout,
+} from "../exceptions/client-failure.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { describeError } from "../steps/describe-operation.ts";
@@ -85,6 +90,12 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
       claims: [{ kind: "was-paused", node, at: lastFault.at }],
       steps: [{ ...lastFault, isGuilty: true }, ...steps],
     };
+  }
+
+  const followUp = findFailedFollowUp(run, completion);
+  if (followUp?.request !== undefined && followUp.reply === undefined) {
+    const type = typeOf(followUp.request);
+    return { claims: [{ kind: "follow-up-unanswered", node, type, messages: [followUp.request.id] }], steps };
   }
 
   const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);

@@ -24,6 +24,7 @@ import { explainReplies } from "../replies/findings.ts";
 import { explainOutage } from "../stats/outage.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
+import { explainRepeatedErrors } from "../triage/repeated-error.ts";
 import { explainStorm } from "../triage/storm.ts";
 import { triage } from "../triage/triage.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -45,6 +46,7 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
     triage(run, [
       ...attempt(run, () => explainVerdict(run, verdict.nodeFaults)),
       ...attempt(run, () => explainLoggedRaces(run)),
+      ...attempt(run, () => explainRepeatedErrors(run)),
       ...attempt(run, () => explainReplies(run, options)),
       ...attempt(run, () => explainCommits(run)),
       ...attempt(run, () => explainStorm(run)),

@@ -10,10 +10,15 @@
  *
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
-import { abbreviate, bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { abbreviate, bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
-import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
+import {
+  classifyFailure,
+  findErrorReply,
+  findFailedFollowUp,
+  isTimeout,
+} from "../exceptions/client-failure.ts";
 import type { Step } from "../story.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
@@ -50,17 +55,21 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
 
 /** `n0 answers 7`, or `n0 gives no answer`. */
 export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
-  const { node: askedNode, reply: replyId } = run.operationEvents.get(completion.index) ?? {};
+  const { node: askedNode, reply: firstReplyId } = run.operationEvents.get(completion.index) ?? {};
+  const followUp = findFailedFollowUp(run, completion);
+  const replyId = followUp === undefined ? firstReplyId : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
   const node = reply?.src ?? askedNode;
   const replier = node ?? `process ${completion.process}`;
   const isUnanswered = replyId === undefined && (completion.type === "info" || isTimeout(run, completion));
+  const silence =
+    followUp?.request === undefined
+      ? phrase("step-no-reply", { node: replier })
+      : phrase("step-no-reply-to-follow-up", { node: replier, type: typeOf(followUp.request) });
   return {
     role: isUnanswered ? "silence" : "answer",
-    phrase: isUnanswered
-      ? phrase("step-no-reply", { node: replier })
-      : describeOutcome(run, completion, replier),
+    phrase: isUnanswered ? silence : describeOutcome(run, completion, replier),
     // The send time matters: by the time the client has the reply, the node may have learned more.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
@@ -110,7 +119,8 @@ function clientMessageStep(run: Run, message: SendEvent, overrides: StepOverride
   const { id, src, dest, at, body } = message;
   for (const { op, request, reply } of run.operationEvents.values()) {
     if (request === id) return requestStep(run, op, overrides);
-    if (reply === id) return replyStep(run, op, overrides);
+    // If the operation failed in a later RPC, its outcome does not describe this reply.
+    if (reply === id && findFailedFollowUp(run, op) === undefined) return replyStep(run, op, overrides);
   }
   // The message belongs to no operation. Examples are `init` and a misaddressed reply.
   const isRequest = isClient(src);

@@ -74,6 +74,8 @@ export const STEP_WORDING = {
     `${p.node} answers with ${renderer.phrase(p.reply)}`,
   "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
     p.reason === null ? `${p.node} refuses` : `${p.node} refuses: ${formatValue(p.reason, renderer)}`,
+  "step-no-reply-to-follow-up": (p: { node: string; type: string }): string =>
+    `${p.node} gives no answer to the ${p.type} that followed`,
   "step-no-reply": (p: { node: string }): string => `${p.node} gives no answer`,
   "step-malformed-reply": (p: { node: string }): string => `${p.node} gives a malformed answer`,
   "step-unusable-reply": (p: { node: string }): string => `${p.node} gives no answer that the client can use`,

@@ -32,6 +32,8 @@ const CRASH_CLAIMS = {
   crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
   "raised-at": (p: { node: string; file: string; line: number }): string =>
     `The innermost frame in its own code is ${p.file}:${p.line}.`,
+  "logged-error-repeatedly": (p: { node: string; count: number; text: string }): string =>
+    `${p.node} logged ${p.count} errors like ${quote(p.text)}.`,
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
   "exited-with-message": (p: { node: string; status: number; text: string }): string =>
     `${p.node} exited with status ${p.status}: ${p.text}.`,
@@ -78,7 +80,7 @@ const STORM_CLAIMS = {
   "sent-repeatedly": (p: { from: string; to: string; count: number; duration: Nanoseconds }): string =>
     `${p.from} sent ${p.to === p.from ? "itself" : p.to} the same message ${p.count} times in ${formatRoughDuration(p.duration)}.`,
   "received-repeatedly": (p: { count: number }): string =>
-    `It goes round: other nodes sent it back ${p.count} times.`,
+    `It goes round: other nodes' copies reached it ${p.count} times.`,
   "resent-despite-replies": (p: { type: string; count: number }): string =>
     `It went on after it had received "${p.type}" for ${p.count} of them.`,
   "resent-without-pause": (p: { count: number }): string =>
@@ -92,6 +94,8 @@ const STORM_CLAIMS = {
 const MISSING_REPLY_CLAIMS = {
   "type-never-answered": (p: { request: string; answered: string }): string =>
     `No ${p.request} was ever answered, though every ${p.answered} was.`,
+  "type-no-longer-answered": (p: { node: string; type: string; count: number }): string =>
+    `${p.node} answered ${p.type} requests at first, but none of the last ${p.count}.`,
   "request-skipped": (p: { node: string; type: string; client: string }): string =>
     `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it answered others.`,
   "request-unanswered": (p: { node: string; type: string; client: string }): string =>

@@ -45,6 +45,8 @@ const MUTING_KINDS: ReadonlySet<string> = new Set([
 
 /** Whether `effect` says nothing new once `cause` is known, so that the report can drop it. */
 export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean {
+  // A crash or a missing reply that names the same line already reports the error.
+  if (effect.kind === "repeated-error") return cause.kind !== effect.kind && haveSameFrame(effect, cause);
   // No reply of a muted node reaches a client, so its later failures need no other explanation.
   if (isMuting(cause) && isFailure(run, effect) && isLaterOnSameNode(effect, cause)) return true;
   switch (questionAnsweredBy(cause)) {
@@ -74,9 +76,14 @@ export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean 
 /**
  * Whether a finding may follow from the cause, though the trace does not prove it. The cause then leads the
  * finding, which stays. Such a cause is a message that is wrong by itself, and that corrupted the data on
- * which the finding rests: the history, or an entry in a service.
+ * which the finding rests: the history, or an entry in a service. Or it is a node that leaves requests
+ * unanswered, and at which a poll later failed in its commit.
  */
 export function mayFollowFrom(run: Run, effect: Finding, cause: Finding): boolean {
+  if (effect.story.phrases.headline.id === "record-polled-only-by-failed-polls") {
+    const question = questionAnsweredBy(cause);
+    return (question === "no-reply" || question === "blocked-handler") && isLaterOnSameNode(effect, cause);
+  }
   if (cause.kind === "duplicate-reply") return mayFollowFromDuplicate(run, effect, cause);
   return cause.kind === "misused-state" && isFailure(run, effect) && showsRefusalOfEntry(run, effect, cause);
 }

@@ -107,3 +107,14 @@ test("a silent node is not a second finding if another node exited with the same
   exit(run, TRACEBACK);
   expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited"]);
 });
+
+test("a reply after which the node called the service again is not blamed", () => {
+  const run = new RunBuilder();
+  run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 1 });
+  run.send("lin-kv", "n0", { type: "error", code: 20, in_reply_to: 1 });
+  run.call("n0", { type: "broadcast", message: 1 }, 1);
+  run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 2 });
+  const latest = run.send("lin-kv", "n0", { type: "read_ok", value: [1], in_reply_to: 2 });
+  exit(run, panic("panic: not a number"));
+  expect(explain(run).messages).toEqual([latest]);
+});

@@ -51,7 +51,7 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   const frameWords = splitIdentifiers(lastWords.frame);
   const message =
     received.findLast((request) => isNamedIn(frameWords, request) && isOpen(request)) ??
-    guessByOrder(unhandled) ??
+    skipHandledReply(journal, guessByOrder(unhandled), unhandled) ??
     received.at(-1);
   return message === undefined ? null : { message, awaitsReply: isOpen(message), quotedIn: null };
 }
@@ -97,4 +97,18 @@ function guessByOrder(unhandled: readonly SendEvent[]): SendEvent | undefined {
   const firstRequest = unhandled.findIndex((message) => bodyField(message, "msg_id") !== undefined);
   if (firstRequest < 0) return unhandled.at(-1);
   return unhandled[Math.max(0, firstRequest - 1)];
+}
+
+/** A node has got past a reply if it called the same peer again. Then the latest reply is the better guess. */
+function skipHandledReply(
+  journal: Journal,
+  guess: SendEvent | undefined,
+  unhandled: readonly SendEvent[],
+): SendEvent | undefined {
+  if (guess === undefined || journal.requestOf(guess) === undefined) return guess;
+  const laterReply = unhandled.findLast((message) => {
+    const call = journal.requestOf(message);
+    return call?.dest === guess.src && journal.sendPosition(call) > journal.arrivalPosition(guess);
+  });
+  return laterReply ?? guess;
 }

@@ -64,6 +64,9 @@ const MESSAGE_LOG = /["'](type|msg_id|in_reply_to)["']/;
 /** One unanswered request does not show that its type is the reason. */
 const MIN_REQUESTS_OF_TYPE = 2;
 
+/** A node that skips requests at random may well skip the last two. */
+const MIN_BLOCKED_REQUESTS = 3;
+
 /** @param lateness the longest delay of the workbench's own timers */
 export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): readonly Finding[] {
   const end = run.events.at(-1)?.at ?? 0;
@@ -136,6 +139,7 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
     findRetryLoop(run, request, until) ??
     pattern?.evidence ??
     findUnansweredCall(run, request, until) ??
+    findBlockedHandler(run, skipped) ??
     describeLogs(run, skipped);
   const skip: Claim = {
     kind: "request-skipped",
@@ -296,6 +300,17 @@ function findStall(run: Run, { node, first }: Silence): Evidence | null {
     }
   }
   return null;
+}
+
+/** Detects a handler that worked until some request, and never again, while the node's other handlers go on. */
+function findBlockedHandler(run: Run, { node, request }: ClientRequest): Evidence | null {
+  const type = typeOf(request);
+  const ofType = clientRequests(run).filter((other) => other.node === node && typeOf(other.request) === type);
+  const lastAnswered = ofType.findLast((other) => other.reply !== undefined || hasUnusableReply(run, other));
+  if (lastAnswered === undefined || lastAnswered.request.id > request.id) return null;
+  const count = ofType.length - 1 - ofType.indexOf(lastAnswered);
+  if (count < MIN_BLOCKED_REQUESTS) return null;
+  return cause({ kind: "type-no-longer-answered", node, type, count }, phrase("advice-handler-blocked"));
 }
 
 /** Says whether the node waited for an RPC, went on sending, or did nothing at all. */

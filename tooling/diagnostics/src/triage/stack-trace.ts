@@ -54,6 +54,24 @@ export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   return { message, frame: { file: frame.file, line: frame.line }, excerpt };
 }
 
+/** No stack trace is read beyond this many lines. */
+const MAX_TRACE_LINES = 200;
+
+/** Returns every error in the output that has a frame in the author's code, in order. */
+export function listLoggedErrors(stderr: readonly string[]): readonly LoggedError[] {
+  const starts = stderr.flatMap((line, index) => (beginsTrace(line, stderr[index + 1] ?? "") ? [index] : []));
+  return starts.flatMap((start, index) => {
+    const end = Math.min(starts[index + 1] ?? stderr.length, start + MAX_TRACE_LINES);
+    const error = findLoggedError(stderr.slice(start, end));
+    return error?.frame ? [error] : [];
+  });
+}
+
+function beginsTrace(line: string, nextLine: string): boolean {
+  if (line.startsWith("Traceback ") || GO_PANIC.test(line) || RUST_PANIC.test(line)) return true;
+  return ANY_AT_FRAME.test(nextLine) && /^\S/.test(line) && !line.startsWith("Caused by: ");
+}
+
 const GO_PANIC = /^(panic|fatal error): /;
 const GO_LOCATION = /^\t(.+\.go):(\d+)/;
 const GO_DEPENDENCY = /\/pkg\/mod\/|\/vendor\/|@v\d/;

@@ -34,7 +34,7 @@ function bounce(run: RunBuilder, rounds: number): RunBuilder {
 
 test("a value that bounces at the pace of the latency is a storm", () => {
   expect(explainStorm(bounce(startBroadcast(), 30))).toBe(
-    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes sent it back 30 times. " +
+    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes' copies reached it 30 times. " +
       "Pass a value on only when it is new.",
   );
 });

@@ -42,7 +42,7 @@ export interface Storm {
 interface Repetition {
   readonly first: SendEvent;
   readonly copies: readonly SendEvent[];
-  /** The copies that other nodes sent to the sender. There are many if the message circulates. */
+  /** The copies from other nodes that reached the sender. There are many if the message circulates. */
   readonly received: readonly SendEvent[];
   /** Whether the message is a client's request that the nodes pass on unchanged. */
   readonly isClientRequest: boolean;
@@ -166,7 +166,7 @@ function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCau
     };
   }
   if (repetition === null) return { claims: [], shown: [] };
-  return { ...explainRepetition(run, repetition), shown: pickMessagesToShow(repetition) };
+  return { ...explainRepetition(run, repetition), shown: pickMessagesToShow(run, repetition) };
 }
 
 function explainRepetition(run: Run, repetition: Repetition): Cause {
@@ -262,10 +262,12 @@ function isBurst(copies: readonly SendEvent[]): boolean {
   return immediate.length >= MIN_REPEATS && immediate.length > copies.length / 2;
 }
 
-/** The first copy, the copy that came back if there is one, and the next copy after that. */
-function pickMessagesToShow(repetition: Repetition): readonly SendEvent[] {
+/** The first copy, the copy that came back if there is one, and the next copy after its arrival. */
+function pickMessagesToShow(run: Run, repetition: Repetition): readonly SendEvent[] {
   const { first, copies, received } = repetition;
   const returned = received.length >= MIN_REPEATS ? received.find(({ id }) => id > first.id) : undefined;
-  const again = copies.find(({ id }) => id > (returned ?? first).id);
+  const journal = Journal.of(run);
+  const since = returned === undefined ? journal.sendPosition(first) : journal.arrivalPosition(returned);
+  const again = copies.find((copy) => journal.sendPosition(copy) > since);
   return [first, returned, again].filter((message) => message !== undefined);
 }

@@ -15,6 +15,7 @@ export interface LogEntry {
 export class LogRun {
   readonly builder: RunBuilder = new RunBuilder();
   #serviceCallCount = 0;
+  #lastPoll: Call | undefined;
 
   /** A send that the node acknowledges with the entry's offset, after it has done `meanwhile`. */
   send(node: string, entry: LogEntry, meanwhile?: () => void): this {
@@ -35,11 +36,33 @@ export class LogRun {
 
   /** A poll from offset 0. A reply without entries omits the key. */
   poll(node: string, entries: readonly LogEntry[]): this {
-    const pairs = entries.map(({ offset, value }) => [offset, value]);
     const call = this.builder.call(node, { type: "poll", offsets: { [KEY]: 0 } }, [[keyword("poll")]]);
-    const msgs = pairs.length === 0 ? {} : { [KEY]: pairs };
+    return this.#answerPoll(call, entries);
+  }
+
+  /** The client of the last poll polls again. */
+  pollAgain(offset: number, entries: readonly LogEntry[]): this {
+    const previous = this.#lastPoll;
+    if (previous === undefined) throw new Error("pollAgain: call poll first");
+    const body = { type: "poll", offsets: { [KEY]: offset } };
+    return this.#answerPoll(this.builder.call(previous.node, body, [[keyword("poll")]], previous), entries);
+  }
+
+  #answerPoll(call: Call, entries: readonly LogEntry[]): this {
+    this.#lastPoll = call;
+    const msgs = entries.length === 0 ? {} : { [KEY]: toPairs(entries) };
     const result = [[keyword("poll"), new Map(Object.entries(msgs))]];
     this.builder.reply(call, { type: "poll_ok", msgs }, { type: "ok", value: result });
+    return this;
+  }
+
+  /** A poll that gets its reply, but times out in the commit that follows. */
+  pollWithoutCommit(node: string, entries: readonly LogEntry[]): this {
+    const call = this.builder.call(node, { type: "poll", offsets: { [KEY]: 0 } }, [[keyword("poll")]]);
+    const reply = this.builder.sendReply(call, { type: "poll_ok", msgs: { [KEY]: toPairs(entries) } });
+    const offsets = { [KEY]: entries.at(-1)?.offset ?? 0 };
+    this.builder.send(call.client, node, { type: "commit_offsets", offsets, msg_id: 2 });
+    this.builder.timeOutAfterReply(call, reply);
     return this;
   }
 
@@ -65,4 +88,8 @@ export class LogRun {
   diagnose(): readonly Finding[] {
     return this.builder.diagnose(checkKafka);
   }
+}
+
+function toPairs(entries: readonly LogEntry[]): readonly (readonly number[])[] {
+  return entries.map(({ offset, value }) => [offset, value]);
 }

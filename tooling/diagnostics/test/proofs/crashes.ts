@@ -1,7 +1,7 @@
 /** Proofs of the claims about a node's exit. */
 import { isDeepStrictEqual } from "node:util";
 import type { CrashClaims } from "../../src/triage/claims.ts";
-import { listFaults, quotesError, readStderr } from "./node-output.ts";
+import { listFaults, quotesError, readLogs, readStderr } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
 import { isOnLink, isQuotationOf, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
@@ -14,6 +14,12 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
         ([, name, number]) => name === file && Number(number) === line,
       ),
     ),
+  "logged-error-repeatedly": ({ node, count, text }, raw) => {
+    const lines = readLogs(raw, node);
+    const shapes = lines.map((line) => line.split(/\d+/).join("#"));
+    const quoted = new Set(shapes.filter((_, index) => quotesError(lines[index] ?? "", text)));
+    return [...quoted].some((shape) => shapes.filter((other) => other === shape).length === count);
+  },
   "killed-by-signal": ({ node, signal }, raw) => listExits(raw, node).some((exit) => exit.signal === signal),
   "exited-with-message": ({ node, status, text }, raw) =>
     listExits(raw, node).some(

@@ -14,9 +14,14 @@ import {
   returnsValue,
 } from "./kafka-trace.ts";
 import type { ProofsOf } from "./proof.ts";
-import { NEVER, type RawTrace } from "./raw-trace.ts";
+import { listCompletions, NEVER, type RawTrace } from "./raw-trace.ts";
 
 export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
+  "all-sends-got-one-offset": ({ count, offset }, raw) => {
+    const acknowledged = listSends(raw).filter(({ reply }) => reply?.body.type === "send_ok");
+    return acknowledged.length === count && acknowledged.every((send) => send.offset === offset);
+  },
+
   "all-polls-empty": (_, raw) => listPolls(raw).every(({ records }) => records.length === 0),
 
   "all-pairs-swapped": (_, raw) =>
@@ -63,6 +68,11 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   "record-never-polled": (claim, raw) =>
     findSend(raw, claim)?.offset !== undefined &&
     !listPolls(raw, claim.key).some((poll) => returnsValue(poll, claim.value)),
+
+  "record-polled-only-by-failed-polls": (claim, raw) => {
+    const polls = listPolls(raw, claim.key).filter((poll) => returnsValue(poll, claim.value));
+    return polls.length > 0 && !polls.some((poll) => hasSucceeded(raw, poll));
+  },
 
   "record-never-polled-at-node": (claim, raw) => {
     const send = findSend(raw, claim);
@@ -122,7 +132,10 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     return hasEmptyList && polls.every(({ records }) => records.length === 0);
   },
 
-  "no-key-polled": (_, raw) => listPolls(raw).every(({ reply }) => Object.keys(reply.body.msgs).length === 0),
+  "no-key-polled": (_, raw) =>
+    listPolls(raw).every(
+      (poll) => Object.keys(poll.reply.body.msgs).length === 0 || !hasSucceeded(raw, poll),
+    ),
 
   // The next two claims cite a commit, its reply, a listing's request and its reply.
   "commit-forgotten": (claim, raw) => {
@@ -172,4 +185,9 @@ function listPollsOfClient(raw: RawTrace, claim: { key: string; client: string }
 /** The values of a key in the order in which a client got them. */
 function listValuesOfClient(raw: RawTrace, claim: { key: string; client: string }): readonly string[] {
   return listPollsOfClient(raw, claim).flatMap(({ records }) => records.map(({ value }) => value));
+}
+
+/** A poll that got its reply still fails if the commit after it does. */
+function hasSucceeded(raw: RawTrace, poll: RawPoll): boolean {
+  return listCompletions(raw).some(({ op, request }) => op.type === "ok" && request === poll.request.id);
 }

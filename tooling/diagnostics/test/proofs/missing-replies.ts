@@ -44,6 +44,18 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     const served = listRequests(answered);
     return ignored.length > 0 && !ignored.some(hasReply) && served.length > 0 && served.every(hasReply);
   },
+  "type-no-longer-answered": ({ node, type, count }, raw) => {
+    const requests = raw
+      .to(node)
+      .filter(
+        ({ src, body, arrivalPositions }) =>
+          isClient(src) && body.type === type && arrivalPositions.length > 0,
+      );
+    const lastAnswered = requests.findLastIndex(({ src, body }) =>
+      raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id),
+    );
+    return lastAnswered >= 0 && requests.length - 1 - lastAnswered === count;
+  },
   "request-skipped": (claim, raw) =>
     isUnanswered(claim, raw) && findLastReply(raw, claim.node) > raw.message(claim, 0).arrivalPosition,
   "request-unanswered": isUnanswered,

@@ -94,6 +94,16 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
   "failed-without-reason": ({ node }, raw) =>
     listOutcomes(raw, node).some(({ op }) => op.type === "fail" && !Array.isArray(op.error)),
 
+  "follow-up-unanswered": (claim, raw) => {
+    const request = raw.message(claim, 0);
+    const completion = listCompletions(raw).find(
+      (event) => event.client === request.src && event.at > raw.timeAt(request.sendPosition),
+    );
+    if (completion?.reply === undefined || completion.reply > request.id) return false;
+    const isTooLate = raw.timeAt(raw.replyTo(request)?.arrivalPosition ?? NEVER) >= completion.at;
+    return isTooLate && request.dest === claim.node && request.body.type === claim.type;
+  },
+
   "sent-no-reply": ({ node }, raw) => listOutcomes(raw, node).some(({ reply }) => reply === undefined),
 
   "request-timed-out": ({ node, type, time }, raw) =>

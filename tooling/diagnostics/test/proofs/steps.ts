@@ -18,6 +18,7 @@ import {
 /** The phrases that say that something did not happen. Add a new one here if it does not describe a reply. */
 const SILENCE_PHRASES: ReadonlySet<PhraseId> = new Set([
   "step-no-reply",
+  "step-no-reply-to-follow-up",
   "step-still-silent",
   "step-gives-up",
   "step-idle",
@@ -37,6 +38,8 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
 
   const message = raw.messages.find(({ id }) => id === step.message);
   switch (phrase.id) {
+    case "step-rejects":
+      return !/_ok$/.test(message?.body.type);
     case "step-may-carry-value":
       return message !== undefined && mayCarryValue(message, phrase.params);
     case "step-sends-without":
