@@ -17,12 +17,14 @@ import type { SimulatedNetwork } from "../network/simulated-network.ts";
 /** The node did not reply in time, so it is unknown whether the request took effect. */
 export class RpcTimeout extends Error {
   override readonly name: string = "RpcTimeout";
+  readonly timeout: Nanoseconds;
 
   constructor(node: string, request: ExactJson, timeout: Nanoseconds) {
     super(
       `Client read timeout: ${node} did not reply to ${printExactJson(request)} within ${timeout / 1e6} ms; ` +
         "reply with an error if an operation can take longer",
     );
+    this.timeout = timeout;
   }
 }
 

@@ -189,16 +189,16 @@ test("a timeout of the workload's setup has no advice on slow operations", async
   );
   expect(error.isTimeout).toBe(true);
   expect(error.message.split("\n")[0]).toBe(
-    "n0 could not be set up for echo: the topology request timed out",
+    "n0 could not be set up for echo: topology got no reply within 5000 ms",
   );
 });
 
-test("an extra field in the reply to the workload's setup is named in the first line", async () => {
-  const echoesTopology = afterInit((_, self) => self.reply({ type: "topology_ok", topology: {} }));
-  const { error } = await expectSetupError(echoesTopology, {}, withTopology);
+test("a malformed reply to the workload's setup is named in the first line", async () => {
+  const echoesType = afterInit((_, self) => self.reply({ type: "topology" }));
+  const { error } = await expectSetupError(echoesType, {}, withTopology);
   const [first, second] = error.message.split("\n");
-  expect(first).toMatch(/its reply to topology is malformed, because \/topology /);
-  expect(second).toMatch(/^Its reply was \{.*"topology":\{\}/);
+  expect(first).toMatch(/its reply to topology is malformed, because \/type must be "topology_ok"$/);
+  expect(second).toMatch(/^Its reply was \{.*"type":"topology"/);
 });
 
 test("if the reply to the workload's setup lacks its newline, the error blames only that", async () => {

@@ -303,7 +303,7 @@ function describeExit({ code, signal }: ExitFault): string {
 
 /** One line. The client's own errors are worded for the history, and give advice that is about operations. */
 function describeSetupFailure(requestType: string, error: unknown): string {
-  if (error instanceof RpcTimeout) return `the ${requestType} request timed out`;
+  if (error instanceof RpcTimeout) return `${requestType} got no reply within ${error.timeout / 1e6} ms`;
   if (error instanceof MalformedReply) {
     const { path, message } = error.violation;
     return `its reply to ${requestType} is malformed, because ${path === "" ? "the body" : path} ${message}`;
