@@ -3,6 +3,10 @@ import { type ExactRecord, keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 
+const PRECONDITION_FAILED = 22;
+
+type Change = { readonly from: number; readonly to: number };
+
 class CounterRun extends RunBuilder {
   #lastMsgId = 0;
 
@@ -13,18 +17,22 @@ class CounterRun extends RunBuilder {
     this.reply(call, { type: "add_ok" });
   }
 
-  ask(node: string, request: ExactRecord, reply: ExactRecord): void {
+  callService(node: string, request: ExactRecord, reply: ExactRecord): void {
     this.#lastMsgId += 1;
     this.wait(1).send(node, "lin-kv", { ...request, key: "total", msg_id: this.#lastMsgId });
     this.wait(1).send("lin-kv", node, { ...reply, in_reply_to: this.#lastMsgId });
   }
 
   readStore(node: string, value: number): void {
-    this.ask(node, { type: "read" }, { type: "read_ok", value });
+    this.callService(node, { type: "read" }, { type: "read_ok", value });
   }
 
-  cas(node: string, from: number, to: number, succeeds: boolean): void {
-    this.ask(node, { type: "cas", from, to }, succeeds ? { type: "cas_ok" } : { type: "error", code: 22 });
+  cas(node: string, change: Change): void {
+    this.callService(node, { type: "cas", ...change }, { type: "cas_ok" });
+  }
+
+  refusedCas(node: string, change: Change): void {
+    this.callService(node, { type: "cas", ...change }, { type: "error", code: PRECONDITION_FAILED });
   }
 
   /** Ends the run with a final read, and returns the cause of its wrong total. */
@@ -42,11 +50,13 @@ describe("a single node", () => {
     expect(run.explainFinalRead("n0", 7)).toMatch(/^7 is the sum of the positive adds alone\./);
   });
 
-  test("is asked about a race only if two adds overlapped", () => {
+  test("is asked about a race if two adds overlapped", () => {
     const overlapping = new CounterRun();
     overlapping.add("n0", 1, () => overlapping.add("n0", 2));
     expect(overlapping.explainFinalRead("n0", 1)).toContain("two concurrent adds");
+  });
 
+  test("is not asked about a race if its adds were sequential", () => {
     const sequential = new CounterRun();
     for (const delta of [1, 2]) sequential.add("n0", delta);
     expect(sequential.explainFinalRead("n0", 1)).toBe("");
@@ -54,23 +64,39 @@ describe("a single node", () => {
 });
 
 describe("the merge of a gossiping node is recognised", () => {
-  test.each<[mistake: string, fromN1: readonly ExactRecord[], total: number, cause: string]>([
-    [
-      "a resent delta counts again",
-      [{ n: 4 }, { n: 4 }],
-      11,
-      'n0 adds the "n" in every "gossip" to its total',
-    ],
-    ["one total for all nodes", [{ n: 4 }], 4, "Keep one sum per node."],
-    [
-      "an old entry replaces its own",
-      [{ n: { n0: 0, n1: 4 } }],
-      4,
-      "Can an older count arrive after a newer one?",
-    ],
-    ["an old count overtakes a newer one", [{ n: 4 }, { n: 2 }], 5, "replaces its count for the sender"],
-    ["entries are added", [{ n: { n0: 3, n1: 4 } }], 10, "That counts old adds again."],
-  ])("if %s", (_, fromN1, total, cause) => {
+  // n0 adds 3 and n1 adds 4, so the right total is 7. `total` is what n0 returns with the mistake.
+  test.each<{ mistake: string; fromN1: readonly ExactRecord[]; total: number; cause: string }>([
+    {
+      mistake: "a resent delta counts again",
+      fromN1: [{ n: 4 }, { n: 4 }],
+      total: 3 + 4 + 4,
+      cause: 'n0 adds the "n" in every "gossip" to its total',
+    },
+    {
+      mistake: "one total for all nodes",
+      fromN1: [{ n: 4 }],
+      total: Math.max(3, 4),
+      cause: "Keep one sum per node.",
+    },
+    {
+      mistake: "an old entry replaces its own",
+      fromN1: [{ n: { n0: 0, n1: 4 } }],
+      total: 0 + 4,
+      cause: "Can an older count arrive after a newer one?",
+    },
+    {
+      mistake: "an old count overtakes a newer one",
+      fromN1: [{ n: 4 }, { n: 2 }],
+      total: 3 + 2,
+      cause: "replaces its count for the sender",
+    },
+    {
+      mistake: "entries are added",
+      fromN1: [{ n: { n0: 3, n1: 4 } }],
+      total: 3 + 3 + 4,
+      cause: "That counts old adds again.",
+    },
+  ])("if $mistake", ({ fromN1, total, cause }) => {
     const run = new CounterRun();
     run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip" }));
     run.add("n1", 4);
@@ -103,14 +129,14 @@ describe("a counter in a service", () => {
     const run = new CounterRun();
     run.add("n0", 3, () => {
       run.readStore("n0", 0);
-      run.cas("n0", 0, 3, true);
+      run.cas("n0", { from: 0, to: 3 });
     });
     return run;
   }
 
   test("whose failed cas is acknowledged is shown that cas", () => {
     const run = startRun();
-    run.add("n1", 4, () => run.cas("n1", 0, 4, false));
+    run.add("n1", 4, () => run.refusedCas("n1", { from: 0, to: 4 }));
     expect(run.explainFinalRead("n0", 3)).toMatch(
       /^n1 acknowledged an add of 4, but lin-kv refused its cas from 0 to 4/,
     );
@@ -119,15 +145,15 @@ describe("a counter in a service", () => {
   test("whose retry stores the first attempt's result is shown that retry", () => {
     const run = startRun();
     run.add("n1", 4, () => {
-      run.cas("n1", 0, 4, false);
-      run.cas("n1", 3, 4, true);
+      run.refusedCas("n1", { from: 0, to: 4 });
+      run.cas("n1", { from: 3, to: 4 });
     });
     expect(run.explainFinalRead("n0", 4)).toMatch(/^For an add of 4, n1 changed lin-kv from 3 to 4\./);
   });
 
   test("that stores an add twice is shown both sums", () => {
     const run = startRun();
-    run.cas("n0", 3, 6, true);
+    run.cas("n0", { from: 3, to: 6 });
     expect(run.explainFinalRead("n0", 6)).toMatch(
       /^n0's clients added 3, but its updates of lin-kv added 6\./,
     );

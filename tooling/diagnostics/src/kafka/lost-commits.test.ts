@@ -38,6 +38,7 @@ describe("warns of a node", () => {
       kind: "lost-commit",
       severity: "warning",
       node: "n0",
+      // The commit, the listing, and the reply to each.
       messages: [0, 1, 2, 3],
     });
     expect(finding?.story.headline).toBe('n0 forgot that offset 7 of key "k" was committed.');
@@ -79,6 +80,10 @@ describe("accepts", () => {
     const [request, reply] = list("c2", "n0", {});
     if (request === undefined || reply === undefined) throw new Error("two messages");
     expect(listWarnings([request], commit("c1", "n0", { k: 7 }), [reply])).toEqual([]);
-    expect(listWarnings(commit("c1", "n0", { k: 7 }).slice(0, 1), list("c2", "n0", {}))).toEqual([]);
+  });
+
+  test("a listing that lacks a commit which was never acknowledged", () => {
+    const requestOnly = commit("c1", "n0", { k: 7 }).slice(0, 1);
+    expect(listWarnings(requestOnly, list("c2", "n0", {}))).toEqual([]);
   });
 });

@@ -3,12 +3,15 @@ import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
 
+const TEMPORARILY_UNAVAILABLE = 11;
+const PRECONDITION_FAILED = 22;
+
 function write(run: RunBuilder): void {
   run.reply(run.callRegister("n0", { type: "write", key: 0, value: 1 }), { type: "write_ok" });
 }
 
-/** After one success and one heartbeat, n0 rejects 30 writes. */
-function rejectWrites(code: number, intervalMs: number): RunBuilder {
+/** After one success and one heartbeat, n0 rejects 30 writes. Each call adds 1 ms to the interval. */
+function rejectWrites({ code = TEMPORARILY_UNAVAILABLE, intervalMs = 199 } = {}): RunBuilder {
   const run = new RunBuilder();
   write(run);
   run.send("n0", "n1", { type: "heartbeat" });
@@ -25,22 +28,29 @@ function diagnose(run: RunBuilder): readonly string[] {
 }
 
 test("a cluster that rejects every request until the end gets a warning", () => {
-  expect(diagnose(rejectWrites(11, 199))).toEqual([
+  expect(diagnose(rejectWrites())).toEqual([
     "warning outage: The last 30 replies, over 5.8 s, were all errors, with no fault injected. " +
       'The last was "no leader". In that time the nodes sent nothing but these replies. ' +
       "Do the timers for heartbeats and elections still run?",
   ]);
 });
 
-test("a short outage, one that ends, and failed preconditions get no warning", () => {
-  const recovered = rejectWrites(11, 199);
-  write(recovered);
-  expect([rejectWrites(11, 50), recovered, rejectWrites(22, 199)].flatMap(diagnose)).toEqual([]);
+test("a short outage gets no warning", () => {
+  expect(diagnose(rejectWrites({ intervalMs: 50 }))).toEqual([]);
+});
+
+test("an outage that ends gets no warning", () => {
+  const run = rejectWrites();
+  write(run);
+  expect(diagnose(run)).toEqual([]);
+});
+
+test("failed preconditions are no outage", () => {
+  expect(diagnose(rejectWrites({ code: PRECONDITION_FAILED }))).toEqual([]);
 });
 
 test("an outage after a lost message gets no warning", () => {
-  const run = rejectWrites(11, 199);
-  const id = run.send("n0", "n1", { type: "heartbeat" });
-  run.events.push({ kind: "drop", id, at: run.events.pop()?.at ?? 0, reason: "partition" });
+  const run = rejectWrites();
+  run.drop(run.sendInFlight("n0", "n1", { type: "heartbeat" }));
   expect(diagnose(run)).toEqual([]);
 });

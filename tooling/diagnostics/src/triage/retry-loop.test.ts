@@ -6,12 +6,15 @@ import { rulesOutBusyMachine } from "./busy-machine.ts";
 
 type Exchange = readonly [request: ExactRecord, reply: ExactRecord];
 
+const KEY_DOES_NOT_EXIST = 20;
+const PRECONDITION_FAILED = 22;
+
 const WRITE: Exchange = [{ type: "write", value: 14 }, { type: "write_ok" }];
 const READ: Exchange = [{ type: "read" }, { type: "read_ok", value: 14 }];
-const FAILED_READ: Exchange = [{ type: "read" }, { type: "error", code: 20 }];
+const FAILED_READ: Exchange = [{ type: "read" }, { type: "error", code: KEY_DOES_NOT_EXIST }];
 const FAILED_CAS: Exchange = [
   { type: "cas", from: 1, to: 5 },
-  { type: "error", code: 22 },
+  { type: "error", code: PRECONDITION_FAILED },
 ];
 
 function repeat(...exchanges: readonly Exchange[]): readonly Exchange[] {
@@ -43,12 +46,17 @@ test("a cas that is retried without a read is shown beside the value that it mis
 
 test("a cas that follows a fresh read each time is not called a loop, and its traffic is to services", () => {
   const finding = explainAdd([WRITE, ...repeat(READ, FAILED_CAS)]);
+  // One write, and twelve rounds of a read and a cas.
   expect(finding.story.because).toMatch(/ unanswered for 5.0 s\. n0 still sent 25 messages to services\.$/);
   expect(rulesOutBusyMachine(finding)).toBe(false);
 });
 
-test("waiting for a key says whether anybody wrote it", () => {
-  const waited = 'Meanwhile n0 asked seq-kv for "sum" 12 times in a row, and it did not exist.';
-  expect(explainAdd(repeat(FAILED_READ)).story.because).toContain(`${waited} No node had written it.`);
-  expect(explainAdd([WRITE, ...repeat(FAILED_READ)]).story.because).toBe(waited);
+const WAITED = 'Meanwhile n0 asked seq-kv for "sum" 12 times in a row, and it did not exist.';
+
+test("waiting for a key that no node wrote says so", () => {
+  expect(explainAdd(repeat(FAILED_READ)).story.because).toContain(`${WAITED} No node had written it.`);
+});
+
+test("waiting for a key that was written does not say that it was not", () => {
+  expect(explainAdd([WRITE, ...repeat(FAILED_READ)]).story.because).toBe(WAITED);
 });

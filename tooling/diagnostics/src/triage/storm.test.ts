@@ -17,30 +17,30 @@ function explainStorm(run: RunBuilder, checker: Checker = checkSetFull): string 
   return run.diagnose(checker).find(({ kind }) => kind === "flood")?.story.because;
 }
 
-/** Like `send`, but the message takes this long. */
-function sendSlowly(run: RunBuilder, src: string, dest: string, latencyMs: number): void {
-  const id = run.send(src, dest, GOSSIP);
-  const sentAt = run.events.pop()?.at ?? 0;
-  run.wait(latencyMs).events.push({ kind: "recv", id, at: sentAt + latencyMs * 1e6 });
+/** n0 sends n1 the gossip, and n1 sends it back as soon as it has arrived. */
+function sendThereAndBack(run: RunBuilder, { latencyMs }: { readonly latencyMs: number }): void {
+  const there = run.sendInFlight("n0", "n1", GOSSIP);
+  run.wait(latencyMs).deliver(there);
+  const back = run.sendInFlight("n1", "n0", GOSSIP);
+  run.wait(latencyMs).deliver(back);
 }
 
-function bounce(run: RunBuilder, rounds: number): RunBuilder {
+function bounce(run: RunBuilder, { rounds }: { readonly rounds: number }): RunBuilder {
   for (let round = 0; round < rounds; round++) {
-    sendSlowly(run, "n0", "n1", 50);
-    sendSlowly(run, "n1", "n0", 50);
+    sendThereAndBack(run, { latencyMs: 50 });
   }
   return run;
 }
 
 test("a value that bounces at the pace of the latency is a storm", () => {
-  expect(explainStorm(bounce(startBroadcast(), 30))).toBe(
+  expect(explainStorm(bounce(startBroadcast(), { rounds: 30 }))).toBe(
     "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes' copies reached it 30 times. " +
       "Pass a value on only when it is new.",
   );
 });
 
 test("a value that stops bouncing by itself is not a storm", () => {
-  const run = bounce(startBroadcast(), 30).wait(2_000);
+  const run = bounce(startBroadcast(), { rounds: 30 }).wait(2_000);
   run.log("n0", "idle");
   expect(explainStorm(run)).toBeUndefined();
 });
@@ -48,18 +48,19 @@ test("a value that stops bouncing by itself is not a storm", () => {
 test("timers that resend a value are not a storm", () => {
   const run = startBroadcast();
   for (let round = 0; round < 60; round++) {
-    sendSlowly(run, "n0", "n1", 1);
-    sendSlowly(run, "n1", "n0", 1);
+    sendThereAndBack(run, { latencyMs: 1 });
     run.wait(98);
   }
   expect(explainStorm(run)).toBeUndefined();
 });
 
+/** n1 and n0 take turns to reply to the previous message, 40 times. */
 function replyInTurns(run: RunBuilder, readFields: (hop: number) => { [name: string]: number }): RunBuilder {
   run.send("n0", "n1", { type: "gossip", msg_id: 0 });
   for (let hop = 1; hop <= 40; hop++) {
     const body = { type: "ack", msg_id: hop, in_reply_to: hop - 1, ...readFields(hop) };
-    run.wait(50).send(`n${hop % 2}`, `n${1 - (hop % 2)}`, body);
+    if (hop % 2 === 1) run.wait(50).send("n1", "n0", body);
+    else run.wait(50).send("n0", "n1", body);
   }
   return run;
 }
@@ -89,6 +90,7 @@ test("retries that ignore their acknowledgements name the reply", () => {
     run.wait(5).send("n0", "n1", { ...GOSSIP, msg_id: copy });
     run.send("n1", "n0", { type: "gossip_ok", in_reply_to: copy });
   }
+  // The reply to the last copy came when the node had stopped.
   expect(explainStorm(run)).toContain('It went on after it had received "gossip_ok" for 599 of them.');
 });
 

@@ -6,11 +6,17 @@ import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
 import { verifyClaims } from "../../test/proofs/proofs.ts";
 import { readRawTrace } from "../../test/proofs/raw-trace.ts";
 
-type Reply = readonly [atMs: number, node: string, id: Datum];
+interface Reply {
+  readonly atMs: number;
+  readonly node: string;
+  readonly id: Datum;
+}
 
 function addReplies(script: Script, replies: readonly Reply[]): Script {
-  for (const [at, node, value] of replies) {
-    script.operation(at - 1, Number(node.slice(1)), node, "generate", null, { at, type: "ok", value });
+  for (const { atMs, node, id } of replies) {
+    // Each node has one client, and takes 1 ms to reply.
+    const process = Number(node.slice(1));
+    script.operation(atMs - 1, process, node, "generate", null, { at: atMs, type: "ok", value: id });
   }
   return script;
 }
@@ -30,8 +36,8 @@ function explain(...replies: readonly Reply[]): string | undefined {
 /** n0 and n1 each issue the same ids, in the same order. */
 function issueOnBothNodes(ids: readonly Datum[]): Reply[] {
   return ids.flatMap((id, index): Reply[] => [
-    [10 * index + 10, "n0", id],
-    [10 * index + 15, "n1", id],
+    { atMs: 10 * index + 10, node: "n0", id },
+    { atMs: 10 * index + 15, node: "n1", id },
   ]);
 }
 
@@ -43,9 +49,14 @@ describe("an id from two nodes", () => {
   });
 
   test("gets no advice about nodes if a node also repeats itself", () => {
-    expect(explain([10, "n0", "y"], [20, "n1", "y"], [30, "n1", "x"], [40, "n1", "x"])).toBe(
-      "Around that id, n0 gave out y, and n1 gave out y, x.",
-    );
+    expect(
+      explain(
+        { atMs: 10, node: "n0", id: "y" },
+        { atMs: 20, node: "n1", id: "y" },
+        { atMs: 30, node: "n1", id: "x" },
+        { atMs: 40, node: "n1", id: "x" },
+      ),
+    ).toBe("Around that id, n0 gave out y, and n1 gave out y, x.");
   });
 
   test("points to the seed only if the nodes' common ids do not count up", () => {
@@ -63,35 +74,57 @@ describe("an id from two nodes", () => {
 
 describe("an id that one node repeats", () => {
   test("is shown with the ids around it, and gets no advice without evidence", () => {
-    expect(explain([10, "n0", "a-5"], [20, "n0", "a-6"], [30, "n0", "a-6"])).toBe(
-      "Around then, n0 gave out a-5, a-6, a-6.",
-    );
+    expect(
+      explain(
+        { atMs: 10, node: "n0", id: "a-5" },
+        { atMs: 20, node: "n0", id: "a-6" },
+        { atMs: 30, node: "n0", id: "a-6" },
+      ),
+    ).toBe("Around then, n0 gave out a-5, a-6, a-6.");
   });
 
   test("points to a race if the two requests overlapped", () => {
-    expect(explain([5, "n0", "a"], [10, "n0", "b"], [10, "n0", "b"])).toContain("two concurrent requests");
+    expect(
+      explain(
+        { atMs: 5, node: "n0", id: "a" },
+        { atMs: 10, node: "n0", id: "b" },
+        { atMs: 10, node: "n0", id: "b" },
+      ),
+    ).toContain("two concurrent requests");
   });
 
   test("points to a missing counter if the node's id never changes", () => {
-    expect(explain([10, "n0", "n0"], [20, "n1", "n1"], [30, "n0", "n0"])).toContain("Is a counter part");
+    expect(
+      explain(
+        { atMs: 10, node: "n0", id: "n0" },
+        { atMs: 20, node: "n1", id: "n1" },
+        { atMs: 30, node: "n0", id: "n0" },
+      ),
+    ).toContain("Is a counter part");
   });
 
   test("points to a restart between the two replies", () => {
-    const script = addReplies(new Script(), [[10, "n0", "n0-1"]]);
+    const script = addReplies(new Script(), [{ atMs: 10, node: "n0", id: "n0-1" }]);
     const kill = { index: 90, time: 50e6, type: "info", process: "nemesis", f: "kill" } as const;
     script.events.push({
       kind: "op",
       at: 50e6,
       op: { ...kill, value: new Map([["n0", keyword("killed")]]) },
     });
-    addReplies(script, [[100, "n0", "n0-1"]]);
+    addReplies(script, [{ atMs: 100, node: "n0", id: "n0-1" }]);
     expect(explainScript(script)).toContain("n0 was killed at 0.050 s, and lost what was in its memory.");
   });
 });
 
 describe("the scheme of all ids", () => {
   test("is a constant", () => {
-    expect(explain([10, "n0", 7], [20, "n1", 7], [30, "n0", 7])).toBe("All 3 ids of this run are the same.");
+    expect(
+      explain(
+        { atMs: 10, node: "n0", id: 7 },
+        { atMs: 20, node: "n1", id: 7 },
+        { atMs: 30, node: "n0", id: 7 },
+      ),
+    ).toBe("All 3 ids of this run are the same.");
   });
 
   test.each([
@@ -99,7 +132,11 @@ describe("the scheme of all ids", () => {
     ["n1", "Add the node's name to the id."],
   ])("is a timestamp, and the advice fits a second reply from %s", (node, advice) => {
     expect(
-      explain([10, "n0", "a-1798033475"], [300, node, "a-1798033475"], [1300, "n0", "a-1798033476"]),
+      explain(
+        { atMs: 10, node: "n0", id: "a-1798033475" },
+        { atMs: 300, node, id: "a-1798033475" },
+        { atMs: 1300, node: "n0", id: "a-1798033476" },
+      ),
     ).toBe(`All 3 ids contain the time in seconds. ${advice}`);
   });
 
@@ -109,10 +146,22 @@ describe("the scheme of all ids", () => {
 
   test("is a rounded number only if every id is a float", () => {
     for (const id of [10n ** 17n, 7541550779060982000n]) {
-      expect(explain([10, "n0", id], [900, "n0", id], [950, "n0", 1])).toContain("Send the id as a string.");
+      expect(
+        explain(
+          { atMs: 10, node: "n0", id },
+          { atMs: 900, node: "n0", id },
+          { atMs: 950, node: "n0", id: 1 },
+        ),
+      ).toContain("Send the id as a string.");
     }
     const float = 10n ** 17n;
-    expect(explain([10, "n0", float], [900, "n0", float], [950, "n0", float + 1n])).not.toContain("float");
+    expect(
+      explain(
+        { atMs: 10, node: "n0", id: float },
+        { atMs: 900, node: "n0", id: float },
+        { atMs: 950, node: "n0", id: float + 1n },
+      ),
+    ).not.toContain("float");
   });
 
   test("may lack the node's part if rounded ids repeat across nodes", () => {
@@ -128,7 +177,7 @@ describe("the scheme of all ids", () => {
     const random = randomFrom(1);
     const replies = Array.from(
       { length: 200 },
-      (_, index): Reply => [10 * index + 10, "n2", makeId(Math.floor(random() * 2_000))],
+      (_, index): Reply => ({ atMs: 10 * index + 10, node: "n2", id: makeId(Math.floor(random() * 2_000)) }),
     );
     expect(explain(...replies)).toMatch(/^The numbers in all 200 ids lie between \d+ and \d+, in no order\./);
   });
