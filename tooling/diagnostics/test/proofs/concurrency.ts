@@ -160,17 +160,19 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
     return message.dest === claim.node && listPreemptions(raw, message.id).some(isMeant);
   },
   "goroutine-overtaken": (claim, raw) => {
-    const { id, dest, body } = raw.message(claim, 0);
+    const { id, dest, body } = raw.cited(claim, "overtakingMessage").overtakingMessage;
     const isMeant = (preemption: Preemption) =>
       preemption.message === null && isAt(preemption, claim.line) && preemption.duration === claim.time;
     return dest === claim.node && body.type === claim.type && listPreemptions(raw, id).some(isMeant);
   },
-  "locked-in-between": (claim, raw) =>
-    listPreemptions(raw, raw.message(claim, 0).id).some(
+  "locked-in-between": (claim, raw) => {
+    const { handledMessage } = raw.cited(claim, "handledMessage");
+    return listPreemptions(raw, handledMessage.id).some(
       ({ gap }) =>
         gap !== null &&
         names(gap.mutex, claim.mutex) &&
         isAt({ source: gap.unlock }, claim.unlockLine) &&
         isAt({ source: gap.lock }, claim.lockLine),
-    ),
+    );
+  },
 };

@@ -14,6 +14,7 @@ import {
   type RawTrace,
   toJson,
   wasDelivered,
+  wasSentBefore,
 } from "./raw-trace.ts";
 
 function sum(numbers: readonly number[]): number {
@@ -31,13 +32,10 @@ const indexOutcomes = cachePerTrace(
 
 /** The adds that reached a node, and did not fail. */
 const listAdds = cachePerTrace((raw): readonly RawMessage[] =>
-  raw.messages.filter(
-    ({ id, src, arrivalPosition, body }) =>
-      isClient(src) &&
-      body.type === "add" &&
-      arrivalPosition < NEVER &&
-      indexOutcomes(raw).get(id) !== "fail",
-  ),
+  raw.messages.filter((message) => {
+    const isAdd = isClient(message.src) && message.body.type === "add";
+    return isAdd && wasDelivered(message) && indexOutcomes(raw).get(message.id) !== "fail";
+  }),
 );
 
 function listAddsAt(raw: RawTrace, node: string): readonly RawMessage[] {
@@ -97,6 +95,7 @@ const MERGES = new Map<string, (own: number, received: number) => number>([
 export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "wrong-total": ({ nodes, readCount, total, min, max }, raw) => {
     const reads = listFinalReads(raw).filter(({ op }) => String(op.value) === total);
+    // An add of unknown outcome may count or not, which widens the range of valid totals.
     let lowest = 0;
     let highest = 0;
     for (const { op } of listCompletions(raw)) {
@@ -137,15 +136,12 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "adds-overlapped": (claim, raw) => {
     const { earlier, later } = raw.cited(claim, "earlier", "later");
     const adds = listAddsAt(raw, claim.node);
-    const repliedAt = raw.replyTo(earlier)?.sendPosition ?? NEVER;
-    return (
-      adds.includes(earlier) &&
-      adds.includes(later) &&
-      earlier.arrivalPosition < later.arrivalPosition &&
-      later.arrivalPosition < repliedAt
-    );
+    if (!adds.includes(earlier) || !adds.includes(later)) return false;
+    const wasEarlierOpen = !wasSentBefore(raw.replyTo(earlier), later.arrivalPosition);
+    return earlier.arrivalPosition < later.arrivalPosition && wasEarlierOpen;
   },
 
+  // Replays the node's deliveries with the claimed rule for merging. That must yield the wrong total.
   "total-matches-merge": ({ node, total, messageType, field, target, rule }, raw) => {
     const merge = MERGES.get(rule);
     if (merge === undefined || !["total", "sender", "entries"].includes(target) || !isFinalTotal(raw, total))
@@ -191,6 +187,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "add-never-reached": (claim, raw) => {
     const { add } = raw.cited(claim, "add");
     const betweenNodes = raw.messages.filter(({ src, dest }) => isNode(src) && isNode(dest));
+    // The earliest position at which news of the add could have reached each node.
     const reachedAt = new Map([[claim.node, add.arrivalPosition]]);
     // Bellman-Ford: a chain of messages has at most one link per node.
     for (const _ of raw.nodes) {
@@ -201,9 +198,8 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     }
     const lastReply = raw.reads.findLast(({ node }) => node === claim.to)?.replyPosition ?? NEVER;
     const isInTime = (reachedAt.get(claim.to) ?? NEVER) < lastReply;
-    return (
-      raw.nodes.includes(claim.to) && add.dest === claim.node && add.body.delta === claim.delta && !isInTime
-    );
+    const isDescribed = add.dest === claim.node && add.body.delta === claim.delta;
+    return isDescribed && raw.nodes.includes(claim.to) && !isInTime;
   },
 
   "service-returned-right-total": (claim, raw) => {
@@ -215,18 +211,15 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
 
   "cas-does-not-match-add": (claim, raw) => {
     const { add, cas } = raw.cited(claim, "add", "cas");
+    if (add.dest !== claim.node || add.body.delta !== claim.delta) return false;
+    if (!isOnLink(cas, claim.node, claim.service) || !hasSucceeded(raw, cas)) return false;
+
+    // A cas that creates the key may have no `from`.
+    const { from, to } = claim.cas;
+    const isQuoted = (cas.body.from ?? 0) === from && cas.body.to === to;
     const isDuringAdd =
-      add.arrivalPosition < cas.sendPosition && cas.sendPosition < (raw.replyTo(add)?.sendPosition ?? NEVER);
-    return (
-      add.dest === claim.node &&
-      add.body.delta === claim.delta &&
-      isOnLink(cas, claim.node, claim.service) &&
-      (cas.body.from ?? 0) === claim.cas.from &&
-      cas.body.to === claim.cas.to &&
-      claim.cas.to - claim.cas.from !== claim.delta &&
-      hasSucceeded(raw, cas) &&
-      isDuringAdd
-    );
+      add.arrivalPosition < cas.sendPosition && !wasSentBefore(raw.replyTo(add), cas.sendPosition);
+    return isQuoted && isDuringAdd && to - from !== claim.delta;
   },
 
   "failed-cas-sum-is-missing": ({ node, service, count, missingSum }, raw) => {

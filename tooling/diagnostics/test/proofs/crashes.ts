@@ -8,6 +8,7 @@ import { isOnLink, isQuotationOf, type RawMessage, type RawTrace } from "./raw-t
 export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   crashed: ({ node, text }, raw) =>
     listExits(raw, node).length > 0 && readStderr(raw, node).some((line) => quotesError(line, text)),
+  // Python writes `"node.py", line 9`, and the other languages write `main.go:12`.
   "raised-at": ({ node, file, line }, raw) =>
     readStderr(raw, node).some((logged) =>
       [...logged.matchAll(/([^\s\\/("]+?)(?::|", line )(\d+)/g)].some(
@@ -53,7 +54,7 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
       raw.to(node).every(({ arrivalPosition }) => raw.timeAt(arrivalPosition) > at),
     ),
   "sent-without-type": (claim, raw) => {
-    const { src, body } = raw.message(claim, 0);
+    const { src, body } = raw.cited(claim, "message").message;
     return src === claim.node && readType(body) === "";
   },
   "reply-received-twice": (claim, raw) => {
@@ -67,14 +68,10 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   },
   "reply-to-one-way-message": (claim, raw) => {
     const { request, reply } = raw.cited(claim, "request", "reply");
-    return (
-      request.dest === claim.peer &&
-      request.body.type === claim.type &&
-      request.body.msg_id === undefined &&
-      isOnLink(reply, claim.peer, request.src) &&
-      reply.body.type === `${claim.type}_ok` &&
-      request.arrivalPosition < reply.sendPosition
-    );
+    if (request.dest !== claim.peer || request.body.type !== claim.type) return false;
+    const isOneWay = request.body.msg_id === undefined;
+    const isReply = isOnLink(reply, claim.peer, request.src) && reply.body.type === `${claim.type}_ok`;
+    return isOneWay && isReply && request.arrivalPosition < reply.sendPosition;
   },
 };
 

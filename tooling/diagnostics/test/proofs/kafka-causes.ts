@@ -13,6 +13,7 @@ import {
   type RawTrace,
   toJson,
   wasDelivered,
+  wasSentBefore,
 } from "./raw-trace.ts";
 import { pair } from "./transaction-messages.ts";
 
@@ -53,12 +54,14 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     );
   },
 
+  // Cites the first forward and the last.
   "record-forwarded-again": (claim, raw) => {
     const send = findSend(raw, claim);
-    const forwards = [raw.message(claim, 0), raw.lastCited(claim)];
+    const { first } = raw.cited(claim, "first");
+    const last = raw.lastCited(claim);
     const isForward = (message: RawMessage) =>
       isOnLink(message, claim.node, claim.to) && wasDelivered(message) && mayCarry(message, send);
-    return forwards[0] !== forwards[1] && forwards.every(isForward);
+    return first !== last && isForward(first) && isForward(last);
   },
 
   "poll-starts-early": ({ key, fromOffset, firstOffset }, raw) =>
@@ -66,10 +69,14 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       (poll) => poll.fromOffset === fromOffset && poll.records[0]?.offset === firstOffset,
     ),
 
-  // Cites the reply to the update that was overwritten, the reply to the later cas, and the write.
+  // The write overwrote an update with a higher number, and a cas succeeded after it.
   "counter-moved-back": (claim, raw) => {
-    const write = raw.message(claim, 2);
-    const cas = findRequest(raw, raw.message(claim, 1));
+    const { casReply, write } = raw.cited(claim, "overwrittenReply", "casReply", "write");
+    const cas = findRequest(raw, casReply);
+    if (cas === undefined || cas.src !== claim.casNode || !equalsParam(cas.body.to, claim.casValue))
+      return false;
+    if (write.src !== claim.node || !equalsParam(write.body.value, claim.to)) return false;
+
     const updates = raw
       .to(claim.service)
       .filter(({ body }) => equalsParam(body.key, claim.serviceKey))
@@ -77,16 +84,9 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
     const writeIndex = updates.indexOf(write);
     const overwritten = updates[writeIndex - 1];
-    if (overwritten === undefined || cas === undefined || updates.indexOf(cas) < writeIndex) return false;
+    if (overwritten === undefined || updates.indexOf(cas) < writeIndex) return false;
     const before = overwritten.body.to ?? overwritten.body.value;
-    return (
-      write.src === claim.node &&
-      write.body.value < before &&
-      equalsParam(before, claim.from) &&
-      equalsParam(write.body.value, claim.to) &&
-      cas.src === claim.casNode &&
-      equalsParam(cas.body.to, claim.casValue)
-    );
+    return equalsParam(before, claim.from) && write.body.value < before;
   },
 
   "offset-cas-failed": (claim, raw) => {
@@ -98,12 +98,12 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
 
   // Cites the replies to the failed cas, to the later one, and to the client.
   "later-cas-succeeded": (claim, raw) => {
-    const { failure, success } = raw.cited(claim, "failure", "success");
+    const { failure, success, sendReply } = raw.cited(claim, "failure", "success", "sendReply");
     const cas = findRequest(raw, success);
     if (cas === undefined || cas.src !== failure.dest || cas.sendPosition < failure.sendPosition)
       return false;
     const isSuccess = success.body.type === "cas_ok" && equalsParam(cas.body.to, claim.to);
-    return isSuccess && raw.message(claim, 2).body.offset === claim.offset;
+    return isSuccess && sendReply.body.offset === claim.offset;
   },
 
   // Cites the message with the record, and the poll's request to the node that served it.
@@ -114,13 +114,13 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       acknowledged: raw.replyTo(carrier)?.sendPosition ?? NEVER,
     };
     const wasPending = carrier.dest === claim.holder && request.arrivalPosition < completedAt[claim.stage];
+    const skipsRecord = ({ fromOffset, records }: RawPoll) => {
+      const offsets = records.map(({ offset }) => offset);
+      const coversRecord = fromOffset <= claim.offset && claim.offset < claim.nextOffset;
+      return coversRecord && offsets.includes(claim.nextOffset) && !offsets.includes(claim.offset);
+    };
     const wentPastRecord = listPolls(raw, claim.key).some(
-      (poll) =>
-        isOpenAt(poll, request.arrivalPosition) &&
-        poll.fromOffset <= claim.offset &&
-        claim.offset < claim.nextOffset &&
-        poll.records.some(({ offset }) => offset === claim.nextOffset) &&
-        poll.records.every(({ offset }) => offset !== claim.offset),
+      (poll) => isOpenAt(poll, request.arrivalPosition) && skipsRecord(poll),
     );
     return request.dest === claim.node && wasPending && wentPastRecord;
   },
@@ -166,18 +166,18 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return request.body.type === "poll" && request.dest === claim.node && !askedAnybody;
   },
 
-  // Cites the requests of the send and of the poll.
   "poll-empty-long-after-send": (claim, raw) => {
-    const send = listSends(raw).find(({ request }) => request === raw.message(claim, 0));
+    const { sendRequest, pollRequest } = raw.cited(claim, "sendRequest", "pollRequest");
+    const send = listSends(raw).find(({ request }) => request === sendRequest);
     if (send?.reply === undefined || send.request.dest !== claim.sendNode) return false;
-    const poll = listPolls(raw, send.key).find(({ request }) => request === raw.message(claim, 1));
+    const poll = listPolls(raw, send.key).find(({ request }) => request === pollRequest);
     if (poll === undefined || poll.records.length > 0 || !isDue(send, poll)) return false;
     return raw.timeAt(poll.request.sendPosition) - raw.timeAt(send.reply.sendPosition) === claim.age;
   },
 
   "commit-acknowledged": (claim, raw) => {
-    const { src, body } = raw.message(claim, 1);
-    return src === claim.node && body.type === "commit_offsets_ok";
+    const { commitReply } = raw.cited(claim, "commit", "commitReply");
+    return commitReply.src === claim.node && commitReply.body.type === "commit_offsets_ok";
   },
 };
 
@@ -195,11 +195,7 @@ function mayCarry({ body, sendPosition }: RawMessage, send: RawSend | undefined)
 
 /** Whether a poll asked for a record after it had been acknowledged. */
 function isDue({ offset, reply }: RawSend, poll: RawPoll): boolean {
-  return (
-    offset !== undefined &&
-    offset >= poll.fromOffset &&
-    (reply?.sendPosition ?? NEVER) < poll.request.sendPosition
-  );
+  return offset !== undefined && offset >= poll.fromOffset && wasSentBefore(reply, poll.request.sendPosition);
 }
 
 function isOpenAt({ request, reply }: RawPoll, position: number): boolean {

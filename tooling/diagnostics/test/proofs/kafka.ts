@@ -84,11 +84,13 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   },
 
   "record-polled-out-of-order": (claim, raw) => {
+    const offset = findOffset(raw, claim);
+    const previousOffset = findOffset(raw, { key: claim.key, value: claim.previousValue });
+    if (offset === undefined || previousOffset === undefined) return false;
     const values = listValuesOfClient(raw, claim);
     const previousIndex = values.indexOf(printValue(claim.previousValue));
-    const previousOffset = findOffset(raw, { key: claim.key, value: claim.previousValue }) ?? -1;
     const cameAfter = previousIndex >= 0 && values.includes(printValue(claim.value), previousIndex);
-    return cameAfter && previousOffset > (findOffset(raw, claim) ?? NEVER);
+    return cameAfter && previousOffset > offset;
   },
 
   "record-polled-again": (claim, raw) => {
@@ -100,7 +102,8 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     const lastOffsetByClient = new Map<string, number>();
     for (const { request, offset } of listSends(raw, key)) {
       if (offset === undefined) continue;
-      if (offset <= (lastOffsetByClient.get(request.src) ?? Number.NEGATIVE_INFINITY)) return true;
+      const lastOffset = lastOffsetByClient.get(request.src);
+      if (lastOffset !== undefined && offset <= lastOffset) return true;
       lastOffsetByClient.set(request.src, offset);
     }
     return false;
@@ -137,34 +140,42 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
       (poll) => Object.keys(poll.reply.body.msgs).length === 0 || !hasSucceeded(raw, poll),
     ),
 
-  // The next two claims cite a commit, its reply, a listing's request and its reply.
   "commit-forgotten": (claim, raw) => {
-    const commit = raw.message(claim, 0);
-    const listing = raw.message(claim, 3);
-    const isCommittedHere = commit.dest === claim.node && commit.body.offsets[claim.key] === claim.offset;
-    const isCommittedBefore = raw.message(claim, 1).sendPosition < raw.message(claim, 2).sendPosition;
-    const listedOffset = listing.body.offsets?.[claim.key] ?? -1;
-    return isCommittedHere && isCommittedBefore && listing.src === claim.node && listedOffset < claim.offset;
+    const { commit, commitReply, listing, listingReply } = raw.cited(
+      claim,
+      "commit",
+      "commitReply",
+      "listing",
+      "listingReply",
+    );
+    if (commit.dest !== claim.node || listingReply.src !== claim.node) return false;
+    if (commit.body.offsets[claim.key] !== claim.offset) return false;
+    const wasCommittedBefore = commitReply.sendPosition < listing.sendPosition;
+    const listedOffset = listingReply.body.offsets?.[claim.key] ?? null;
+    const isForgotten = listedOffset === null || listedOffset < claim.offset;
+    return wasCommittedBefore && isForgotten;
   },
 
   "stale-commit-listed": (claim, raw) => {
-    const commit = raw.message(claim, 0);
-    const listing = raw.message(claim, 3);
-    const age =
-      raw.timeAt(raw.message(claim, 2).sendPosition) - raw.timeAt(raw.message(claim, 1).sendPosition);
-    return (
-      listing.src === claim.node &&
-      commit.body.offsets[claim.key] === claim.committedOffset &&
-      (listing.body.offsets?.[claim.key] ?? null) === claim.listedOffset &&
-      age === claim.age
+    const { commit, commitReply, listing, listingReply } = raw.cited(
+      claim,
+      "commit",
+      "commitReply",
+      "listing",
+      "listingReply",
     );
+    if (listingReply.src !== claim.node) return false;
+    if (commit.body.offsets[claim.key] !== claim.committedOffset) return false;
+    const listedOffset = listingReply.body.offsets?.[claim.key] ?? null;
+    const age = raw.timeAt(listing.sendPosition) - raw.timeAt(commitReply.sendPosition);
+    return listedOffset === claim.listedOffset && age === claim.age;
   },
 };
 
 /** Whether a record was sent, and its send returned this offset or none. */
 function mayHaveOffset(raw: RawTrace, record: RecordParams, offset: number): boolean {
   const send = findSend(raw, record);
-  return send !== undefined && (send.offset ?? offset) === offset;
+  return send !== undefined && (send.offset === undefined || send.offset === offset);
 }
 
 /** The offsets of a record, according to its send and to all polls. */

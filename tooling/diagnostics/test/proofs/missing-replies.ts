@@ -14,7 +14,9 @@ import {
   listCompletions,
   type RawMessage,
   type RawTrace,
+  readOriginalBody,
   toJson,
+  wasDelivered,
 } from "./raw-trace.ts";
 
 /** "Just then" means within this time. */
@@ -56,19 +58,24 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     );
     return lastAnswered >= 0 && requests.length - 1 - lastAnswered === count;
   },
-  "request-skipped": (claim, raw) =>
-    isUnanswered(claim, raw) && findLastReply(raw, claim.node) > raw.message(claim, 0).arrivalPosition,
+  "request-skipped": (claim, raw) => {
+    const { request } = raw.cited(claim, "request");
+    const repliedToOthersLater = listReplies(raw, claim.node).some(
+      ({ sendPosition }) => sendPosition > request.arrivalPosition,
+    );
+    return isUnanswered(claim, raw) && repliedToOthersLater;
+  },
   "request-unanswered": isUnanswered,
-  "never-replied": ({ node }, raw) => raw.nodes.includes(node) && findLastReply(raw, node) < 0,
+  "never-replied": ({ node }, raw) => raw.nodes.includes(node) && listReplies(raw, node).length === 0,
   "replied-only-to-init": ({ node, type }, raw) =>
     listReplies(raw, node).every(({ body }) => body.type === "init_ok") &&
     raw.to(node).some(({ src, body }) => isClient(src) && body.type === type),
   "stopped-replying": ({ node, count }, raw) => {
-    const lastReply = findLastReply(raw, node);
-    const requests = raw
-      .to(node)
-      .filter(({ src, arrivalPositions }) => isClient(src) && arrivalPositions.length > 0);
-    const unanswered = requests.filter(({ arrivalPosition }) => arrivalPosition > lastReply);
+    const lastReply = listReplies(raw, node).at(-1);
+    const requests = raw.to(node).filter((message) => isClient(message.src) && wasDelivered(message));
+    const unanswered = requests.filter(
+      ({ arrivalPosition }) => lastReply === undefined || arrivalPosition > lastReply.sendPosition,
+    );
     // Another node may have replied to some in its place.
     return count > 0 && count <= unanswered.length;
   },
@@ -78,16 +85,19 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     const isOpen = isUnanswered({ ...claim, node: request.dest }, raw);
     return isOpen && end - raw.timeAt(request.arrivalPosition) === claim.duration;
   },
-  "sent-nothing-after": (claim, raw) =>
-    raw.message(claim, 0).dest === claim.node && listSentAfterRequest(claim, raw).length === 0,
+  "sent-nothing-after": (claim, raw) => {
+    const { request } = raw.cited(claim, "request");
+    return request.dest === claim.node && listSentAfter(raw, request).length === 0;
+  },
   "still-sent": (claim, raw) => {
     const isPeer = (address: string) => raw.nodes.includes(address) || isNode(address);
-    const receivers = listSentAfterRequest(claim, raw).map(({ dest }) => dest);
+    const { request } = raw.cited(claim, "request");
+    const receivers = listSentAfter(raw, request).map(({ dest }) => dest);
     const counts = {
       "other nodes": receivers.filter((dest) => isPeer(dest) && dest !== claim.node).length,
       services: receivers.filter((dest) => dest.endsWith("-kv")).length,
     };
-    return raw.message(claim, 0).dest === claim.node && counts[claim.receivers] === claim.count;
+    return request.dest === claim.node && counts[claim.receivers] === claim.count;
   },
   "logged-nothing-then": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
@@ -99,27 +109,36 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     );
   },
   "logged-before-silence": ({ node, text }, raw) => {
-    const since = raw.events[findLastReply(raw, node)]?.at ?? 0;
+    const lastReply = listReplies(raw, node).at(-1);
+    const since = lastReply === undefined ? 0 : raw.timeAt(lastReply.sendPosition);
+    // A line of the same instant counts even if the trace has it before the reply.
     const start = raw.events.findIndex(({ at }) => at >= since);
-    return readLogs(raw, node, start - 1).some((line) => quotesError(line, text));
+    return readLogs(raw, node, start).some((line) => quotesError(line, text));
   },
   "logged-then": ({ node, text }, raw) =>
     readStderr(raw, node).some((line) => quotesError(line, text) || isQuotationOf(text, line)),
-  "still-logged": (claim, raw) => readLogs(raw, claim.node, raw.message(claim, 0).arrivalPosition).length > 0,
+  "still-logged": (claim, raw) => {
+    const { request } = raw.cited(claim, "request");
+    return readLogs(raw, claim.node, request.arrivalPosition).length > 0;
+  },
   "silent-since-duplicate": (claim, raw) => {
+    const { node } = claim;
     const { original, duplicate } = raw.cited(claim, "original", "duplicate");
+    if (original.dest !== node || duplicate.dest !== node) return false;
+    // If the network made the duplicate, both are one message that arrived twice.
+    const lastArrival = duplicate.arrivalPositions.at(-1);
+    if (lastArrival === undefined || lastArrival <= original.arrivalPosition) return false;
     const envelope = { type: null, msg_id: null, in_reply_to: null };
-    const lastArrival = duplicate.arrivalPositions.at(-1) ?? -1;
-    const outgoing = raw.messages.filter(({ src }) => src === claim.node);
-    return (
-      original.dest === claim.node &&
-      duplicate.dest === claim.node &&
-      original.arrivalPosition < lastArrival &&
-      isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope }) &&
-      findLastReply(raw, claim.node) >= 0 &&
-      outgoing.every((message) => raw.timeAt(message.sendPosition) <= raw.timeAt(lastArrival) + MOMENT_NS) &&
-      readLogs(raw, claim.node, lastArrival).length > 0
+    if (!isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope }))
+      return false;
+
+    const hadReplied = listReplies(raw, node).length > 0;
+    const silentFrom = raw.timeAt(lastArrival) + MOMENT_NS;
+    const sentLater = raw.messages.some(
+      (message) => message.src === node && raw.timeAt(message.sendPosition) > silentFrom,
     );
+    const loggedLater = readLogs(raw, node, lastArrival).length > 0;
+    return hadReplied && !sentLater && loggedLater;
   },
 
   "read-missing-key-repeatedly": (claim, raw) => isStreak(claim, raw, "read", KEY_DOES_NOT_EXIST),
@@ -130,15 +149,11 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
   "cas-retried-without-read": (claim, raw) => isStreak(claim, raw, "cas", PRECONDITION_FAILED),
   "cas-expected-other-value": (claim, raw) => {
     const { update, refusal } = raw.cited(claim, "update", "refusal");
-    const readField = (message: RawMessage | undefined, field: string): string => {
-      const event = raw.events[message?.sendPosition ?? -1];
-      return toJson(event?.kind === "send" ? Reflect.get(Object(event.body), field) : undefined);
-    };
-    return (
-      listUpdatesBefore(raw, refusal).at(-1) === update &&
-      readField(findRequest(raw, refusal), "from") === claim.expected.json &&
-      readField(update, update.body.type === "cas" ? "to" : "value") === claim.actual.json
-    );
+    const cas = findRequest(raw, refusal);
+    if (cas === undefined || listUpdatesBefore(raw, refusal).at(-1) !== update) return false;
+    const expected = readOriginalBody(raw, cas).from;
+    const actual = readOriginalBody(raw, update)[update.body.type === "cas" ? "to" : "value"];
+    return toJson(expected) === claim.expected.json && toJson(actual) === claim.actual.json;
   },
 
   outage: (claim, raw) => {
@@ -150,20 +165,17 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     const hadFaults = raw.events.some(
       (event) => event.kind === "drop" || (event.kind === "op" && event.op.process === "nemesis"),
     );
-    return (
-      !hadFaults &&
-      replies.length === claim.count &&
-      replies.at(-1) === last &&
-      replies.every(({ body }) => body.type === "error") &&
-      raw.timeAt(last.sendPosition) - raw.timeAt(first.sendPosition) === claim.duration
-    );
+    if (hadFaults || replies.at(-1) !== last) return false;
+    const areAllErrors = replies.every(({ body }) => body.type === "error");
+    const duration = raw.timeAt(last.sendPosition) - raw.timeAt(first.sendPosition);
+    return areAllErrors && replies.length === claim.count && duration === claim.duration;
   },
   "last-rejection": (claim, raw) => {
-    const { text = "", code } = raw.message(claim, 0).body;
+    const { text = "", code } = raw.cited(claim, "rejection").rejection.body;
     return claim.text === `error ${code}` || isQuotationOf(claim.text, text);
   },
   "no-traffic-during-outage": (claim, raw) => {
-    const start = raw.message(claim, 0).sendPosition;
+    const start = raw.cited(claim, "firstRejection").firstRejection.sendPosition;
     return raw.messages.every(
       ({ src, dest, sendPosition }) => sendPosition < start || isClient(src) || isClient(dest),
     );
@@ -174,19 +186,14 @@ function listReplies(raw: RawTrace, node: string): readonly RawMessage[] {
   return raw.messages.filter(({ src, dest }) => src === node && isClient(dest));
 }
 
-/** Returns the position of a node's last message to a client, or -1. */
-function findLastReply(raw: RawTrace, node: string): number {
-  return listReplies(raw, node).at(-1)?.sendPosition ?? -1;
-}
-
 function isUnanswered(claim: RequestClaim, raw: RawTrace): boolean {
   const { request } = raw.cited(claim, "request");
   const isDescribed = isOnLink(request, claim.client, claim.node) && request.body.type === claim.type;
-  return isDescribed && request.arrivalPositions.length > 0 && raw.replyTo(request) === undefined;
+  return isDescribed && wasDelivered(request) && raw.replyTo(request) === undefined;
 }
 
-function listSentAfterRequest(claim: Citing, raw: RawTrace): readonly RawMessage[] {
-  const { request } = raw.cited(claim, "request");
+/** The messages that a node sent after a request had reached it. */
+function listSentAfter(raw: RawTrace, request: RawMessage): readonly RawMessage[] {
   return raw.messages.filter(
     ({ src, sendPosition }) => src === request.dest && sendPosition > request.arrivalPosition,
   );

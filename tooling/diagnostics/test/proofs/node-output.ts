@@ -17,10 +17,10 @@ export function listFaults<Kind extends NodeFault["fault"]>(
   );
 }
 
-/** Returns the lines that a node logged after a position in the trace. */
-export function readLogs(raw: RawTrace, node: string, after = -1): readonly string[] {
+/** Returns the lines that a node logged, from a position in the trace on. */
+export function readLogs(raw: RawTrace, node: string, start = 0): readonly string[] {
   return raw.events
-    .slice(after + 1)
+    .slice(start)
     .flatMap((event) => (event.kind === "log" && event.node === node ? [event.line] : []));
 }
 

@@ -14,7 +14,7 @@ export interface RawOperation {
   readonly invocation: Operation;
   /** The completion, or the invocation if there is none. */
   readonly end: Operation;
-  /** The positions of the invocation and the completion. */
+  /** The positions of the invocation and of the completion, which may be `NEVER`. */
   readonly invoked: number;
   readonly completed: number;
   readonly request: RawMessage;
@@ -48,13 +48,8 @@ function findCompletion({ events }: RawTrace, invoked: number, process: Operatio
   return NEVER;
 }
 
-/** Returns the operation whose request is the claim's message at `index`. */
-export function citedOperation(
-  raw: RawTrace,
-  claim: { readonly messages?: readonly number[] },
-  index: number,
-): RawOperation {
-  const message = raw.message(claim, index);
+/** Returns the operation that a client's request belongs to. */
+export function getOperation(raw: RawTrace, message: RawMessage): RawOperation {
   const operation = listOperations(raw).find(({ request }) => request === message);
   if (operation === undefined) throw new Error(`message ${message.id} is not a client's request`);
   return operation;

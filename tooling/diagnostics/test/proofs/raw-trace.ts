@@ -55,8 +55,6 @@ export interface RawTrace {
   readonly reads: readonly RawRead[];
   /** The nodes to which clients sent requests. */
   readonly nodes: readonly string[];
-  /** Returns one of the messages that a claim cites. A negative index counts from the end. */
-  message(claim: Citing, index: number): RawMessage;
   /** Names the messages that a claim cites, in their order: `cited(claim, "request", "reply")`. */
   cited<Role extends string>(claim: Citing, ...roles: readonly Role[]): Record<Role, RawMessage>;
   /** All messages that a claim cites, for a claim whose number of them varies. */
@@ -85,8 +83,7 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
     messages,
     reads: listReads(events, byId),
     nodes: [...new Set(events.flatMap((event) => (event.kind === "op" ? (event.node ?? []) : [])))],
-    message: (claim, index) => getMessage(claim.messages?.at(index)),
-    cited: (claim, ...roles) => mapRoles(roles, (index) => getMessage(claim.messages?.[index])),
+    cited: (claim, ...roles) => mapRoles(roles, (_, index) => getMessage(claim.messages?.[index])),
     allCited: (claim) => (claim.messages ?? []).map(getMessage),
     lastCited: (claim) => getMessage(claim.messages?.at(-1)),
     to: (address) => byDest.get(address) ?? [],
@@ -101,10 +98,13 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
 /** Returns an object with one field for each role. */
 export function mapRoles<Role extends string, Value>(
   roles: readonly Role[],
-  getValue: (index: number) => Value,
+  getValue: (role: Role, index: number) => Value,
 ): Record<Role, Value>;
-export function mapRoles(roles: readonly string[], getValue: (index: number) => unknown): object {
-  return Object.fromEntries(roles.map((role, index) => [role, getValue(index)]));
+export function mapRoles(
+  roles: readonly string[],
+  getValue: (role: string, index: number) => unknown,
+): object {
+  return Object.fromEntries(roles.map((role, index) => [role, getValue(role, index)]));
 }
 
 function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder): RawMessage[] {
@@ -134,15 +134,16 @@ function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder)
 }
 
 function listReads(events: readonly TraceEvent[], byId: ReadonlyMap<number, RawMessage>): RawRead[] {
+  const findMessage = (id: number | undefined) => (id === undefined ? undefined : byId.get(id));
   const reads: RawRead[] = [];
   for (const [position, event] of events.entries()) {
     if (event.kind !== "op" || event.op.type !== "ok" || event.op.f !== "read") continue;
-    const request = byId.get(event.request ?? -1);
+    const request = findMessage(event.request);
     if (event.node === undefined || request === undefined) continue;
     reads.push({
       node: event.node,
       requestPosition: request.arrivalPosition,
-      replyPosition: byId.get(event.reply ?? -1)?.sendPosition ?? position,
+      replyPosition: findMessage(event.reply)?.sendPosition ?? position,
       values: Array.isArray(event.op.value) ? event.op.value : [],
     });
   }
@@ -213,9 +214,10 @@ export function carriersTo(raw: RawTrace, node: string): readonly RawMessage[] {
 
 /** The messages with values that a node sent to one peer, or to any. Lost ones are included. */
 export function carriersFrom(raw: RawTrace, node: string, peer?: string): readonly RawMessage[] {
-  return raw.messages.filter(
-    ({ src, dest, values }) => src === node && isNode(dest) && dest === (peer ?? dest) && values.length > 0,
-  );
+  return raw.messages.filter(({ src, dest, values }) => {
+    const isToPeer = isNode(dest) && (peer === undefined || dest === peer);
+    return src === node && isToPeer && values.length > 0;
+  });
 }
 
 /** Whether a value had been delivered to a node before a position. */
@@ -238,6 +240,17 @@ export function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | unde
       ({ src, sendPosition, body }) =>
         src === reply.dest && sendPosition < reply.sendPosition && body.msg_id === reply.body.in_reply_to,
     );
+}
+
+/** Whether a message exists, and was sent before a position. */
+export function wasSentBefore(message: RawMessage | undefined, position: number): boolean {
+  return message !== undefined && message.sendPosition < position;
+}
+
+/** The body as it was sent, whereas a raw message has its strings of JSON parsed. */
+export function readOriginalBody(raw: RawTrace, { sendPosition }: RawMessage): Body {
+  const event = raw.events[sendPosition];
+  return event?.kind === "send" ? event.body : {};
 }
 
 /** The events that complete clients' operations. */

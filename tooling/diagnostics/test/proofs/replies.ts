@@ -8,6 +8,7 @@ import { truncateLine } from "../../src/wording/excerpts.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
 import {
+  hasType,
   isOnLink,
   isQuotationOf,
   listCompletions,
@@ -40,6 +41,7 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     return first !== undefined && first.node === node;
   },
 
+  // Cites the call, and then its reply if that was lost.
   "call-unanswered": (claim, raw) => {
     const { call } = raw.cited(claim, "call");
     const last = raw.lastCited(claim);
@@ -48,7 +50,7 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     );
     const isReasonRight =
       claim.reason === null ? dropReasons.length === 0 : dropReasons.includes(claim.reason);
-    const isCall = isOnLink(call, claim.node, claim.callee) && claim.type === (call.body.type ?? "");
+    const isCall = isOnLink(call, claim.node, claim.callee) && hasType(call, claim.type);
     if (!isCall || !isReasonRight) return false;
 
     const reply = raw.replyTo(call);
@@ -95,7 +97,7 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     listOutcomes(raw, node).some(({ op }) => op.type === "fail" && !Array.isArray(op.error)),
 
   "follow-up-unanswered": (claim, raw) => {
-    const request = raw.message(claim, 0);
+    const { request } = raw.cited(claim, "request");
     const completion = listCompletions(raw).find(
       (event) => event.client === request.src && event.at > raw.timeAt(request.sendPosition),
     );
@@ -151,34 +153,42 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     );
   },
 
-  "in-reply-to-missing": (claim, raw) =>
-    citesExchange(claim, raw) && raw.message(claim, 1).body.in_reply_to === undefined,
+  "in-reply-to-missing": (claim, raw) => {
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    return isExchange(claim, request, reply) && reply.body.in_reply_to === undefined;
+  },
 
   "in-reply-to-is-string": (claim, raw) => {
-    const inReplyTo = raw.message(claim, 1).body.in_reply_to;
-    return citesExchange(claim, raw) && typeof inReplyTo === "string" && quotesJson(claim.excerpt, inReplyTo);
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    if (!isExchange(claim, request, reply)) return false;
+    const inReplyTo = reply.body.in_reply_to;
+    return typeof inReplyTo === "string" && quotesJson(claim.excerpt, inReplyTo);
   },
 
   "in-reply-to-wrong": (claim, raw) => {
-    const inReplyTo = raw.message(claim, 1).body.in_reply_to;
-    const isWrong = inReplyTo !== raw.message(claim, 0).body.msg_id;
-    return citesExchange(claim, raw) && isWrong && quotesJson(claim.excerpt, inReplyTo);
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    if (!isExchange(claim, request, reply)) return false;
+    const inReplyTo = reply.body.in_reply_to;
+    return inReplyTo !== request.body.msg_id && quotesJson(claim.excerpt, inReplyTo);
   },
 
-  "request-has-msg-id": (claim, raw) => raw.message(claim, 0).body.msg_id === claim.msgId,
+  "request-has-msg-id": (claim, raw) => {
+    const { request } = raw.cited(claim, "request");
+    return request.body.msg_id === claim.msgId;
+  },
 
   "reply-refers-to-itself": (claim, raw) => {
-    const { body } = raw.message(claim, 0);
+    const { body } = raw.cited(claim, "reply").reply;
     return body.msg_id === claim.msgId && body.in_reply_to === claim.msgId;
   },
 
   "error-code-missing": (claim, raw) => {
-    const { src, body } = raw.message(claim, 0);
+    const { src, body } = raw.cited(claim, "reply").reply;
     return src === claim.node && body.type === "error" && body.code === undefined;
   },
 
   "error-code-unknown": (claim, raw) => {
-    const { src, body } = raw.message(claim, 0);
+    const { src, body } = raw.cited(claim, "reply").reply;
     const isKnown = typeof body.code === "number" && errorDefinition(body.code).name !== "unknown";
     return src === claim.node && body.type === "error" && !isKnown && quotesJson(claim.excerpt, body.code);
   },
@@ -200,7 +210,7 @@ function listOutcomes(raw: RawTrace, node: string): readonly Outcome[] {
 }
 
 function findMessage(raw: RawTrace, id: number | undefined): RawMessage | undefined {
-  return id === undefined ? undefined : raw.message({ messages: [id] }, 0);
+  return raw.messages.find((message) => message.id === id);
 }
 
 function describesFailure(outcome: Phrase, op: Operation, reply: RawMessage | undefined): boolean {
@@ -230,11 +240,11 @@ function quotesJson(excerpt: string, field: RawMessage["body"]): boolean {
   return isQuotationOf(excerpt, printExactJson(field));
 }
 
-/** Whether a claim cites a request of its type, and then a message from its node back to that client. */
-function citesExchange(
-  claim: ClaimOf<"in-reply-to-missing" | "in-reply-to-is-string" | "in-reply-to-wrong">,
-  raw: RawTrace,
+/** Whether the request has the claim's type, and the reply goes from the claim's node back to that client. */
+function isExchange(
+  claim: { readonly node: string; readonly type: string },
+  request: RawMessage,
+  reply: RawMessage,
 ): boolean {
-  const { request } = raw.cited(claim, "request");
-  return request.body.type === claim.type && isOnLink(raw.message(claim, 1), claim.node, request.src);
+  return request.body.type === claim.type && isOnLink(reply, claim.node, request.src);
 }

@@ -17,6 +17,7 @@ import {
 const KEY_DOES_NOT_EXIST = 20;
 
 export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
+  // Cites the overwritten update, the reply to the last read if there was one, and the update.
   "overwrote-value": (claim, raw) => {
     const update = raw.lastCited(claim);
     const hadReadKey = raw
@@ -25,12 +26,13 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
         ({ src, body }) =>
           src === update.src && body.type === "read" && isSameJson(body.key, update.body.key),
       )
-      .some((read) => (raw.replyTo(read)?.arrivalPosition ?? update.sendPosition) < update.sendPosition);
+      .flatMap((read) => raw.replyTo(read) ?? [])
+      .some((reply) => reply.arrivalPosition < update.sendPosition);
     return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === !hadReadKey;
   },
 
   "overwrote-newer-value": (claim, raw) => {
-    const update = raw.lastCited(claim);
+    const { update } = raw.cited(claim, "overwritten", "readReply", "update");
     const overwritten = findPreviousUpdate(raw, update);
     if (overwritten === undefined || !describesUpdates(claim, overwritten, update)) return false;
     // Any reply counts, also the second reply to a request that was delivered twice.
@@ -67,13 +69,10 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
 
   "writes-reordered": (claim, raw) => {
     const { overwritten, update } = raw.cited(claim, "overwritten", "update");
-    return (
-      describesUpdates(claim, overwritten, update) &&
-      update.sendPosition < overwritten.sendPosition &&
-      update.arrivalPosition > overwritten.arrivalPosition &&
-      hasSucceeded(raw, overwritten) &&
-      hasSucceeded(raw, update)
-    );
+    if (!describesUpdates(claim, overwritten, update)) return false;
+    const wasOvertaken =
+      update.sendPosition < overwritten.sendPosition && update.arrivalPosition > overwritten.arrivalPosition;
+    return wasOvertaken && hasSucceeded(raw, overwritten) && hasSucceeded(raw, update);
   },
 
   "stale-service-read": exempting(
@@ -136,18 +135,17 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
         ({ op }) =>
           op.value === clientValue || (Array.isArray(op.value) && containsNumber(op.value, clientValue)),
       );
-    return (
-      isOnLink(update, node, claim.service) &&
-      update.body.type === claim.type &&
+    if (!isOnLink(update, node, claim.service) || update.body.type !== claim.type) return false;
+    if (raw.replyTo(update) !== reply || reply.body.type !== "error") return false;
+    if (!wasAcknowledged || isAdd !== isCounter) return false;
+
+    const areValuesQuoted =
       equalsParam(getStoredValue(update), claim.value) &&
       equalsParam(update.body.from, claim.from) &&
-      raw.replyTo(update) === reply &&
-      reply.body.type === "error" &&
-      equalsParam(previous && getStoredValue(previous), claim.found) &&
-      isAdd === isCounter &&
-      (isAdd || containsNumber(readExactJson(claim.value.json), clientValue)) &&
-      wasAcknowledged
-    );
+      equalsParam(previous && getStoredValue(previous), claim.found);
+    // A counter stores a sum, in which the client's delta does not show.
+    const hasClientValue = isAdd || containsNumber(readExactJson(claim.value.json), clientValue);
+    return areValuesQuoted && hasClientValue;
   },
 };
 
@@ -168,16 +166,13 @@ function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): bo
         sendPosition < staleReply.sendPosition &&
         raw.timeAt(staleReply.sendPosition) - raw.timeAt(sendPosition) === claim.time,
     );
-  return (
-    isOnLink(update, by, service) &&
-    isOnLink(staleReply, service, node) &&
-    read?.body.type === "read" &&
-    isSameJson(read.body.key, update.body.key) &&
-    equalsParam(staleReply.body.value, claim.value) &&
-    equalsParam(getStoredValue(update), claim.lost) &&
-    claim.value.json !== claim.lost.json &&
-    wasAcknowledgedBefore
-  );
+  if (!isOnLink(update, by, service) || !isOnLink(staleReply, service, node)) return false;
+  const readsSameKey = read?.body.type === "read" && isSameJson(read.body.key, update.body.key);
+  if (!readsSameKey || !wasAcknowledgedBefore) return false;
+
+  const areValuesQuoted =
+    equalsParam(staleReply.body.value, claim.value) && equalsParam(getStoredValue(update), claim.lost);
+  return areValuesQuoted && claim.value.json !== claim.lost.json;
 }
 
 /** Whether a claim names the senders and the values of two updates correctly. */

@@ -15,7 +15,6 @@ import {
   isQuotationOf,
   lastRead,
   listCompletions,
-  NEVER,
   type RawMessage,
   type RawRead,
   type RawTrace,
@@ -27,11 +26,12 @@ const MAX_REACTION_TIME_NS = 1e8;
 
 export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   "value-not-in-next-read": ({ node, from, value }, raw) => {
-    const first = carriersTo(raw, node).find(({ values }) => values.includes(value));
+    const firstCarrier = carriersTo(raw, node).find(({ values }) => values.includes(value));
+    if (firstCarrier === undefined || !wasReceivedFrom(raw, node, from, value)) return false;
     const nextRead = listReads(raw, node).find(
-      ({ requestPosition }) => requestPosition > (first?.arrivalPosition ?? NEVER),
+      ({ requestPosition }) => requestPosition > firstCarrier.arrivalPosition,
     );
-    return wasReceivedFrom(raw, node, from, value) && nextRead?.values.includes(value) === false;
+    return nextRead !== undefined && !nextRead.values.includes(value);
   },
 
   "value-read-then-lost": ({ node, value, at }, raw) => {
@@ -102,15 +102,14 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
 
   "ack-before-value-was-sent": (claim, raw) => {
     const { node, to, value, ackType } = claim;
-    const ack = raw.lastCited(claim);
-    const lastArrival = ack.arrivalPositions.at(-1) ?? NEVER;
-    return (
-      isOnLink(ack, to, node) &&
-      hasType(ack, ackType) &&
-      hadValue(raw, node, value, lastArrival) &&
-      raw.to(to).some(({ src, sendPosition }) => src === node && sendPosition > ack.arrivalPosition) &&
-      isOmittedOnLink(raw, node, to, value)
-    );
+    const { ack } = raw.cited(claim, "receipt", "ack");
+    const lastArrival = ack.arrivalPositions.at(-1);
+    if (lastArrival === undefined || !isOnLink(ack, to, node) || !hasType(ack, ackType)) return false;
+    const hadValueByThen = hadValue(raw, node, value, lastArrival);
+    const wroteToPeerLater = raw
+      .to(to)
+      .some(({ src, sendPosition }) => src === node && sendPosition > ack.arrivalPosition);
+    return hadValueByThen && wroteToPeerLater && isOmittedOnLink(raw, node, to, value);
   },
 
   "value-sent-to-no-node": ({ node, value }, raw) =>
@@ -129,8 +128,10 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return ofType.length === count && ofType.every(({ body }) => toJson(body[field]) === json);
   },
 
-  "all-nodes-stopped-sending": ({ at }, raw) =>
-    raw.timeAt(raw.messages.findLast(isBetweenNodes)?.sendPosition ?? NEVER) === at,
+  "all-nodes-stopped-sending": ({ at }, raw) => {
+    const last = raw.messages.findLast(isBetweenNodes);
+    return last !== undefined && raw.timeAt(last.sendPosition) === at;
+  },
 
   "node-logged": ({ node, text }, raw) =>
     raw.events.some(
@@ -170,13 +171,10 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 };
 
-/** The claim cites the message that brought the value, the list, and the reply to the read. */
 function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace): boolean {
   const { node, from, value, by, hasNewerValues } = claim;
-  const list = raw.message(claim, 1);
-  const read = listReads(raw, node).find(
-    ({ replyPosition }) => replyPosition === raw.message(claim, 2).sendPosition,
-  );
+  const { list, readReply } = raw.cited(claim, "receipt", "list", "readReply");
+  const read = listReads(raw, node).find(({ replyPosition }) => replyPosition === readReply.sendPosition);
   if (read === undefined || !isOnLink(list, by, node) || !wasReceivedFrom(raw, node, from, value))
     return false;
 
@@ -188,33 +186,31 @@ function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace)
     list.values.every((element) => read.values.includes(element)) &&
     read.values.every((element) => expected.includes(element));
   const readsNewerValues = read.values.some((element) => !list.values.includes(Number(element)));
-  return (
-    list.arrivalPositions.some(
-      (arrival) => arrival < read.replyPosition && hadValue(raw, node, value, arrival),
-    ) &&
-    !read.values.includes(value) &&
-    isJustThatList &&
-    hasNewerValues === readsNewerValues
+  const cameBetweenValueAndRead = list.arrivalPositions.some(
+    (arrival) => arrival < read.replyPosition && hadValue(raw, node, value, arrival),
   );
+  if (!cameBetweenValueAndRead || read.values.includes(value)) return false;
+  return isJustThatList && hasNewerValues === readsNewerValues;
 }
 
+/** The claim cites the first attempt, if there were several, and then the last. */
 function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace): boolean {
   const { from, to, value, isCertain, attemptCount, reason } = claim;
   const last = raw.lastCited(claim);
-  const attempts = isCertain ? listAttempts(raw, from, to, value) : [last];
-  // An uncertain claim counts messages that may carry the value, which can only be bounded here.
-  const containing = raw.to(to).filter(({ src, body }) => src === from && containsNumber(body, value));
-  const isCounted = isCertain
-    ? attempts.length === attemptCount
-    : containing.includes(last) && attemptCount >= 1 && attemptCount <= containing.length;
+  if (!isOnLink(last, from, to)) return false;
+
   const hasReason = ({ id }: RawMessage) =>
     raw.events.some((event) => event.kind === "drop" && event.id === id && event.reason === reason);
-  return (
-    isOnLink(last, from, to) &&
-    isCounted &&
-    !attempts.some(wasDelivered) &&
-    (reason === null || attempts.every(hasReason))
-  );
+  const wasLost = (message: RawMessage) => !wasDelivered(message) && (reason === null || hasReason(message));
+  if (isCertain) {
+    const attempts = listAttempts(raw, from, to, value);
+    return attempts.length === attemptCount && attempts.every(wasLost);
+  }
+
+  // An uncertain claim counts messages that may carry the value, which can only be bounded here.
+  const candidates = raw.to(to).filter(({ src, body }) => src === from && containsNumber(body, value));
+  const isCountPossible = attemptCount >= 1 && attemptCount <= candidates.length;
+  return isCountPossible && candidates.includes(last) && wasLost(last);
 }
 
 /** Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one. */

@@ -3,7 +3,7 @@ import { type Operation, printEdn } from "@gossip-glomers/history";
 import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
 import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { ProofsOf } from "./proof.ts";
-import { hadValue, lastRead, NEVER, type RawRead, type RawTrace } from "./raw-trace.ts";
+import { hadValue, lastRead, type RawRead, type RawTrace } from "./raw-trace.ts";
 
 /** A read that begins sooner after the last add does not count as stale. */
 const MIN_SETTLING_TIME_NS = 1e9;
@@ -60,8 +60,10 @@ function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): bool
   const readerCount = nodes.filter((node) =>
     raw.reads.some((read) => read.node === node && hasValue(read)),
   ).length;
-  const neverReceivedIt = (node: string) =>
-    !hadValue(raw, node, Number(value), lastRead(raw, node)?.requestPosition ?? NEVER);
+  const neverReceivedIt = (node: string) => {
+    const read = lastRead(raw, node);
+    return read !== undefined && !hadValue(raw, node, Number(value), read.requestPosition);
+  };
   const holdsByAbsence = {
     "never-received": readerCount === 0 && nodes.every(neverReceivedIt),
     "never-read": readerCount === 0,
@@ -103,15 +105,17 @@ function countStaleValues(raw: RawTrace): number {
   const isStale = (value: string) => {
     const hasValue = ({ elements }: Read) => elements.includes(value);
     const acknowledgement = adds.find((add) => add.type === "ok" && printEdn(add.value) === value);
-    const knownAt = Math.min(
-      acknowledgement?.index ?? NEVER,
-      reads.find(hasValue)?.completion.index ?? NEVER,
+    // An acknowledgement or a read is evidence that the value was added.
+    const evidence = [acknowledgement, reads.find(hasValue)?.completion].filter((op) => op !== undefined);
+    const beganAfterEvidence = ({ invocation }: Read) =>
+      evidence.some(({ index }) => index < invocation.index);
+
+    const isInLastRead = inOrderOfInvocation.slice(-1).some(hasValue);
+    const isMissedAfterSettling = reads.some((read) => !hasValue(read) && read.invocation.time > settledAt);
+    const isMissedInTheEnd = [...lastReadByNode.values()].some(
+      (read) => !hasValue(read) && beganAfterEvidence(read),
     );
-    return (
-      inOrderOfInvocation.slice(-1).some(hasValue) &&
-      reads.some((read) => !hasValue(read) && read.invocation.time > settledAt) &&
-      [...lastReadByNode.values()].some((read) => !hasValue(read) && read.invocation.index > knownAt)
-    );
+    return isInLastRead && isMissedAfterSettling && isMissedInTheEnd;
   };
   return [...new Set(adds.map(({ value }) => printEdn(value)))].filter(isStale).length;
 }

@@ -6,9 +6,12 @@
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Body } from "./raw-trace.ts";
 
+/** No test writes a value as large as this. */
+const VALUES_PER_KEY = 100_000;
+
 /** Encodes a key and a value as one number, which is the form that a raw trace has for all workloads. */
 export function pair(key: unknown, value: unknown): number {
-  return (Number(key) + 1) * 100_000 + Number(value);
+  return (Number(key) + 1) * VALUES_PER_KEY + Number(value);
 }
 
 /**

@@ -11,34 +11,42 @@ import {
   isQuotationOf,
   listCompletions,
   type RawMessage,
-  type RawTrace,
+  readOriginalBody,
 } from "./raw-trace.ts";
 import { STORM_PROOFS } from "./storms.ts";
 
 interface ReplyClaim {
   readonly node: string;
   readonly type: string;
-  readonly messages?: readonly number[];
 }
 
 const BAD_REPLY_PROOFS: ProofsOf<BadReplyClaims> = {
   "reply-has-wrong-type": (claim, raw) => {
-    const { type = null } = raw.message(claim, 1).body;
-    return isReply(claim, raw) && type !== `${claim.type}_ok` && printExactJson(type) === claim.found.json;
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    if (!isReply(claim, request, reply)) return false;
+    const { type = null } = reply.body;
+    return type !== `${claim.type}_ok` && printExactJson(type) === claim.found.json;
   },
-  "reply-lacks-field": (claim, raw) =>
-    isReply(claim, raw) && /^[a-z_]+$/i.test(claim.name) && !hasField(raw.message(claim, 1), claim.name),
-  "reply-has-extra-field": (claim, raw) => isReply(claim, raw) && hasField(raw.message(claim, 1), claim.name),
+  "reply-lacks-field": (claim, raw) => {
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    // Any reply lacks a field with a made-up name, so the name must look like one of the protocol's.
+    const isPlausibleName = /^[a-z_]+$/i.test(claim.name);
+    return isReply(claim, request, reply) && isPlausibleName && !hasField(reply, claim.name);
+  },
+  "reply-has-extra-field": (claim, raw) => {
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    return isReply(claim, request, reply) && hasField(reply, claim.name);
+  },
   "reply-has-wrong-value": (claim, raw) => {
-    // The event has the body as it was sent. The raw message has strings of JSON parsed.
-    const reply = raw.events[raw.message(claim, 1).sendPosition];
-    const body: Body = reply?.kind === "send" ? reply.body : {};
-    return isReply(claim, raw) && containsValue(body[claim.name], claim.found.json);
+    const { request, reply } = raw.cited(claim, "request", "reply");
+    const field = readOriginalBody(raw, reply)[claim.name];
+    return isReply(claim, request, reply) && containsValue(field, claim.found.json);
   },
-  "reply-has-field-instead": (claim, raw) => hasField(raw.message(claim, 0), claim.name),
-  "reply-also-has-extra-field": (claim, raw) => hasField(raw.message(claim, 0), claim.name),
+  "reply-has-field-instead": (claim, raw) => hasField(raw.cited(claim, "reply").reply, claim.name),
+  "reply-also-has-extra-field": (claim, raw) => hasField(raw.cited(claim, "reply").reply, claim.name),
   "replied-twice": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
+    const { request, firstReply } = raw.cited(claim, "request", "firstReply");
+    if (!isReply(claim, request, firstReply) || request.src !== claim.client) return false;
     const { msg_id: msgId } = request.body;
     const delivered = raw
       .to(claim.client)
@@ -46,11 +54,10 @@ const BAD_REPLY_PROOFS: ProofsOf<BadReplyClaims> = {
     const undelivered = listFaults(raw, claim.node, "late-reply").filter(
       (reply) => reply.client === claim.client && reply.request === msgId,
     );
-    return isReply(claim, raw) && request.src === claim.client && delivered.length + undelivered.length >= 2;
+    return delivered.length + undelivered.length >= 2;
   },
   "succeeded-after-error": (claim, raw) => {
-    const first = raw.message(claim, 1);
-    const second = raw.message(claim, 2);
+    const { first, second } = raw.cited(claim, "request", "first", "second");
     const isOrdered = second.src === claim.node && first.sendPosition < second.sendPosition;
     return isOrdered && first.body.type === "error" && second.body.type !== "error";
   },
@@ -69,9 +76,8 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
   ...MISSING_REPLY_PROOFS,
 };
 
-/** Whether the claim's second message is the node's reply to its first. */
-function isReply(claim: ReplyClaim, raw: RawTrace): boolean {
-  const { request, reply } = raw.cited(claim, "request", "reply");
+/** Whether the request has the claim's type, and the reply is the claim's node's to that request. */
+function isReply(claim: ReplyClaim, request: RawMessage, reply: RawMessage): boolean {
   const isAddressed = isOnLink(reply, claim.node, request.src);
   return isAddressed && request.body.type === claim.type && reply.body.in_reply_to === request.body.msg_id;
 }

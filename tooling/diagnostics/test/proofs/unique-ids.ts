@@ -6,7 +6,8 @@ import type { ProofsOf } from "./proof.ts";
 import { cachePerTrace, listCompletions, type RawTrace } from "./raw-trace.ts";
 
 interface RawId {
-  readonly node: string;
+  /** Undefined if the history does not say which node replied. */
+  readonly node: string | undefined;
   readonly value: Datum;
   readonly text: string;
   /** When the node sent its reply. */
@@ -17,9 +18,9 @@ interface RawId {
 const listIds = cachePerTrace((raw): readonly RawId[] => {
   const sendPositions = new Map(raw.messages.map(({ id, sendPosition }) => [id, sendPosition]));
   const ids: RawId[] = [];
-  for (const { op, node = "", reply = -1 } of listCompletions(raw)) {
+  for (const { op, node, reply } of listCompletions(raw)) {
     if (op.type !== "ok") continue;
-    const position = sendPositions.get(reply);
+    const position = reply === undefined ? undefined : sendPositions.get(reply);
     const at = position === undefined ? op.time : raw.timeAt(position);
     ids.push({
       node,
@@ -40,6 +41,10 @@ function issuedConsecutively(raw: RawTrace, node: string, claimed: readonly Oper
   const claimedTexts = claimed.map((id) => (typeof id === "string" ? id : id.edn));
   return texts.some((_, start) => claimedTexts.every((text, offset) => texts[start + offset] === text));
 }
+
+/** September 2001. A smaller number is taken for a counter. */
+const MIN_UNIX_TIME_SECONDS = 1e9;
+const CLOCK_TOLERANCE_SECONDS = 2;
 
 const TICKS_PER_SECOND = new Map([
   ["seconds", 1],
@@ -71,18 +76,26 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
 
   "ids-contain-time": ({ count, unit }, raw) => {
     const ids = listIds(raw);
-    const ticksPerSecond = TICKS_PER_SECOND.get(unit) ?? Number.NaN;
+    const ticksPerSecond = TICKS_PER_SECOND.get(unit);
+    if (ticksPerSecond === undefined) return false;
+    // If a number in an id is a clock reading, then subtracting the time of the reply gives the start of the run.
     const impliedRunStarts = ({ text, at }: RawId): number[] =>
       (text.match(/\d+/g) ?? []).map((digits) => Number(digits) / ticksPerSecond - at / 1e9);
     const agreeOn = (start: number): boolean =>
-      ids.every((id) => impliedRunStarts(id).some((other) => Math.abs(other - start) <= 2));
+      ids.every((id) =>
+        impliedRunStarts(id).some((other) => Math.abs(other - start) <= CLOCK_TOLERANCE_SECONDS),
+      );
     const candidates = ids.slice(0, 1).flatMap(impliedRunStarts);
-    return ids.length === count && candidates.some((start) => start > 1e9 && agreeOn(start));
+    return (
+      ids.length === count && candidates.some((start) => start > MIN_UNIX_TIME_SECONDS && agreeOn(start))
+    );
   },
 
   "ids-in-small-range": ({ count, min, max }, raw) => {
     const numbers = listIds(raw).map(({ node, value, text }) =>
-      typeof value === "number" ? value : Number(text.replace(node, "").replaceAll(/\D/g, "")),
+      typeof value === "number"
+        ? value
+        : Number((node === undefined ? text : text.replace(node, "")).replaceAll(/\D/g, "")),
     );
     return numbers.length === count && Math.min(...numbers) === min && Math.max(...numbers) === max;
   },

@@ -11,8 +11,10 @@ import {
   NEVER,
   type RawMessage,
   type RawTrace,
+  wasDelivered,
+  wasSentBefore,
 } from "../raw-trace.ts";
-import { citedCall, hasEffect, type RawCall } from "./raw-registers.ts";
+import { citedCalls, getCall, hasEffect, type RawCall } from "./raw-registers.ts";
 
 /** Whether the key and the new value both occur in a message, apart from its envelope. */
 function mentionsUpdate({ body }: RawMessage, { key, written }: RawCall): boolean {
@@ -39,24 +41,23 @@ function makesRoundTrip(raw: RawTrace, node: string, start: number, end: number)
   );
 }
 
-/** Whether the claim's last message went from `from` to the stale node, after the update, and mentions it. */
-function citesCarrier(
-  raw: RawTrace,
-  claim: ClaimOf<"register-update-late" | "register-update-lost">,
-): boolean {
-  const update = citedCall(raw, claim, 0);
-  const message = raw.message(claim, 2);
-  return (
-    isOnLink(message, claim.from, claim.to) &&
-    message.body.type === claim.type &&
-    message.sendPosition > update.request.arrivalPosition &&
-    mayHaveExecuted(raw, citedCall(raw, claim, 1), claim.to)
-  );
+type CarrierClaim = ClaimOf<"register-update-late" | "register-update-lost">;
+
+function readCarrierClaim(raw: RawTrace, claim: CarrierClaim) {
+  return raw.cited(claim, "updateRequest", "staleRequest", "carrier");
+}
+
+/** Whether the carrier went from `from` to the node of the stale operation, after the update. */
+function citesCarrier(raw: RawTrace, claim: CarrierClaim): boolean {
+  const { updateRequest, staleRequest, carrier } = readCarrierClaim(raw, claim);
+  if (!isOnLink(carrier, claim.from, claim.to) || carrier.body.type !== claim.type) return false;
+  const followsUpdate = carrier.sendPosition > getCall(raw, updateRequest).request.arrivalPosition;
+  return followsUpdate && mayHaveExecuted(raw, getCall(raw, staleRequest), claim.to);
 }
 
 export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   "register-no-round-trip": (claim, raw) => {
-    const call = citedCall(raw, claim, 0);
+    const { call } = citedCalls(raw, claim, "call");
     const { request, reply } = call;
     if (call.f !== claim.f || !mayHaveExecuted(raw, call, claim.node)) return false;
     const end = reply?.sendPosition ?? NEVER;
@@ -82,14 +83,13 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "register-update-not-sent": (claim, raw) => {
-    const update = citedCall(raw, claim, 0);
-    const stale = citedCall(raw, claim, 1);
+    const { update, stale } = citedCalls(raw, claim, "update", "stale");
     const sentInBetween = raw
       .to(claim.to)
       .filter(
         ({ src, sendPosition }) =>
           src === claim.from &&
-          sendPosition > (update.reply?.sendPosition ?? NEVER) &&
+          wasSentBefore(update.reply, sendPosition) &&
           sendPosition < stale.request.arrivalPosition,
       );
     // If key and value are equal, one occurrence of the number would be taken for both.
@@ -105,18 +105,21 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "register-update-late": (claim, raw) => {
-    const { arrivalPosition } = raw.message(claim, 2);
+    const { staleRequest, carrier } = readCarrierClaim(raw, claim);
     return (
       citesCarrier(raw, claim) &&
-      arrivalPosition !== NEVER &&
-      arrivalPosition > citedCall(raw, claim, 1).request.arrivalPosition
+      wasDelivered(carrier) &&
+      carrier.arrivalPosition > staleRequest.arrivalPosition
     );
   },
 
-  "register-update-lost": (claim, raw) => citesCarrier(raw, claim) && wasDropped(raw, raw.message(claim, 2)),
+  "register-update-lost": (claim, raw) => {
+    const { carrier } = readCarrierClaim(raw, claim);
+    return citesCarrier(raw, claim) && wasDropped(raw, carrier);
+  },
 
   "register-cas-created-key": (claim, raw) => {
-    const cas = raw.message(claim, 1);
+    const { cas } = raw.cited(claim, "clientRequest", "cas");
     const isAccepted = (update: RawMessage) => /^(write|cas)_ok$/.test(raw.replyTo(update)?.body.type);
     const existed = raw
       .to(claim.service)
@@ -134,33 +137,33 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     );
   },
 
+  // Cites the update, and then the operation that observed it, if there is one.
   "register-failed-update-applied": (claim, raw) => {
-    const update = citedCall(raw, claim, 0);
-    const observer = claim.messages?.length === 2 ? citedCall(raw, claim, 1) : undefined;
+    const [update, observer] = raw.allCited(claim).map((request) => getCall(raw, request));
+    if (update === undefined || update.end.type !== "fail" || update.key !== claim.key) return false;
+    if (update.request.dest !== claim.operation.node || !hasEffect(update, claim.operation)) return false;
     const isObserved =
       observer?.isOk === true && observer.key === claim.key && observer.found === update.written;
-    return (
-      update.end.type === "fail" &&
-      update.key === claim.key &&
-      update.request.dest === claim.operation.node &&
-      hasEffect(update, claim.operation) &&
-      isObserved === claim.isObserved
-    );
+    return isObserved === claim.isObserved;
   },
 
   "register-update-passed-on": (claim, raw) => {
-    const update = citedCall(raw, claim, 0);
-    const request = raw.message(claim, 1);
-    const reply = raw.message(claim, 2);
-    return (
-      update.reply?.body.code === claim.code &&
-      isOnLink(request, claim.node, claim.receiver) &&
-      isOnLink(reply, claim.receiver, claim.node) &&
-      mentionsUpdate(request, update) &&
-      request.sendPosition > update.request.arrivalPosition &&
-      request.sendPosition < (update.reply?.sendPosition ?? NEVER) &&
-      request.arrivalPosition < reply.sendPosition &&
-      reply.body.type !== "error"
+    const { clientRequest, forward, forwardReply } = raw.cited(
+      claim,
+      "clientRequest",
+      "forward",
+      "forwardReply",
     );
+    const update = getCall(raw, clientRequest);
+    if (update.reply === undefined || update.reply.body.code !== claim.code) return false;
+    if (!isOnLink(forward, claim.node, claim.receiver) || !mentionsUpdate(forward, update)) return false;
+    if (!isOnLink(forwardReply, claim.receiver, claim.node)) return false;
+
+    const isDuringUpdate =
+      clientRequest.arrivalPosition < forward.sendPosition &&
+      forward.sendPosition < update.reply.sendPosition;
+    const wasAccepted =
+      forward.arrivalPosition < forwardReply.sendPosition && forwardReply.body.type !== "error";
+    return isDuringUpdate && wasAccepted;
   },
 };

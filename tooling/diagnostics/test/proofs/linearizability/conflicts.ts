@@ -2,7 +2,8 @@
 import type { ConflictClaims } from "../../../src/linearizability/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import {
-  citedCall,
+  citedCalls,
+  getCall,
   hasEffect,
   listUpdatesBefore,
   matchesSummary,
@@ -22,8 +23,7 @@ function hasOrder(calls: readonly RawCall[], value: string | null): boolean {
 
 export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
   "register-stale-result": (claim, raw) => {
-    const earlier = citedCall(raw, claim, 0);
-    const stale = citedCall(raw, claim, 1);
+    const { earlier, stale } = citedCalls(raw, claim, "earlier", "stale");
     return (
       matchesSummary(raw, stale, claim.key, claim.operation) &&
       earlier.key === claim.key &&
@@ -33,14 +33,15 @@ export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
     );
   },
 
-  "register-double-cas": (claim, raw) =>
-    [claim.firstTo, claim.secondTo].every((written, index) => {
-      const cas = citedCall(raw, claim, index);
-      return cas.isOk && cas.key === claim.key && hasEffect(cas, { f: "cas", found: claim.from, written });
-    }),
+  "register-double-cas": (claim, raw) => {
+    const { first, second } = citedCalls(raw, claim, "first", "second");
+    const hasChangedTo = (cas: RawCall, written: string) =>
+      cas.isOk && cas.key === claim.key && hasEffect(cas, { f: "cas", found: claim.from, written });
+    return hasChangedTo(first, claim.firstTo) && hasChangedTo(second, claim.secondTo);
+  },
 
   "register-value-never-written": (claim, raw) => {
-    const call = citedCall(raw, claim, 0);
+    const { call } = citedCalls(raw, claim, "call");
     const updates = listUpdatesBefore(raw, call, call.found);
     const hasUpdate = updates.length > 0;
     return (
@@ -51,19 +52,20 @@ export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
   },
 
   // That no order exists is the checker's verdict. The claim only identifies the operation.
-  "register-result-fits-no-order": (claim, raw) =>
-    matchesSummary(raw, citedCall(raw, claim, 0), claim.key, claim.operation),
+  "register-result-fits-no-order": (claim, raw) => {
+    const { call } = citedCalls(raw, claim, "call");
+    return matchesSummary(raw, call, claim.key, claim.operation);
+  },
 
   // minimal-conflict.test.ts checks that other operations cannot resolve such a conflict either.
   "register-results-conflict": (claim, raw) => {
-    const calls = (claim.messages ?? []).map((_, index) => citedCall(raw, claim, index));
+    const calls = raw.allCited(claim).map((request) => getCall(raw, request));
     const areOnKey = calls.every(({ key, isOk }) => isOk && key === claim.key);
     return calls.length === claim.count && areOnKey && !hasOrder(calls, null);
   },
 
   "register-value-not-rewritten": (claim, raw) => {
-    const earlier = citedCall(raw, claim, 0);
-    const stale = citedCall(raw, claim, 1);
+    const { earlier, stale } = citedCalls(raw, claim, "earlier", "stale");
     const isRewritten = listUpdatesBefore(raw, stale, claim.value).some(
       ({ isOk, completed }) => isOk && completed > earlier.invoked,
     );

@@ -2,7 +2,7 @@
 import type { ObservationClaims } from "../../../src/linearizability/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import { mayHaveExecuted } from "../raw-operations.ts";
-import { citedCall, hasErrorName, listCalls, type RawCall, valueAfter } from "./raw-registers.ts";
+import { citedCalls, hasErrorName, listCalls, type RawCall, valueAfter } from "./raw-registers.ts";
 
 /** Whether `witness` succeeded and left `value` in the key, before `later` began. */
 function establishes(witness: RawCall, value: string, later: RawCall): boolean {
@@ -24,37 +24,30 @@ function hasReplier({ request, reply }: RawCall, node: string): boolean {
 
 export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
   "register-key-reported-missing": (claim, raw) => {
-    const call = citedCall(raw, claim, 1);
+    const { witness, call } = citedCalls(raw, claim, "witness", "call");
     return (
       call.key === claim.key &&
       (claim.isNull ? isNullRead(call) : hasErrorName(call, "key-does-not-exist")) &&
       mayHaveExecuted(raw, call, claim.node) &&
-      establishes(citedCall(raw, claim, 0), claim.value, call)
+      establishes(witness, claim.value, call)
     );
   },
 
   "register-matching-cas-rejected": (claim, raw) => {
-    const witness = citedCall(raw, claim, 0);
-    const cas = citedCall(raw, claim, 1);
+    const { witness, cas } = citedCalls(raw, claim, "witness", "cas");
     const mayHaveChanged = listCalls(raw).some((other) => {
       const changesKey = other.key === claim.key && other.written !== null && other.written !== other.found;
       const tookEffectEarlier = other.isOk && other.completed < witness.invoked;
       const mayBeBetween = other.end.type !== "fail" && !tookEffectEarlier && other.invoked < cas.completed;
       return changesKey && other.written !== claim.value && mayBeBetween;
     });
-    return (
-      cas.key === claim.key &&
-      cas.found === claim.value &&
-      hasErrorName(cas, "precondition-failed") &&
-      hasReplier(cas, claim.node) &&
-      establishes(witness, claim.value, cas) &&
-      !mayHaveChanged
-    );
+    if (cas.key !== claim.key || cas.found !== claim.value) return false;
+    const wasRejected = hasErrorName(cas, "precondition-failed") && hasReplier(cas, claim.node);
+    return wasRejected && establishes(witness, claim.value, cas) && !mayHaveChanged;
   },
 
   "register-value-known-earlier": (claim, raw) => {
-    const witness = citedCall(raw, claim, 0);
-    const later = citedCall(raw, claim, 1);
+    const { witness, later } = citedCalls(raw, claim, "witness", "later");
     const isRead = witness.f === "read";
     const age = later.invocation.time - witness.end.time;
     return establishes(witness, claim.value, later) && isRead === claim.isRead && age === claim.age;
@@ -62,19 +55,19 @@ export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
 
   // That no order exists is the checker's verdict. The next two claims only identify the replies.
   "register-reply-fits-no-order": (claim, raw) => {
-    const call = citedCall(raw, claim, 0);
+    const { call } = citedCalls(raw, claim, "call");
     return call.f === claim.f && call.key === claim.key && hasReplier(call, claim.node);
   },
 
   "register-conflicting-observation": (claim, raw) => {
-    const call = citedCall(raw, claim, 0);
+    const { call } = citedCalls(raw, claim, "call");
     return (
       call.f === claim.f && hasReplier(call, claim.node) && (call.end.type === "fail" || isNullRead(call))
     );
   },
 
   "register-read-got-error-22": (claim, raw) => {
-    const call = citedCall(raw, claim, 0);
+    const { call } = citedCalls(raw, claim, "call");
     const isReadOfKey = call.f === "read" && call.key === claim.key;
     return isReadOfKey && hasErrorName(call, "precondition-failed") && mayHaveExecuted(raw, call, claim.node);
   },

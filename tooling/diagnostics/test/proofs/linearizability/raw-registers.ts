@@ -1,8 +1,15 @@
 /** The operations on registers in a raw trace, with keys and values as the strings that claims have. */
 import { type Datum, isVector } from "@gossip-glomers/history";
 import type { OperationEffect, OperationSummary } from "../../../src/linearizability/claims.ts";
-import { citedOperation, listOperations, mayHaveExecuted, type RawOperation } from "../raw-operations.ts";
-import { type Citing, cachePerTrace, type RawTrace, toJson } from "../raw-trace.ts";
+import { getOperation, listOperations, mayHaveExecuted, type RawOperation } from "../raw-operations.ts";
+import {
+  type Citing,
+  cachePerTrace,
+  mapRoles,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "../raw-trace.ts";
 
 export interface RawCall extends RawOperation, OperationEffect {
   readonly key: string;
@@ -13,8 +20,19 @@ export const listCalls: (raw: RawTrace) => readonly RawCall[] = cachePerTrace((r
   listOperations(raw).map(toCall),
 );
 
-export function citedCall(raw: RawTrace, claim: Citing, index: number): RawCall {
-  return toCall(citedOperation(raw, claim, index));
+/** Returns the call that a client's request belongs to. */
+export function getCall(raw: RawTrace, request: RawMessage): RawCall {
+  return toCall(getOperation(raw, request));
+}
+
+/** Names the calls whose requests a claim cites, in their order. */
+export function citedCalls<Role extends string>(
+  raw: RawTrace,
+  claim: Citing,
+  ...roles: readonly Role[]
+): Record<Role, RawCall> {
+  const requests = raw.cited(claim, ...roles);
+  return mapRoles(roles, (role) => getCall(raw, requests[role]));
 }
 
 function toCall(operation: RawOperation): RawCall {

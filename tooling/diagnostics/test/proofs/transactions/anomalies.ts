@@ -4,7 +4,8 @@ import type { ProofsOf } from "../proof.ts";
 import { mayHaveExecuted } from "../raw-operations.ts";
 import { isClient, type RawTrace, toJson } from "../raw-trace.ts";
 import {
-  citedTransaction,
+  citedTransactions,
+  getTransaction,
   isSameResult,
   listElements,
   listReads,
@@ -26,7 +27,7 @@ interface ReadClaim {
 
 /** The reads of the claim's key in its first transaction. None if the claim names the wrong node. */
 function listCitedReads(raw: RawTrace, claim: ReadClaim): readonly RawRead[] {
-  const reader = citedTransaction(raw, claim, 0);
+  const { reader } = citedTransactions(raw, claim, "reader");
   return mayHaveExecuted(raw, reader, claim.node) ? listReads(reader, claim.key) : [];
 }
 
@@ -85,21 +86,17 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
     ),
 
   "txn-stale-read": (claim, raw) => {
-    const reader = citedTransaction(raw, claim, 0);
-    const writer = citedTransaction(raw, claim, 1);
+    const { reader, writer } = citedTransactions(raw, claim, "reader", "writer");
     const wasConfirmedBefore = writer.end.type === "ok" && writer.completed < reader.invoked;
-    return (
-      listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result)) &&
-      !listElements(claim.result).includes(claim.value) &&
-      writes(writer, claim.key, claim.value) &&
-      mayHaveExecuted(raw, writer, claim.writer) &&
-      wasConfirmedBefore
-    );
+    const isReadQuoted = listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result));
+    const isWriteQuoted =
+      writes(writer, claim.key, claim.value) && mayHaveExecuted(raw, writer, claim.writer);
+    if (!isReadQuoted || !isWriteQuoted) return false;
+    return wasConfirmedBefore && !listElements(claim.result).includes(claim.value);
   },
 
   "txn-read-skew": (claim, raw) => {
-    const reader = citedTransaction(raw, claim, 0);
-    const writer = citedTransaction(raw, claim, 1);
+    const { reader, writer } = citedTransactions(raw, claim, "reader", "writer");
     return (
       mayHaveExecuted(raw, reader, claim.node) &&
       listWrites(writer.requested, claim.key).some((value) => sees(reader, claim.key, value)) &&
@@ -107,17 +104,16 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
     );
   },
 
-  "txn-lost-update": (claim, raw) =>
-    [claim.client, claim.otherClient].every((client, index) => {
-      const txn = citedTransaction(raw, claim, index);
-      const isUpdated = ({ result, after }: RawRead) =>
-        isSameResult(result, claim.result) && listWrites(after, claim.key).length > 0;
-      return txn.request.src === client && listReads(txn, claim.key).some(isUpdated);
-    }),
+  "txn-lost-update": (claim, raw) => {
+    const { first, second } = citedTransactions(raw, claim, "first", "second");
+    if (first.request.src !== claim.client || second.request.src !== claim.otherClient) return false;
+    const isThenUpdated = ({ result, after }: RawRead) =>
+      isSameResult(result, claim.result) && listWrites(after, claim.key).length > 0;
+    return [first, second].every((txn) => listReads(txn, claim.key).some(isThenUpdated));
+  },
 
   "txn-write-skew": (claim, raw) => {
-    const first = citedTransaction(raw, claim, 0);
-    const second = citedTransaction(raw, claim, 1);
+    const { first, second } = citedTransactions(raw, claim, "first", "second");
     return (
       first.request.src === claim.client &&
       second.request.src === claim.otherClient &&
@@ -126,9 +122,10 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
     );
   },
 
+  // Cites the transactions in the order of the cycle.
   // The edges of a short cycle are claims of their own. See dependencies.ts.
   "txn-cycle": (claim, raw) => {
-    const cycle = (claim.messages ?? []).map((_, index) => citedTransaction(raw, claim, index));
+    const cycle = raw.allCited(claim).map((request) => getTransaction(raw, request));
     const isClosed = cycle.every((txn, index) => mayPrecede(cycle.at(index - 1) ?? txn, txn));
     return cycle.length === claim.count && isClosed;
   },
@@ -161,16 +158,14 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
   },
 
   "txn-incompatible-order": (claim, raw) => {
-    const other = citedTransaction(raw, claim, 1);
+    const { other } = citedTransactions(raw, claim, "reader", "other");
     const list = listElements(claim.result);
     const otherList = listElements(claim.otherResult);
-    return (
-      listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result)) &&
-      mayHaveExecuted(raw, other, claim.otherNode) &&
-      returns(other, claim.key, claim.otherResult) &&
-      !isPrefix(list, otherList) &&
-      !isPrefix(otherList, list)
-    );
+    const isFirstQuoted = listCitedReads(raw, claim).some(({ result }) => isSameResult(result, claim.result));
+    const isOtherQuoted =
+      mayHaveExecuted(raw, other, claim.otherNode) && returns(other, claim.key, claim.otherResult);
+    const areCompatible = isPrefix(list, otherList) || isPrefix(otherList, list);
+    return isFirstQuoted && isOtherQuoted && !areCompatible;
   },
 
   "txn-reordered-appends": (claim, raw) => {
@@ -185,7 +180,7 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
   },
 
   "txn-reply-alters-step": (claim, raw) => {
-    const txn = citedTransaction(raw, claim, 0);
+    const { txn } = citedTransactions(raw, claim, "txn");
     const isQuoted = txn.requested.some(
       (step, index) =>
         toJson(step) === toJson(claim.requested) &&
@@ -197,8 +192,7 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
   },
 
   "txn-replicas-diverge": (claim, raw) => {
-    const first = citedTransaction(raw, claim, 0);
-    const second = citedTransaction(raw, claim, 1);
+    const { first, second } = citedTransactions(raw, claim, "first", "second");
     return (
       first.request.dest === claim.node &&
       second.request.dest === claim.otherNode &&

@@ -10,11 +10,15 @@ import {
   NEVER,
   type RawMessage,
   type RawTrace,
+  readOriginalBody,
   toJson,
+  wasDelivered,
+  wasSentBefore,
 } from "../raw-trace.ts";
 import { pair } from "../transaction-messages.ts";
 import {
-  citedTransaction,
+  citedTransactions,
+  getTransaction,
   listElements,
   listReads,
   listTransactions,
@@ -79,12 +83,14 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
 
   "txn-own-writes-never-read": ({ count }, raw) => {
     const reads = listAllReads(raw).filter((read) => findOwnWrite(read) !== undefined);
-    const seesOwnWrite = (read: RawRead) => listElements(read.result).includes(findOwnWrite(read) ?? "");
+    const seesOwnWrite = (read: RawRead) =>
+      listElements(read.result).some((element) => element === findOwnWrite(read));
     return reads.length === count && !reads.some(seesOwnWrite);
   },
 
   "txn-interleaved": (claim, raw) => {
-    const both = [citedTransaction(raw, claim, 0), citedTransaction(raw, claim, 1)];
+    const { first, second } = citedTransactions(raw, claim, "first", "second");
+    const both = [first, second];
     const firstReply = Math.min(...both.map(({ reply }) => reply?.sendPosition ?? NEVER));
     return both.every(
       (txn) => mayHaveExecuted(raw, txn, claim.node) && txn.request.arrivalPosition < firstReply,
@@ -92,7 +98,7 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "txn-read-was-settled": (claim, raw) => {
-    const { invocation, end, request } = citedTransaction(raw, claim, 0);
+    const { invocation, end, request } = citedTransactions(raw, claim, "reader").reader;
     const since = invocation.time - claim.quietTime;
     const isDisturbed = raw.events.some(({ kind, at }) => kind === "drop" && at > since && at < end.time);
     // The quiet time is exact, so it must begin with the end of a write or a fault, or with a lost message.
@@ -109,53 +115,50 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   },
 
   "txn-write-arrived-late": (claim, raw) => {
-    const { request, message } = raw.cited(claim, "request", "message");
+    const { readRequest, carrier } = raw.cited(claim, "readRequest", "carrier");
+    if (readRequest.dest !== claim.node || carrier.src !== claim.sender) return false;
+    if (listWriters(raw, claim.key, claim.value).length === 0) return false;
+    if (!isFirstDelivery(raw, carrier, claim.node, claim)) return false;
     return (
-      message.src === claim.sender &&
-      isFirstDelivery(raw, message, claim.node, claim) &&
-      listWriters(raw, claim.key, claim.value).length > 0 &&
-      raw.timeAt(message.arrivalPosition) === claim.at &&
-      request.dest === claim.node &&
-      request.arrivalPosition < message.arrivalPosition
+      raw.timeAt(carrier.arrivalPosition) === claim.at &&
+      readRequest.arrivalPosition < carrier.arrivalPosition
     );
   },
 
   "txn-writes-arrived-separately": (claim, raw) => {
-    const { request, early, late } = raw.cited(claim, "request", "early", "late");
+    const { readRequest, early, late } = raw.cited(claim, "readRequest", "early", "late");
     const seen = { key: claim.seenKey, value: claim.seenValue };
-    return (
-      [early, late].every(({ src }) => src === claim.sender) &&
-      isFirstDelivery(raw, early, claim.node, seen) &&
-      isFirstDelivery(raw, late, claim.node, claim) &&
-      listWriters(raw, claim.key, claim.value).some((txn) => writes(txn, seen.key, seen.value)) &&
-      early.arrivalPosition < request.arrivalPosition &&
-      request.arrivalPosition < late.arrivalPosition
+    if (early.src !== claim.sender || late.src !== claim.sender) return false;
+    if (!isFirstDelivery(raw, early, claim.node, seen)) return false;
+    if (!isFirstDelivery(raw, late, claim.node, claim)) return false;
+
+    const haveOneWriter = listWriters(raw, claim.key, claim.value).some((txn) =>
+      writes(txn, seen.key, seen.value),
     );
+    const isReadInBetween =
+      early.arrivalPosition < readRequest.arrivalPosition &&
+      readRequest.arrivalPosition < late.arrivalPosition;
+    return haveOneWriter && isReadInBetween;
   },
 
   "txn-writes-arrived-reordered": (claim, raw) => {
     const { newer, older } = raw.cited(claim, "newer", "older");
-    return (
-      [newer, older].every((message) => isOnLink(message, claim.sender, claim.node)) &&
-      listWriters(raw, claim.key, claim.value).length > 0 &&
-      carries(newer, claim) &&
-      carries(older, { key: claim.key, value: claim.olderValue }) &&
-      older.sendPosition < newer.sendPosition &&
-      newer.arrivalPosition < older.arrivalPosition
-    );
+    if (![newer, older].every((message) => isOnLink(message, claim.sender, claim.node))) return false;
+    if (listWriters(raw, claim.key, claim.value).length === 0) return false;
+    const carryTheValues =
+      carries(newer, claim) && carries(older, { key: claim.key, value: claim.olderValue });
+    const wasOvertaken =
+      older.sendPosition < newer.sendPosition && newer.arrivalPosition < older.arrivalPosition;
+    return carryTheValues && wasOvertaken;
   },
 
   "txn-write-received-but-missed": (claim, raw) => {
-    const reader = citedTransaction(raw, claim, 0);
-    const message = raw.message(claim, 1);
-    return (
-      message.dest === claim.node &&
-      carries(message, claim) &&
-      raw.timeAt(message.arrivalPosition) === claim.at &&
-      message.arrivalPosition < (reader.reply?.sendPosition ?? NEVER) &&
-      mayHaveExecuted(raw, reader, claim.node) &&
-      misses(reader, claim.key, claim.value)
-    );
+    const { readRequest, carrier } = raw.cited(claim, "readRequest", "carrier");
+    const reader = getTransaction(raw, readRequest);
+    if (carrier.dest !== claim.node || !carries(carrier, claim)) return false;
+    if (!wasDelivered(carrier) || raw.timeAt(carrier.arrivalPosition) !== claim.at) return false;
+    if (wasSentBefore(reader.reply, carrier.arrivalPosition)) return false;
+    return mayHaveExecuted(raw, reader, claim.node) && misses(reader, claim.key, claim.value);
   },
 
   "txn-confirmed-without-cas": (claim, raw) => {
@@ -168,40 +171,34 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
         cas.body.type === "cas" &&
         cas.sendPosition > request.arrivalPosition &&
         isAccepted(raw, cas) &&
-        (raw.replyTo(cas)?.sendPosition ?? NEVER) < reply.sendPosition,
+        wasSentBefore(raw.replyTo(cas), reply.sendPosition),
     );
   },
 
   "txn-append-overwritten": (claim, raw) => {
     const { previous, update } = raw.cited(claim, "previous", "update");
-    return (
-      isOnLink(update, claim.node, claim.service) &&
-      [previous, update].every((message) => isAccepted(raw, message)) &&
+    if (!isOnLink(update, claim.node, claim.service)) return false;
+    if (!isAccepted(raw, previous) || !isAccepted(raw, update)) return false;
+    const replacesPrevious =
       toJson(previous.body.key) === toJson(update.body.key) &&
-      previous.arrivalPosition < update.arrivalPosition &&
-      stores(previous, claim) &&
-      !stores(update, claim)
-    );
+      previous.arrivalPosition < update.arrivalPosition;
+    return replacesPrevious && stores(previous, claim) && !stores(update, claim);
   },
 
   "txn-duplicate-json-key": (claim, raw) => {
     const { update } = raw.cited(claim, "update");
-    // The raw message has the string parsed, which hides the duplicate. The event has the original.
-    const event = raw.events[update.sendPosition];
-    const body: Body = event?.kind === "send" ? event.body : {};
+    // Parsing the string would hide the duplicate.
+    const body = readOriginalBody(raw, update);
     const occurrences = String(body.to ?? body.value).split(`"${claim.jsonKey}":`).length - 1;
     return isOnLink(update, claim.node, claim.service) && occurrences > 1;
   },
 
   "txn-cas-ignores-read": (claim, raw) => {
-    const { readReply } = raw.cited(claim, "readReply");
-    const cas = raw.lastCited(claim);
-    return (
-      isOnLink(readReply, claim.service, claim.node) &&
-      isOnLink(cas, claim.node, claim.service) &&
-      toJson(readReply.body.value) === toJson(JSON.parse(claim.read.json)) &&
-      readReply.arrivalPosition < cas.sendPosition &&
-      toJson(cas.body.from) === "{}"
-    );
+    const { readReply, cas } = raw.cited(claim, "readReply", "casReply", "cas");
+    if (!isOnLink(readReply, claim.service, claim.node) || !isOnLink(cas, claim.node, claim.service))
+      return false;
+    const isReadQuoted = toJson(readReply.body.value) === toJson(JSON.parse(claim.read.json));
+    const expectsEmptyState = toJson(cas.body.from) === "{}";
+    return isReadQuoted && readReply.arrivalPosition < cas.sendPosition && expectsEmptyState;
   },
 };

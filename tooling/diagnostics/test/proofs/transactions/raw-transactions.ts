@@ -1,8 +1,15 @@
 /** The transactions of a raw trace, with keys and values as the strings that claims have. */
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
 import type { ReadResult } from "../../../src/transactions/read-result.ts";
-import { citedOperation, listOperations, type RawOperation } from "../raw-operations.ts";
-import { cachePerTrace, type RawTrace, toJson } from "../raw-trace.ts";
+import { getOperation, listOperations, type RawOperation } from "../raw-operations.ts";
+import {
+  type Citing,
+  cachePerTrace,
+  mapRoles,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+} from "../raw-trace.ts";
 
 export interface RawStep {
   readonly f: string;
@@ -29,12 +36,19 @@ export const listTransactions: (raw: RawTrace) => readonly RawTransaction[] = ca
   listOperations(raw).map(toTransaction),
 );
 
-export function citedTransaction(
+/** Returns the transaction that a client's request belongs to. */
+export function getTransaction(raw: RawTrace, request: RawMessage): RawTransaction {
+  return toTransaction(getOperation(raw, request));
+}
+
+/** Names the transactions whose requests a claim cites, in their order. */
+export function citedTransactions<Role extends string>(
   raw: RawTrace,
-  claim: { readonly messages?: readonly number[] },
-  index: number,
-): RawTransaction {
-  return toTransaction(citedOperation(raw, claim, index));
+  claim: Citing,
+  ...roles: readonly Role[]
+): Record<Role, RawTransaction> {
+  const requests = raw.cited(claim, ...roles);
+  return mapRoles(roles, (role) => getTransaction(raw, requests[role]));
 }
 
 function toTransaction(operation: RawOperation): RawTransaction {
@@ -62,7 +76,8 @@ function parseValue(value: Datum): ReadResult {
 export function listReads({ returned }: RawTransaction, key?: string): readonly RawRead[] {
   const reads: RawRead[] = [];
   for (const [index, step] of returned.entries()) {
-    if (step.f !== "r" || step.key !== (key ?? step.key)) continue;
+    const isWantedKey = key === undefined || step.key === key;
+    if (step.f !== "r" || !isWantedKey) continue;
     const hasSameKey = (other: RawStep) => other.key === step.key;
     const before = returned.slice(0, index).filter(hasSameKey);
     const after = returned.slice(index + 1).filter(hasSameKey);
