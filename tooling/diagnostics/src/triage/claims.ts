@@ -44,8 +44,11 @@ const CRASH_CLAIMS = {
     `${node} exited: it has no handler for ${type === "" ? nameMessage(type) : `"${type}"`}.`,
   "request-open-at-exit": (p: { type: string; sender: string }): string =>
     `It had not answered ${nameMessage(p.type)} from ${p.sender} yet.`,
-  "received-before-exit": (p: { type: string; sender: string }): string =>
-    `Before that it had received ${nameMessage(p.type)} from ${p.sender}.`,
+  /** `laterCount` is the number of deliveries between that message and the exit. */
+  "received-before-exit": (p: { type: string; sender: string; laterCount: number }): string =>
+    p.laterCount > 0
+      ? `It had received ${nameMessage(p.type)} from ${p.sender}, then ${p.laterCount} more.`
+      : `It had last received ${nameMessage(p.type)} from ${p.sender}.`,
   "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
   "reply-received-twice": (p: { peer: string }): string =>

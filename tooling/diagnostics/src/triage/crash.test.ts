@@ -50,7 +50,18 @@ test("among one-way messages, the last before the next request is shown", () => 
     script.message(20, "n2", "n0", { type: "gossip", n: 2 });
     script.message(30, "c1", "n0", { type: "read", msg_id: 1 });
   });
-  expect(story.because).toMatch(/^Before that it had received a gossip from n2\. /);
+  expect(story.because).toMatch(/^It had received a gossip from n2, then 1 more\. /);
+});
+
+test("a node that kept working after an open request is shown with the last message that it received", () => {
+  const { story, messages } = explainExit({}, (script) => {
+    script.message(10, "n2", "n0", { type: "append" });
+    script.message(20, "c1", "n0", { type: "read", msg_id: 1 });
+    script.message(30, "n0", "n1", { type: "append" });
+    script.message(40, "n1", "n0", { type: "appended" });
+  });
+  expect(story.because).toMatch(/^It had last received an appended from n1\. /);
+  expect(messages).toEqual([3]);
 });
 
 test.each<[exit: Exit, headline: string]>([

@@ -44,7 +44,7 @@ export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds)
   const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
   const isUnhandled = fatal !== null && NO_HANDLER.test(fatal.quotedIn ?? "");
   const reason = (isUnhandled ? explainUnexpectedMessage(run, fatal.message) : null) ?? {
-    claims: [describeFatalMessage(node, fatal)],
+    claims: [describeFatalMessage(run, node, fatal, at)],
     advice: adviseOnError(error, fatal) ?? phrase("advice-exit-means-no-verdict"),
   };
   const citedIds = new Set(reason.claims.flatMap(({ messages = [] }) => messages));
@@ -120,11 +120,21 @@ export function describeFrame(node: string, error: LoggedError | null): readonly
   return [{ kind: "raised-at", node, file, line: error.frame.line }];
 }
 
-function describeFatalMessage(node: string, fatal: FatalMessage | null): Claim {
+function describeFatalMessage(
+  run: Run,
+  node: string,
+  fatal: FatalMessage | null,
+  exitAt: Nanoseconds,
+): Claim {
   if (fatal === null) return { kind: "exited-before-any-message", node };
   const { message, awaitsReply } = fatal;
   const params = { type: typeOf(message), sender: message.src, messages: [message.id] };
-  return { kind: awaitsReply ? "request-open-at-exit" : "received-before-exit", ...params };
+  if (awaitsReply) return { kind: "request-open-at-exit", ...params };
+  const journal = Journal.of(run);
+  const deliveries = journal.deliveriesTo(node).filter(({ position }) => journal.timeAt(position) <= exitAt);
+  const laterCount =
+    deliveries.length - 1 - deliveries.findLastIndex((delivery) => delivery.message === message);
+  return { kind: "received-before-exit", ...params, laterCount };
 }
 
 /** Says why a peer sent a message for which the node has no handler, if the trace shows that. */

@@ -81,7 +81,9 @@ test("a message that arrived after the error was logged is not blamed", () => {
   run.log("n0", ...stderr);
   run.wait(5).send("n2", "n0", { type: "ping" });
   run.fault("n0", { fault: "exited", code: 2, signal: null, stdout: [], stderr });
-  expect(explain(run).text).toContain("it had received a sync from n1. A nil slice or map is sent as null.");
+  expect(explain(run).text).toContain(
+    "It had received a sync from n1, then 1 more. A nil slice or map is sent as null.",
+  );
 });
 
 const TRACEBACK = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];

@@ -51,7 +51,7 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   const frameWords = splitIdentifiers(lastWords.frame);
   const message =
     received.findLast((request) => isNamedIn(frameWords, request) && isOpen(request)) ??
-    skipHandledReply(journal, guessByOrder(unhandled), unhandled) ??
+    skipHandledReply(journal, guessByOrder(journal, unhandled), unhandled) ??
     received.at(-1);
   return message === undefined ? null : { message, awaitsReply: isOpen(message), quotedIn: null };
 }
@@ -91,12 +91,18 @@ function listUnhandled(journal: Journal, node: string, received: readonly SendEv
 
 /**
  * A sequential node dies of the first message that it has not handled. One-way messages leave no sign of
- * being handled, so of those the last one before the next request is the likeliest.
+ * being handled, so of those the last one before the next request is the likeliest. If the node still
+ * sent something after that request had arrived, it was not stuck there, and the last of all is likelier.
  */
-function guessByOrder(unhandled: readonly SendEvent[]): SendEvent | undefined {
+function guessByOrder(journal: Journal, unhandled: readonly SendEvent[]): SendEvent | undefined {
   const firstRequest = unhandled.findIndex((message) => bodyField(message, "msg_id") !== undefined);
-  if (firstRequest < 0) return unhandled.at(-1);
-  return unhandled[Math.max(0, firstRequest - 1)];
+  const request = unhandled[firstRequest];
+  if (request === undefined) return unhandled.at(-1);
+  if (firstRequest === 0) return request;
+  const lastSent = journal.sentBy(request.dest).at(-1);
+  const hasMovedOn =
+    lastSent !== undefined && journal.sendPosition(lastSent) > journal.arrivalPosition(request);
+  return hasMovedOn ? unhandled.at(-1) : unhandled[firstRequest - 1];
 }
 
 /** A node has got past a reply if it called the same peer again. Then the latest reply is the better guess. */

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { CrashClaims } from "../../src/triage/claims.ts";
 import { listFaults, quotesError, readLogs, readStderr } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
-import { isOnLink, isQuotationOf, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import { isOnLink, isQuotationOf, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   crashed: ({ node, text }, raw) =>
@@ -47,7 +47,15 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   },
   "received-before-exit": (claim, raw) => {
     const { message } = raw.cited(claim, "message");
-    return message.src === claim.sender && wasReceivedBeforeExit(raw, message, claim.type);
+    const isCounted = listExits(raw, message.dest).some(({ at }) => {
+      const isBeforeExit = (position: number) => raw.timeAt(position) <= at;
+      const last = message.arrivalPositions.findLast(isBeforeExit) ?? NEVER;
+      const arrivals = raw.to(message.dest).flatMap((received) => received.arrivalPositions);
+      return (
+        arrivals.filter((position) => position > last && isBeforeExit(position)).length === claim.laterCount
+      );
+    });
+    return isCounted && message.src === claim.sender && wasReceivedBeforeExit(raw, message, claim.type);
   },
   "exited-before-any-message": ({ node }, raw) =>
     listExits(raw, node).some(({ at }) =>
