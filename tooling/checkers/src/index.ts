@@ -28,7 +28,7 @@ export type { KeyResult } from "./model/check-model.ts";
 export { checkSpecification, type SpecificationAnalysis } from "./model/check-specification.ts";
 export type { Counterexample } from "./model/counterexample.ts";
 export type { DeadEnd } from "./model/dead-end.ts";
-export type { DescribedCall, DescribedOutcome } from "./model/describe-call.ts";
+export { type DescribedCall, type DescribedOutcome, printCall } from "./model/describe-call.ts";
 export type {
   AnyOperation,
   InvariantViolation,

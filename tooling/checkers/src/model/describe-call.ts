@@ -22,8 +22,12 @@ export function describeCall(
   op: AnyOperation,
   isReadOnly = false,
 ): DescribedCall {
-  const text = `${op.f}(${op.input === null ? "" : printFields(op.input)})`;
+  const text = printCall(op.f, op.input);
   return { invocation, completion, text, outcome: describeOutcome(recorded, op), isReadOnly };
+}
+
+export function printCall(f: string, input: unknown): string {
+  return `${f}(${input === null ? "" : printFields(input)})`;
 }
 
 function describeOutcome({ type, error }: RecordedCall["recorded"], op: AnyOperation): DescribedOutcome {

@@ -3,6 +3,8 @@ import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
 import type { Finding } from "../finding.ts";
+import { describeRequest } from "../steps/describe-operation.ts";
+import { render } from "../wording/render.ts";
 import { explainSpecification } from "./findings.ts";
 
 const log: Model<string> = {
@@ -90,6 +92,62 @@ describe("a history that contradicts a model", () => {
     expect(sentences(run.get("n1", "").explain()[0])).toContain('n0 sends n1 "copy": text "a"');
   });
 
+  test("does not draw a lost message that has nothing to do with the operations", () => {
+    const run = new LogRun();
+    const append = run.call("n0", { type: "append" }, "a");
+    run.send("n0", "n1", { type: "copy", text: "a" });
+    run.drop(run.sendInFlight("n0", "n2", { type: "heartbeat", term: 3 }));
+    run.reply(append, { type: "append_ok" });
+    expect(sentences(run.get("n1", "").explain()[0]).join("\n")).not.toContain("heartbeat");
+  });
+
+  test.each([
+    [false, 1],
+    [true, 0],
+  ])("draws a lost update only if it was not sent again (sent again: %s)", (isResent, lostCount) => {
+    const run = new LogRun();
+    const append = run.call("n0", { type: "append" }, "a");
+    run.drop(run.sendInFlight("n0", "n1", { type: "copy", text: "a" }));
+    run.reply(append, { type: "append_ok" });
+    if (isResent) run.wait(100).send("n0", "n1", { type: "copy", text: "a" });
+    const steps = run.get("n1", "").explain()[0]?.story.steps;
+    expect(steps?.filter(({ role }) => role === "lost")).toHaveLength(lostCount);
+  });
+
+  describe("with a forwarded update that the network delivers twice", () => {
+    const register: Model<string> = {
+      initial: "",
+      isReadOnly: ({ f }) => f === "get",
+      step: (text, { f, input }) => (f === "get" ? { output: text } : { state: String(input) }),
+    };
+
+    /** The second copy of put("a") arrives after put("b") has completed. */
+    function explainRead(result: string): Finding | undefined {
+      const run = new LogRun();
+      const put = (text: string) => run.reply(run.call("n0", { type: "put" }, text), { type: "put_ok" });
+      put("c");
+      const forwarded = run.call("n1", { type: "put" }, "a");
+      const forward = run.send("n1", "n0", { type: "forward", text: "a" });
+      run.reply(forwarded, { type: "put_ok" });
+      put("b");
+      run.wait(10).deliver(forward);
+      return run.get("n0", result).explain({ model: register })[0];
+    }
+
+    test("shows the update and both deliveries if the wrong reply has its value", () => {
+      const finding = explainRead("a");
+      expect(finding?.story.because).toContain('The network delivered the data of put("a") to n0 twice.');
+      expect(sentences(finding).slice(0, 2)).toEqual([
+        'c2 calls put("a") on n1',
+        'n1 sends n0 "forward": text "a", and it arrives twice, at 0.002 s and 0.013 s',
+      ]);
+    });
+
+    test("does not mention it if the wrong reply has another value", () => {
+      expect(explainRead("c")?.summary).not.toContain("twice");
+    });
+  });
+
   test("lists each possible state, also those that the search merged", () => {
     const run = new LogRun();
     const appends = ["a", "b"].map((text) => run.call("n0", { type: "append" }, text));
@@ -122,6 +180,10 @@ describe("a history that contradicts a model", () => {
     expect(finding?.linearization).toMatchObject({ omittedCount: 1501, startState: '"a"' });
     expect(finding?.linearization?.rows).toHaveLength(1001);
   });
+});
+
+test("an operation with named arguments is printed as a call in the steps of other findings too", () => {
+  expect(render(describeRequest({ f: "chart", value: { show: 10 } }))).toBe("run chart(10)");
 });
 
 test("a search that gives up says how far it got, and claims no contradiction", () => {

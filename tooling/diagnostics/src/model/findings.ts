@@ -19,8 +19,9 @@ import { faultSteps } from "../steps/fault-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
+import { type DuplicatedCarrier, endTime, findDuplicatedUpdate } from "./carriers.ts";
 import { buildLinearization } from "./linearization.ts";
-import { abbreviateOutcome, endTime, listCallSteps, MAX_VALUE_CHARS, nodeOf } from "./steps.ts";
+import { abbreviateOutcome, listCallSteps, MAX_VALUE_CHARS, nodeOf } from "./steps.ts";
 
 /** With more alternatives than this, a headline only says that the result is not among them. */
 const MAX_ALTERNATIVES = 3;
@@ -102,14 +103,16 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
     );
   const headline = buildHeadline(deadEnd, abbreviate);
   const saysItAll = headline.id === "model-allows-only" && states.length === 1;
+  const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   return {
     headline,
     because: fitWordLimit(
       describeState(deadEnd, lastUpdate),
       describeKill(run, calls),
+      describeDuplicate(duplicate),
       describeWitness(counterexample),
     ),
-    steps: listCallSteps(run, calls),
+    steps: listCallSteps(run, calls, duplicate),
     operations: calls.map(endIndex),
     details: saysItAll ? [] : quotes,
   };
@@ -158,6 +161,12 @@ function describeKill(run: Run, calls: readonly DescribedCall[]): readonly Phras
     ];
   }
   return [];
+}
+
+function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Phrase[] {
+  if (duplicate === null) return [];
+  const { call, message } = duplicate;
+  return [phrase("model-update-delivered-twice", { receiver: message.dest, call: abbreviateCall(call) })];
 }
 
 function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCase {

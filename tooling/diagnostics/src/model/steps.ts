@@ -1,12 +1,19 @@
 /** The steps that show a few operations of a model's history, with the messages and faults around them. */
-import { type DescribedCall, type DescribedOutcome, exchangeOf, type Run } from "@gossip-glomers/checkers";
-import { involvesClient, type Nanoseconds } from "@gossip-glomers/history";
+import type { DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
+import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { faultSteps } from "../steps/fault-steps.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { abbreviateMiddle } from "./abbreviate.ts";
+import {
+  type DuplicatedCarrier,
+  endTime,
+  listArrivalTimes,
+  listMessagesAbout,
+  wasLossRepaired,
+} from "./carriers.ts";
 
 /** The longest call, result or state in a sentence. */
 export const MAX_VALUE_CHARS = 48;
@@ -17,9 +24,6 @@ const MAX_REPLY_CHARS = 100;
 /** A story has room for twelve steps. Requests are left out before replies, and replies before faults. */
 const MAX_FAULT_STEPS = 4;
 const MAX_SIDE_EFFECTS = 2;
-
-/** A node that replicates after it has replied does so within this time. */
-const SIDE_EFFECT_WINDOW_NS = 1e6;
 
 export function abbreviateOutcome(
   outcome: DescribedOutcome,
@@ -34,23 +38,26 @@ export function abbreviateOutcome(
  * Returns the steps by importance.
  *
  * @param calls in the order of their completions. The last is the one that got a wrong reply.
+ * @param duplicate is shown in place of the other messages between nodes
  */
-export function listCallSteps(run: Run, calls: readonly DescribedCall[]): readonly Step[] {
+export function listCallSteps(
+  run: Run,
+  calls: readonly DescribedCall[],
+  duplicate: DuplicatedCarrier | null = null,
+): readonly Step[] {
   const newestFirst = calls.toReversed();
   const [wrong, previous] = newestFirst;
   if (wrong === undefined) return [];
   const replies = newestFirst.flatMap((call) => describeReply(run, call, call === wrong));
+  const showsSideEffects = previous !== undefined && duplicate === null;
   return [
     ...replies.slice(0, 1),
+    ...(duplicate === null ? [] : listDuplicateSteps(run, duplicate)),
     ...listFaults(run, calls, endTime(wrong)),
     ...replies.slice(1),
     ...newestFirst.map((call) => describeRequest(run, call)),
-    ...(previous === undefined ? [] : listSideEffects(run, previous)),
+    ...(showsSideEffects ? listSideEffects(run, previous, endTime(wrong)) : []),
   ];
-}
-
-export function endTime({ invocation, completion }: DescribedCall): Nanoseconds {
-  return (completion ?? invocation).time;
 }
 
 export function nodeOf(run: Run, { invocation }: DescribedCall): string | undefined {
@@ -93,19 +100,27 @@ function listFaults(run: Run, calls: readonly DescribedCall[], until: Nanosecond
   return [...own, ...inForce, ...others].slice(0, MAX_FAULT_STEPS);
 }
 
-/** Quotes what a node sent to others while it handled a call, lost messages first. */
-function listSideEffects(run: Run, { completion }: DescribedCall): readonly Step[] {
-  const { request, reply } = exchangeOf(run, completion?.index ?? -1);
-  const from = run.deliveries.get(request?.id ?? -1);
-  if (request === undefined || reply === undefined || from === undefined) return [];
-  const sent = [...run.messages.values()].filter(
-    (message) =>
-      message.src === request.dest &&
-      !involvesClient(message) &&
-      message.id > request.id &&
-      message.at >= from &&
-      message.at <= reply.at + SIDE_EFFECT_WINDOW_NS,
+/** Shows the message that arrived twice, and the call that it carries. */
+function listDuplicateSteps(run: Run, { call, message }: DuplicatedCarrier): readonly Step[] {
+  return [quoteCarrier(run, message), describeRequest(run, call), ...describeReply(run, call, false)];
+}
+
+/**
+ * Quotes what a node sent to others about a call, lost messages first. A loss is left out if its receiver got
+ * the data anyway.
+ */
+function listSideEffects(run: Run, call: DescribedCall, until: Nanoseconds): readonly Step[] {
+  const sent = listMessagesAbout(run, call);
+  const delivered = sent.filter(({ id }) => run.deliveries.has(id));
+  const lost = sent.filter(
+    (message) => !run.deliveries.has(message.id) && !wasLossRepaired(run, call, message, until),
   );
-  sent.sort((a, b) => Number(run.deliveries.has(a.id)) - Number(run.deliveries.has(b.id)));
-  return sent.slice(0, MAX_SIDE_EFFECTS).map((message) => quotedStep(run, message));
+  return [...lost, ...delivered].slice(0, MAX_SIDE_EFFECTS).map((message) => quoteCarrier(run, message));
+}
+
+function quoteCarrier(run: Run, message: SendEvent): Step {
+  const step = quotedStep(run, message);
+  const [firstAt, secondAt] = listArrivalTimes(run, message);
+  if (firstAt === undefined || secondAt === undefined) return step;
+  return { ...step, phrase: phrase("step-model-delivered-twice", { step: step.phrase, firstAt, secondAt }) };
 }

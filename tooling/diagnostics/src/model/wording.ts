@@ -1,10 +1,19 @@
 /** Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed. */
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
 import { pluralize } from "../wording/english.ts";
+import type { Phrase, Renderer } from "../wording/phrase.ts";
+import { formatTime } from "../wording/time.ts";
 
 interface CallOutcome {
   readonly call: string;
   readonly outcome: DescribedOutcome;
+}
+
+interface DuplicatedStep {
+  readonly step: Phrase;
+  readonly firstAt: Nanoseconds;
+  readonly secondAt: Nanoseconds;
 }
 
 /** The subject is a call: `returned 3`. */
@@ -53,6 +62,8 @@ export const MODEL_WORDING = {
   "model-killed-after-reply": (p: { node: string; call: string }): string =>
     `${p.node} confirmed ${p.call} and was then killed.`,
   "advice-save-before-reply": "Does it save each change before it replies?",
+  "model-update-delivered-twice": (p: { receiver: string; call: string }): string =>
+    `The network delivered the data of ${p.call} to ${p.receiver} twice.`,
   "detail-model-allows": (p: { state: string; allowed: readonly DescribedOutcome[] }): string =>
     `In the state ${p.state}, the model allows ${printAlternatives(p.allowed)}.`,
   "label-model-key": (p: { key: string }): string => `key ${p.key}`,
@@ -73,4 +84,6 @@ export const MODEL_WORDING = {
     p.node === null ? `${p.client} calls ${p.call}` : `${p.client} calls ${p.call} on ${p.node}`,
   "step-model-reply": (p: CallOutcome & { readonly client: string }): string =>
     `${p.client}'s ${p.call} ${printOutcome(p.outcome)}`,
+  "step-model-delivered-twice": (p: DuplicatedStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.secondAt)}`,
 } as const;

@@ -1,6 +1,7 @@
 /** Turns the values of operations into phrases: `change key 0 from 3 to 2` for a cas of `[0 [3 2]]`. */
-import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
-import { abbreviateError } from "../wording/excerpts.ts";
+import { printCall } from "@gossip-glomers/checkers";
+import { type Datum, isRecord, isVector, Keyword, type Operation } from "@gossip-glomers/history";
+import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { historyValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
 
 export interface RequestedMicroOp {
@@ -39,6 +40,9 @@ export function describeRequest({ f, value }: Pick<Operation, "f" | "value">, is
     return phrase("request-transaction", { microOps, isThirdPerson });
   }
 
+  // Named arguments come from a workload file. Its operations read the same in every finding.
+  if (isRecord(value))
+    return phrase("request-call", { call: truncateLine(printCall(f, value)), isThirdPerson });
   if (f === "generate" && value === null) return phrase("request-generate", { isThirdPerson });
   return phrase("request-other", { f, value: value === null ? null : historyValue(value), isThirdPerson });
 }

@@ -158,6 +158,7 @@ export const STEP_WORDING = {
     });
     return parts.join(", ");
   },
+  "request-call": (p: Conjugation & { call: string }): string => `${conjugate("run", p)} ${p.call}`,
   "request-other": (
     p: Conjugation & { f: string; value: HistoryValue | null },
     renderer: Renderer,
