@@ -1,6 +1,6 @@
 import type { DatumRecord } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { describeOperations, describeSuccess } from "./run-summary.ts";
+import { countDeclaredErrors, describeOperations, describeSuccess } from "./run-summary.ts";
 
 /** Results with five `ok` operations. */
 function createResults({ valid, crashes }: { valid: boolean; crashes: number }): DatumRecord {
@@ -20,6 +20,16 @@ test("does not say that the operations of an invalid run succeeded", () => {
   expect(describeOperations(createResults({ valid: false, crashes: 0 }))).toBe(
     "all 5 operations ended with ok",
   );
+});
+
+test("does not count declared errors against the operations that succeeded", () => {
+  const results = {
+    "valid?": true,
+    stats: { count: 102, "ok-count": 60, "fail-count": 40, "info-count": 2 },
+    availability: { "ok-fraction": 0.9019608 },
+  };
+  expect(countDeclaredErrors(results)).toBe(32);
+  expect(describeOperations(results)).toBe("60 of 102 operations ended with ok");
 });
 
 test("counts client crashes separately from operations", () => {

@@ -57,12 +57,21 @@ export function countOperations(results: DatumRecord): OperationCounts {
   };
 }
 
+/** Counts the failed operations that count as available, because a model verified their declared error. */
+export function countDeclaredErrors(results: DatumRecord): number {
+  const { total, ok } = countOperations(results);
+  const availableFraction = lookupNumber(results, ["availability", "ok-fraction"]) ?? 0;
+  return Math.max(0, Math.round(availableFraction * total) - ok);
+}
+
 /** `all 50 operations succeeded` */
 export function describeOperations(results: DatumRecord): string {
   const { total, ok, clientCrashes } = countOperations(results);
   if (total === 0) return "there were no operations";
-  // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much.
-  const verb = results["valid?"] === false && ok > 0 ? "ended with ok" : "succeeded";
+  // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much. With declared errors
+  // it would claim too little, because those are correct replies.
+  const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
+  const verb = isMisleading ? "ended with ok" : "succeeded";
   const crashes = `${clientCrashes} client ${clientCrashes === 1 ? "crash" : "crashes"}`;
   const prefix = ok > 0 && clientCrashes > 0 ? `aside from ${crashes}, ` : "";
   if (total === 1 && ok === 1) return `${prefix}the only operation ${verb}`;

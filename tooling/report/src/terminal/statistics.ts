@@ -3,8 +3,8 @@
 import { lookup, lookupNumber, type Path } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 import { type Datum, type DatumRecord, EdnList, isVector, Keyword } from "@gossip-glomers/history";
-import { formatSignificant } from "../format.ts";
-import { countOperations } from "../summary/run-summary.ts";
+import { formatSignificant, pluralize } from "../format.ts";
+import { countDeclaredErrors, countOperations } from "../summary/run-summary.ts";
 import type { Palette } from "./style.ts";
 import { renderField } from "./text.ts";
 
@@ -63,6 +63,8 @@ function describeOutcomes(results: DatumRecord): readonly string[] {
   if (okFraction !== undefined) {
     const decimals = Number.isInteger(okFraction) ? 0 : 3;
     parts.push(`${(okFraction * 100).toFixed(decimals)} % available`);
+    const declaredCount = countDeclaredErrors(results);
+    if (declaredCount > 0) parts.push(`counting ${pluralize(declaredCount, "declared error")}`);
   }
   return parts;
 }
