@@ -139,7 +139,7 @@ async function searchImprovements(
     runsWithoutProgress = 0;
   };
   const work = async (): Promise<void> => {
-    while (runsWithoutProgress < MAX_RUNS_WITHOUT_PROGRESS && !trials.isOver) {
+    while (runsWithoutProgress < MAX_RUNS_WITHOUT_PROGRESS && !trials.mustStop()) {
       const options = drawPromisingCandidate(best, draw);
       if (options === null) return;
       await evaluate(options);

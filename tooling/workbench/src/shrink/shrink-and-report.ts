@@ -1,11 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { shellQuote } from "@gossip-glomers/engine";
+import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, isPreemptible, type SharedRunConfig } from "../run/run-case.ts";
 import { describeFailure, writeFailureRecord } from "../sweep/failure-record.ts";
+import { describeProgress } from "./describe-progress.ts";
 import { FINAL_REPEATS } from "./real-time.ts";
 import {
   describeRegressionTest,
@@ -14,11 +17,15 @@ import {
   runsToCatch,
 } from "./regression-test.ts";
 import { shortenReplayCommand } from "./script-file.ts";
-import { formatRunSize, measureRun, shrink } from "./shrink.ts";
+import { measureRun, shrink } from "./shrink.ts";
+import { findWorkloadFile } from "./stored-command.ts";
 import { Trials } from "./trials.ts";
 
 /** In real time, the search gets this fraction of the budget. The rest is for repeating the finalists. */
 const REAL_TIME_SEARCH_FRACTION = 0.6;
+
+/** After a budget has run out, the report suggests one that is this many times as large. */
+const BUDGET_GROWTH = 10;
 
 /**
  * Shrinks a failure, stores the result with a regression test, and prints its report.
@@ -43,7 +50,7 @@ export async function shrinkAndReport(
   if (outcome.kind === "judged" && found.outcome.kind === "judged") {
     const record = describeFailure(shrunk);
     writeFailureRecord(folder, { ...record, shrunkFrom: found.again });
-    const { headline, size } = record;
+    const { headline } = record;
 
     const testFile = join(folder, REGRESSION_TEST_FILE);
     const runs = failures === null ? 1 : runsToCatch(failures / FINAL_REPEATS);
@@ -52,19 +59,28 @@ export async function shrinkAndReport(
     const source = regressionTestSource(again, headline, relative(folder, directory), runs, isPreempted);
     writeFileSync(testFile, source);
 
-    const lines: string[] = [];
-    if (shrunk === found) {
-      lines.push(`Seed ${found.seed} cannot be shrunk further (${trials.count} runs): ${size}.`);
-    } else {
-      lines.push(`Shrunk seed ${found.seed} in ${trials.count} runs: ${size}.`);
-      lines.push(`Before: ${formatRunSize(measureRun(found.outcome.judged.run, found.options))}.`);
-    }
+    const budgetSeconds = budgetMs / 1000;
+    const command = buildShrinkCommand(again, displayPath(folder, directory), budgetSeconds * BUDGET_GROWTH);
+    const lines = describeProgress({
+      seed: found.seed,
+      runCount: trials.count,
+      before: measureRun(found.outcome.judged.run, found.options),
+      after: measureRun(outcome.judged.run, shrunk.options),
+      timeout: trials.hasRunOutOfTime ? { budgetSeconds, command } : null,
+    });
     if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
     lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
     output.print(`${lines.join("\n")}\n`);
   }
   printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
   return shrunk;
+}
+
+function buildShrinkCommand(again: string, folder: string, budgetSeconds: number): string {
+  const workloadFile = findWorkloadFile(again);
+  const workload = workloadFile === null ? [] : ["-w", workloadFile];
+  const words = ["shrink", ...workload, "--budget", String(Math.ceil(budgetSeconds)), folder];
+  return [getCliName(), ...words.map(shellQuote)].join(" ");
 }
 
 function withCommand(run: CompletedRun, again: string): CompletedRun {

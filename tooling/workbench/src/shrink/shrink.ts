@@ -10,6 +10,7 @@ import type { TestOptions } from "@gossip-glomers/engine";
 import { Random } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
 import { getScript } from "./changes.ts";
+import { extractScript } from "./extract-script.ts";
 import { type ShrinkResult, simplifyInRealTime } from "./real-time.ts";
 import { simplify } from "./simplify.ts";
 import type { Trials } from "./trials.ts";
@@ -131,7 +132,7 @@ function drawFewFaults(
 /** Every run has these messages, so they do not count towards its size. */
 const SETUP_MESSAGE_TYPES: ReadonlySet<unknown> = new Set(["init", "init_ok", "topology", "topology_ok"]);
 
-interface RunSize {
+export interface RunSize {
   readonly nodes: number;
   readonly operations: number;
   readonly faults: number;
@@ -139,16 +140,22 @@ interface RunSize {
 }
 
 export function measureRun(run: Run, options: TestOptions): RunSize {
-  const { nodes, nemesis, faults, loss, duplicate, reorderMs, slowMs, script } = options;
+  const { nodes, loss, duplicate, reorderMs, slowMs } = options;
   const networkFaults = [loss, duplicate, reorderMs, slowMs.size].filter((amount) => amount > 0);
   return {
     nodes: nodes.length,
     operations: run.history.filter(({ type }) => type === "invoke").length,
-    faults: networkFaults.length + faults.length + nemesis.length + (script?.faults.length ?? 0),
+    faults: networkFaults.length + countTimedFaults(run, options),
     messages: [...run.messages.values()].filter(
       ({ body }) => !SETUP_MESSAGE_TYPES.has(Reflect.get(Object(body), "type")),
     ).length,
   };
+}
+
+/** Counts each partition, kill and pause, so that a random run and its script have the same size. */
+function countTimedFaults(run: Run, options: TestOptions): number {
+  const hasRandomFaults = options.nemesis.length > 0 || options.faults.length > 0;
+  return (hasRandomFaults ? extractScript(run, options) : getScript(options)).faults.length;
 }
 
 /** `3 nodes, 4 operations, 1 fault, 13 messages` */

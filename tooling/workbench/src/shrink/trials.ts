@@ -14,6 +14,8 @@ export class Trials {
   readonly #budgetMs: number;
   /** The number of runs so far. */
   count = 0;
+  /** Whether the search wanted to go on when the budget had run out. */
+  hasRunOutOfTime = false;
 
   /**
    * @param found - the original failure; a candidate must get the same diagnosis
@@ -29,8 +31,10 @@ export class Trials {
     return this.#setup.signal?.aborted === true;
   }
 
-  get isOver(): boolean {
-    return this.isInterrupted || this.budgetUsed > 1;
+  /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfTime`. */
+  mustStop(): boolean {
+    if (this.budgetUsed > 1) this.hasRunOutOfTime = true;
+    return this.isInterrupted || this.hasRunOutOfTime;
   }
 
   /** The fraction of the budget that has elapsed. */
@@ -42,7 +46,7 @@ export class Trials {
    * Returns the candidate's run if it fails with the same cause. Returns null otherwise, or if time is up.
    */
   async tryCandidate(candidate: TestCase): Promise<CompletedRun | null> {
-    return this.isOver ? null : this.#run(candidate);
+    return this.mustStop() ? null : this.#run(candidate);
   }
 
   /**

@@ -1,0 +1,26 @@
+/** Words what shrinking achieved, and how to go on if it ran out of time. */
+import { formatRunSize, type RunSize } from "./shrink.ts";
+
+export interface ShrinkProgress {
+  readonly seed: number;
+  readonly runCount: number;
+  readonly before: RunSize;
+  readonly after: RunSize;
+  /** Null if the search ended by itself. */
+  readonly timeout: { readonly budgetSeconds: number; readonly command: string } | null;
+}
+
+export function describeProgress({ seed, runCount, before, after, timeout }: ShrinkProgress): string[] {
+  // The number of messages is no measure, because it changes with the timing of the same operations.
+  const isSmaller =
+    after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
+  const result = `in ${runCount} runs: ${formatRunSize(after)}.`;
+  const lines = isSmaller
+    ? [`Shrunk seed ${seed} ${result}`, `Before: ${formatRunSize(before)}.`]
+    : [`Could not remove a node, operation or fault of seed ${seed} ${result}`];
+  if (timeout !== null) {
+    const { budgetSeconds, command } = timeout;
+    lines.push(`The budget of ${budgetSeconds} s ran out. A larger one may give a smaller run: ${command}`);
+  }
+  return lines;
+}
