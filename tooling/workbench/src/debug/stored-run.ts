@@ -1,11 +1,17 @@
 /** Reads from a stored run which node to debug, and how its program was started. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { createUnnamedFileError, OptionError, type Workload } from "@gossip-glomers/engine";
+import {
+  createUnnamedFileError,
+  OptionError,
+  parseTestArguments,
+  type Workload,
+} from "@gossip-glomers/engine";
 import { type CheckedRun, parseStoredFlag } from "@gossip-glomers/engine/stored";
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context } from "../cli/context.ts";
 import { isGoProgram } from "../go/target.ts";
+import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findWorkloadFile, splitStoredCommand } from "../shrink/stored-command.ts";
 import { resolveBin } from "../subject/resolve-subject.ts";
 import { findBlamedNode } from "./blame.ts";
@@ -38,12 +44,13 @@ export function selectTarget(
 export async function resolveProgram(
   checked: CheckedRun,
   bin: string | null,
-  { directory, entryPoint: glomersPath }: Context,
+  context: Context,
 ): Promise<Program> {
+  const { directory, entryPoint: glomersPath } = context;
   const [testArguments, programArguments] = recordedArguments(checked);
   const file = bin ?? parseStoredFlag(testArguments, ["--bin"], (text) => text);
   if (file !== null) return { file: await resolveBin(file, directory), args: programArguments };
-  const { again } = checked;
+  const again = findShortReplayCommand(checked, context);
   if (again === null)
     throw new OptionError("The run does not contain the path of its program: set it with --bin FILE");
   if (ranGoProgram(checked, directory)) {
@@ -65,6 +72,15 @@ function ranGoProgram(checked: CheckedRun, directory: string): boolean {
   const path = parseStoredFlag(testArguments, ["--module"], (file) => resolve(directory, file));
   if (path !== null && existsSync(path)) return isGoProgram(path);
   return checked.header?.options.preempt !== undefined;
+}
+
+/** Moves a long script to a file in the run's folder, as in the report of a shrunk run. */
+function findShortReplayCommand(checked: CheckedRun, { directory, readFile }: Context): string | null {
+  const { again, header } = checked;
+  const [testArguments, programArguments] = recordedArguments(checked);
+  if (again === null || header === null || !testArguments.includes("--at")) return again;
+  const options = parseTestArguments(testArguments, programArguments, readFile, requireWorkload(checked));
+  return shortenReplayCommand({ options, seed: header.seed, again }, checked.directory, directory);
 }
 
 /** @throws {OptionError} if the run's workload is a file that the user has not named */
