@@ -65,6 +65,17 @@ describe("explore", () => {
     expect(code).toBe(exitCode.valid);
   });
 
+  it("suggests later operations if the nodes are not ready at the start", async () => {
+    const words = ["explore", "-w", "echo", "--module", fixture("slow-start-echo.mjs"), "--steps", "1"];
+    const { code, out } = await glomers(createScratch(), ...words);
+    expect(code).toBe(exitCode.invalid);
+    const suggested = [...out.matchAll(/^ {2}(--at '.*')/gm)].flatMap(([, line = ""]) =>
+      splitShellWords(line),
+    );
+    expect(suggested[1]).toMatch(/^2s n0 echo/);
+    expect((await glomers(createScratch(), ...words, ...suggested)).code).toBe(exitCode.valid);
+  });
+
   it("reports how much it covered when the budget runs out", async () => {
     const words = ["-w", "broadcast", "--module", variant("broadcast"), "--steps", "30", "--budget", "0.5"];
     const { code, out } = await glomers(createScratch(), "explore", ...words);

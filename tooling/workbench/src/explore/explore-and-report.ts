@@ -19,6 +19,7 @@ import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { type ExploreProgress, type ExploreResult, explore, type ScheduleHooks } from "./explore.ts";
+import { adviseLateStart } from "./late-start.ts";
 import { replayAsScript } from "./replay-as-script.ts";
 
 const SHRINK_BUDGET_MS = 30_000;
@@ -59,8 +60,10 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   // have used up its limit on time, which each further run would do again.
   const baseline = await runCase(scenario, setup);
   const isGuestCrash = setup.subject.kind === "guest" && baseline.outcome.kind === "crashed";
-  if (isGuestCrash || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
+  const advice = adviseLateStart(baseline);
+  if (isGuestCrash || advice !== null || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
     printRun(baseline, storeRun(baseline, storage), context);
+    if (advice !== null) output.print(`\n${advice}`);
     return exitCodeForOutcome(baseline.outcome);
   }
 

@@ -38,6 +38,11 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasNemesisOperatio
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
 }
 
+/** Whether the run's report leads with a type of operation that never succeeded. */
+export function isNoSuccess(outcome: RunOutcome): boolean {
+  return NO_SUCCESS_KINDS.has(failureCause(outcome, false) ?? "");
+}
+
 /** Warnings that a correct node also gets under faults: client timeouts, slow propagation, a busy machine. */
 const EXPECTED_WARNINGS: ReadonlySet<string> = new Set([
   "unexpected-exception",

@@ -1,0 +1,32 @@
+/** Advice for nodes that cannot serve requests at once, such as a Raft before its first election. */
+import { formatScript, shellQuote, type TestOptions } from "@gossip-glomers/engine";
+import { seconds } from "@gossip-glomers/simulator";
+import type { CompletedRun } from "../run/run-case.ts";
+import { getScript } from "../shrink/changes.ts";
+import { isNoSuccess } from "../sweep/cause.ts";
+
+/** Long enough for an election with the usual timeouts. */
+const START_DELAY_SECONDS = 2;
+
+/** Returns null unless the run fails because an operation never succeeded, and the operations start early. */
+export function adviseLateStart({ outcome, options }: CompletedRun): string | null {
+  const startsEarly = getScript(options).operations.some(({ at }) => at < seconds(START_DELAY_SECONDS));
+  if (!startsEarly || !isNoSuccess(outcome)) return null;
+  return (
+    "An operation never succeeds even in the usual order. If the nodes first need time, for example to elect\n" +
+    "a leader, start the operations later. These are the same ones, " +
+    `${START_DELAY_SECONDS} s later:\n${formatDelayedScript(options)}`
+  );
+}
+
+function formatDelayedScript(options: TestOptions): string {
+  const delay = seconds(START_DELAY_SECONDS);
+  const { operations, faults } = getScript(options);
+  const delayed = {
+    operations: operations.map((operation) => ({ ...operation, at: operation.at + delay })),
+    faults: faults.map((fault) => ({ ...fault, from: fault.from + delay, to: fault.to + delay })),
+  };
+  return formatScript(delayed, options.nodes)
+    .map((line) => `  --at ${shellQuote(line)}`)
+    .join(" \\\n");
+}
