@@ -134,7 +134,8 @@ export const runOptions = {
     flags: "--concurrency <c>",
     fallback: "1n",
     parse: (text, { nodes }: RunContext) => parseConcurrency(text, nodes.length),
-    description: "number of concurrent clients; 2n means twice the number of nodes, as lin-kv needs",
+    description:
+      "number of concurrent clients; 2n means twice the number of nodes, and replaces the default for lin-kv, workload files and the example models",
   }),
   rate: option({
     flags: "--rate <r>",
