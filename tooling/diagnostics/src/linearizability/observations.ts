@@ -26,6 +26,8 @@ import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
+import { explainEarlyConfirmation, hasServedZero } from "./causes/missing-key.ts";
+import { listRegisterCalls } from "./operations.ts";
 
 /** The number of recent observations that are tested for being part of a contradiction. */
 const MAX_TESTED_OBSERVATIONS = 10;
@@ -68,7 +70,11 @@ function explainMissingKey(
 
   const node = nameReplier(run, unlinearizable);
   const restart = explainRestart(run, node, witness.end.time, unlinearizable.end.time);
-  const zeroWrite = findZeroWrite(ops, witness, unlinearizable);
+  const zeroWrite = hasServedZero(run, node) ? undefined : findZeroWrite(ops, witness, unlinearizable);
+  const update = listRegisterCalls(run).find(({ end }) => end.index === witness.end.index);
+  const hasOtherCause = restart !== undefined || zeroWrite !== undefined;
+  const early =
+    update === undefined || hasOtherCause ? undefined : explainEarlyConfirmation(run, update, node);
   const guess =
     zeroWrite === undefined
       ? explainReadWithoutServiceCall(run, unlinearizable.end)?.advice
@@ -86,8 +92,12 @@ function explainMissingKey(
       isNull: unlinearizable.end.type === "ok",
       messages: citeRequests(run, witness, unlinearizable),
     },
-    claims: [...(restart?.claims ?? []), describeWitness(run, witness, unlinearizable)],
-    advice: restart?.advice ?? guess,
+    claims: [
+      ...(restart?.claims ?? []),
+      describeWitness(run, witness, unlinearizable),
+      ...(early?.claims ?? []),
+    ],
+    advice: restart?.advice ?? early?.advice ?? guess,
     ...listEvidence(run, witnesses, unlinearizable, [...(restart?.faultSteps ?? []), ...crashes]),
   });
 }

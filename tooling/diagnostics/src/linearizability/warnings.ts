@@ -17,6 +17,7 @@ import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findAppliedFailure, reportsState } from "./causes/applied-failure.ts";
+import { hasServedZero } from "./causes/missing-key.ts";
 import { citeRequests, listRegisterCalls, type RegisterCall } from "./operations.ts";
 import { listCallSteps } from "./steps.ts";
 
@@ -75,7 +76,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
     },
     claims: [{ kind: "register-value-known-earlier", value, age, isRead: false, messages }],
     advice:
-      update.newValue === 0
+      update.newValue === 0 && !hasServedZero(run, node)
         ? phrase("advice-zero-treated-as-missing")
         : explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: [...listCallSteps(run, read, { isWrong: true }), ...listCallSteps(run, update)],

@@ -27,6 +27,7 @@ export const REGISTER_WORDING = {
   "advice-same-node-or-majority": "Send writes and reads of a key to the same node, or to a majority.",
   "advice-lagging-node-must-not-answer":
     "A node that missed a confirmed change must not answer alone, or become leader.",
+  "advice-confirm-after-majority": "Confirm a change only once a majority has stored it.",
   "advice-reads-use-same-copy": "Do reads and changes use the same copy?",
   "advice-cas-of-missing-key-fails": "A client's cas of a missing key must fail with error 20.",
   "advice-zero-treated-as-missing": "Does a check mistake the value 0 for a missing key?",
