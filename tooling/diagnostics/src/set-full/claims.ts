@@ -97,6 +97,7 @@ export const SET_CAUSE_CLAIMS = {
   "number-delivered": (p: { node: string; from: string; type: string; value: number }): string =>
     `${p.node} received ${formatMessageType(p.type)} from ${p.from} with ${p.value} in it.`,
   "returns-all-but-zero": (p: { node: string }): string => `${p.node} shows every value it got except 0.`,
+  "all-reads-empty": (p: { count: number }): string => `All ${p.count} reads of the run are empty.`,
   "returns-only-own-values": (p: { node: string }): string =>
     `${p.node}'s last read contains only values from its own clients.`,
   "set-replaced-by-list": (p: ReplacedSet): string => {
@@ -108,6 +109,8 @@ export const SET_CAUSE_CLAIMS = {
   "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),
   "stopped-sending-to-peer": (p: { from: string; to: string }): string =>
     `After that, ${p.from} sent messages to other nodes but none to ${p.to}.`,
+  "msg-id-reused": (p: { node: string; msgId: number }): string =>
+    `${p.node} reused that msg_id, ${p.msgId}, for another request.`,
 
   // A node sent other values to a peer, but not this one.
   "value-not-sent-to-peer": (p: ValueOnLink): string =>
@@ -137,6 +140,8 @@ export const SET_CAUSE_CLAIMS = {
     `${p.node} only ever sends right after it receives a message.`,
 
   // A node invented values.
+  "reads-padded-with-zeros": (p: { node: string }): string =>
+    `In every list that ${p.node} returns, the first half is zeros.`,
   "read-has-indexes-of-list": (p: { node: string; from: string; type: string; length: number }): string =>
     `${p.from} had sent ${p.node} ${formatMessageType(p.type)} with a list of ${p.length}, and the read has every number from 0 to ${p.length - 1}.`,
 } as const;

@@ -17,6 +17,7 @@ import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
 import { explainIndexesAsValues } from "./causes/indexes-as-values.ts";
+import { explainPaddedList } from "./causes/padded-list.ts";
 import type { UnexpectedValueKind } from "./claims.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
 
@@ -56,7 +57,7 @@ export function explainUnexpectedValues(
     if (kind === "read-before-sent" && inventsNumbers) continue;
     const cases = unexpected
       .filter((found) => found.kind === kind)
-      .map((found) => () => explainValue(run, found));
+      .map((found) => () => explainValue(run, history, found));
     findings.push(
       ...buildFindings(run, kind, "warning", cases, { advice: phrase("advice-maelstrom-does-not-notice") }),
     );
@@ -92,19 +93,26 @@ function classifyValue(read: SetRead, add: Call | undefined): UnexpectedValueKin
   return add.completion?.type === "fail" ? "failed-but-read" : undefined;
 }
 
-function explainValue(run: Run, { kind, value, read, add }: UnexpectedValue): FindingCase {
+function explainValue(
+  run: Run,
+  { reads }: SetHistory,
+  { kind, value, read, add }: UnexpectedValue,
+): FindingCase {
   const { completion } = read;
   const { reply } = exchangeOf(run, completion.index);
   const isInvented = kind === "value-nobody-sent" || kind === "read-before-sent";
-  const cause =
+  const node = run.operationEvents.get(completion.index)?.node ?? null;
+  const indexes =
     isInvented && reply !== undefined ? explainIndexesAsValues(run, read, reply, value) : undefined;
+  const padding = value === 0 && node !== null ? explainPaddedList(run, node, reads) : undefined;
+  const cause = indexes ?? padding;
 
-  const steps = [replyStep(run, completion, { isWrong: true, isGuilty: cause === undefined })];
+  const steps = [replyStep(run, completion, { isWrong: true, isGuilty: indexes === undefined })];
   steps.push(...claimSteps(run, cause?.claims ?? []));
-  if (add !== undefined) steps.push(requestStep(run, add.invocation));
+  // The zeros of the padding have nothing to do with the client that added 0.
+  if (add !== undefined && padding === undefined) steps.push(requestStep(run, add.invocation));
   if (add?.completion?.type === "fail") steps.push(replyStep(run, add.completion));
 
-  const node = run.operationEvents.get(completion.index)?.node ?? null;
   return buildCase({
     headline: { kind: "unexpected-value", node, value: historyValue(value), reason: kind },
     claims: cause?.claims ?? [],

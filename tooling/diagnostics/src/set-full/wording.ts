@@ -79,6 +79,9 @@ export const SET_WORDING = {
   "advice-keeps-received-values":
     "Does it keep what other nodes send it? Check that it decodes their messages.",
   "advice-merge-lists": "Does that list replace its own? Merge the two instead.",
+  "advice-store-and-return":
+    "Does the handler decode the number and store it, and does a read return what is stored?",
+  "advice-list-created-with-length": "Is the list created at its full length, and then appended to?",
   "advice-zero-is-falsy": "Does a check mistake 0 for no value?",
   "advice-restart-empties-memory":
     "A restarted process has an empty memory: save values, or fetch them from peers.",
@@ -95,6 +98,7 @@ export const SET_WORDING = {
     "Does that acknowledgement clear the whole queue? Remove only what was sent.",
   "advice-gives-up-retrying": (p: { count: number }): string =>
     `Does it give up after ${p.count} tries? Retry until it is acknowledged.`,
+  "advice-unique-msg-ids": "Does that replace the pending retry? Give each request its own msg_id.",
   "advice-peer-considered-down": (p: { to: string }): string =>
     `Is ${p.to} considered down for good, or does a call hang?`,
   "advice-use-real-timer": "Does it check the clock only then? Use a real timer.",

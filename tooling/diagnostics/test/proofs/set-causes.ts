@@ -61,6 +61,9 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return received.includes(0) && received.every((value) => value === 0 || read.values.includes(value));
   },
 
+  "all-reads-empty": ({ count }, raw) =>
+    raw.reads.length === count && raw.reads.every(({ values }) => values.length === 0),
+
   "returns-only-own-values": ({ node }, raw) => {
     const ownValues = listClientValues(raw.to(node));
     return lastRead(raw, node)?.values.every((value) => ownValues.includes(Number(value))) === true;
@@ -85,6 +88,16 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
       isOnLink(last, claim.from, claim.to) &&
       later.some(({ dest }) => raw.nodes.includes(dest)) &&
       later.every(({ dest }) => dest !== claim.to)
+    );
+  },
+
+  "msg-id-reused": (claim, raw) => {
+    const first = raw.message(claim, 0);
+    const second = raw.message(claim, 1);
+    return (
+      [first, second].every(({ src, body }) => src === claim.node && body.msg_id === claim.msgId) &&
+      first.sendPosition < second.sendPosition &&
+      toJson(first.body) !== toJson(second.body)
     );
   },
 
@@ -154,6 +167,13 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
           delivery < sendPosition && raw.timeAt(sendPosition) - raw.timeAt(delivery) <= MAX_REACTION_TIME_NS,
       );
     return toPeers.length > 0 && toPeers.every(followsDelivery);
+  },
+
+  "reads-padded-with-zeros": ({ node }, raw) => {
+    const reads = listReads(raw, node);
+    const isPadded = ({ values }: RawRead) =>
+      values.every((value, index) => value === 0 || index >= values.length / 2);
+    return reads.length > 0 && reads.every(isPadded);
   },
 
   "read-has-indexes-of-list": (claim, raw) => {

@@ -1,11 +1,13 @@
 /** Nodes with one bug each: the findings must name the bug, and everything that they state must be true. */
 import { checkSetFull, runOfEvents } from "@gossip-glomers/checkers";
+import type { TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../src/finding.ts";
 import type { PhraseId } from "../../src/wording/phrase.ts";
 import { judgeAndDiagnose } from "../checkers-with-findings.ts";
 import { decodeSetValues } from "../proofs/value-decoders.ts";
 import { verifyFindings } from "../proofs/verify-findings.ts";
+import { RunBuilder } from "../run-builder.ts";
 import { type Scenario, simulateCluster } from "./cluster.ts";
 import { fullStateNode, queueingNode } from "./nodes.ts";
 
@@ -13,7 +15,10 @@ const SEEDS = [1, 2, 3, 4, 5];
 
 /** Also verifies every claim and step against the trace. */
 function diagnose(scenario: Scenario, seed: number): readonly Finding[] {
-  const events = simulateCluster(scenario, seed);
+  return diagnoseEvents(simulateCluster(scenario, seed));
+}
+
+function diagnoseEvents(events: readonly TraceEvent[]): readonly Finding[] {
   const options = { availability: null, maelstromCompat: false };
   const { findings } = judgeAndDiagnose(runOfEvents(events), checkSetFull, options);
   expect(verifyFindings(findings, events, decodeSetValues).problems).toEqual([]);
@@ -44,6 +49,7 @@ test.each<[string, Scenario, PhraseId]>([
   ],
   ["ignores its peers", { createNode: fullStateNode("ignores-peers") }, "advice-keeps-received-values"],
   ["drops 0", { createNode: fullStateNode("drops-zero") }, "advice-zero-is-falsy"],
+  ["stores nothing", { createNode: () => ({ add() {}, receive() {}, read: () => [] }) }, "all-reads-empty"],
   ["never resends", { createNode: queueingNode("never-resends"), hasPartition: true }, "advice-resend"],
   [
     "gives up after three attempts",
@@ -66,6 +72,27 @@ test("gives no advice if the omitted values follow no known pattern", () => {
   const ids = listExplanations({ createNode: queueingNode("skips-the-first") }).flat();
   expect(ids).toContain("value-not-sent-to-peer");
   expect(ids).not.toContain("advice-remove-only-acknowledged");
+});
+
+test.each<[string, boolean, PhraseId]>([
+  ["resends only the later one", true, "advice-unique-msg-ids"],
+  ["resends neither", false, "advice-resend"],
+])("advises a node that gives two requests one msg_id, and %s", (_, doesResend, expected) => {
+  const run = new RunBuilder();
+  const gossip = (value: number) =>
+    run.sendInFlight("n0", "n1", { type: "gossip", values: [value], msg_id: 1 });
+  const read = (node: string, value: number[]) =>
+    run.reply(run.call(node, { type: "read" }), { type: "read_ok" }, { type: "ok", value });
+  for (const value of [10, 11]) {
+    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+    run.drop(gossip(value));
+  }
+  run.wait(1000);
+  if (doesResend) run.deliver(gossip(11));
+  run.wait(5000);
+  read("n0", [10, 11]);
+  read("n1", doesResend ? [11] : []);
+  expect(diagnoseEvents(run.events)[0]?.story.phrases.because.at(-1)?.id).toBe(expected);
 });
 
 describe("the steps", () => {

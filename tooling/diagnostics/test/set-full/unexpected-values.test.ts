@@ -38,3 +38,12 @@ test("reports an invented value before a duplicate", () => {
     expect.stringMatching(/^warning duplicate-in-read/),
   ]);
 });
+
+test.each([
+  [[0, 0, 0, 1], true],
+  [[0, 1, 0, 1], false],
+  [[0, 0, 1], false],
+])("blames a list that was created at its full length for %j: %s", (returned, isBlamed) => {
+  const [duplicate] = gossipAndRead([0, 1], returned);
+  expect(duplicate?.includes("the first half is zeros")).toBe(isBlamed);
+});

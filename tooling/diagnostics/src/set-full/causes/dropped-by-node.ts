@@ -10,6 +10,9 @@ import { listFailedLinks } from "./lost-messages.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainReplacedSet } from "./replaced-set.ts";
 
+/** Fewer reads may all be empty because they came early. */
+const MIN_EMPTY_READS = 3;
+
 export function explainDroppedByNode(missing: MissingValue): MissingValueCause | undefined {
   const node = chooseNode(missing);
   if (node === undefined) return undefined;
@@ -31,6 +34,12 @@ export function explainDroppedByNode(missing: MissingValue): MissingValueCause |
   const hasLostMessages = listFailedLinks(missing.flow.run, missing.spread).length > 0;
   if (node === missing.origin && mayAwaitPeers && hasLostMessages) return undefined;
   if (replaced !== undefined) return replaced;
+
+  const reads = missing.flow.nodes.flatMap((reader) => missing.readsAt(reader));
+  if (reads.length >= MIN_EMPTY_READS && reads.every(({ values }) => values.length === 0)) {
+    const claims: Claim[] = [symptom, { kind: "all-reads-empty", count: reads.length }];
+    return { site, claims, advice: phrase("advice-store-and-return") };
+  }
 
   if (returnsOnlyOwnValues(missing, node)) {
     const claims: Claim[] = [symptom, { kind: "returns-only-own-values", node }];

@@ -1,8 +1,8 @@
 /** Recognises that all messages with the value to a node were lost, and looks at why the sender stopped trying. */
-import { groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { DropReason, Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { bodyField, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
+import { type DropReason, type Nanoseconds, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { isBetweenNodes } from "../../evidence/journal.ts";
-import type { Spread } from "../../evidence/value-flow.ts";
+import type { Spread, ValueFlow } from "../../evidence/value-flow.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
@@ -79,6 +79,20 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
     return { site, claims: [describeLoss({ isFinal: false }), stopped], advice, rootCause: last, steps };
   }
 
+  const reuse = attempts.length === 1 ? findReuseOfMsgId(flow, last) : undefined;
+  if (reuse !== undefined) {
+    const msgId = Number(bodyField(last, "msg_id"));
+    const reused: Claim = { kind: "msg-id-reused", node: from, msgId, messages: [last.id, reuse.id] };
+    const advice = phrase("advice-unique-msg-ids");
+    return {
+      site,
+      claims: [describeLoss({ isFinal: areAllAttemptsKnown }), reused],
+      advice,
+      rootCause: reuse,
+      steps,
+    };
+  }
+
   const advice = chooseRetryAdvice(missing, link, laterMessages);
   return { site, claims: [describeLoss({ isFinal: areAllAttemptsKnown })], advice, rootCause: last, steps };
 }
@@ -96,6 +110,27 @@ export function listFailedLinks(run: Run, { messages }: Spread): readonly Failed
     links.push({ first, last, attempts });
   }
   return links;
+}
+
+/**
+ * Finds the next request with the msg_id of a lost one. A table of pending requests by msg_id keeps only the
+ * later of the two. That matters only if the node has such a table, so it must have resent one of them.
+ */
+function findReuseOfMsgId(flow: ValueFlow, lost: SendEvent): SendEvent | undefined {
+  const msgId = bodyField(lost, "msg_id");
+  if (typeof msgId !== "number") return undefined;
+  const { journal } = flow;
+  const withSameId = journal
+    .sentBy(lost.src)
+    .filter((message) => message.id > lost.id && bodyField(message, "msg_id") === msgId)
+    .filter((message) => typeOf(message) === typeOf(lost) && isBetweenNodes(message))
+    .filter((message) => printExactJson(message.body) !== printExactJson(lost.body));
+  const [reuse] = withSameId;
+  if (reuse === undefined) return undefined;
+  // A restarted node counts its msg_ids from the start again.
+  if (explainKill(flow, lost.src, journal.sendPosition(lost), journal.sendPosition(reuse))) return undefined;
+  const attempts = withSameId.map(({ dest, body }) => `${dest} ${printExactJson(body)}`);
+  return new Set(attempts).size < attempts.length ? reuse : undefined;
 }
 
 function findCommonDropReason(run: Run, messages: readonly SendEvent[]): DropReason | null {
