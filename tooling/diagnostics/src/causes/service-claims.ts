@@ -77,6 +77,8 @@ export const SERVICE_CLAIMS = {
   "read-without-service-call": (p: { node: string; service: string; at: Nanoseconds }): string =>
     `${p.node} sent ${p.service} no request while it handled this read. It had last heard from ${p.service} at ${formatTime(p.at)}.`,
 
+  "cas-refused": (p: Update & { from: BodyValue }): string =>
+    `${p.service} refused ${p.node}'s cas from ${formatBodyValue(p.from, p.value)} to ${formatBodyValue(p.value, p.from)}.`,
   "failed-cas-not-retried": (p: {
     service: string;
     acknowledgedCount: number;

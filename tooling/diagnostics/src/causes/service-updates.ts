@@ -5,7 +5,9 @@
  * In a classic lost update, a node reads a key, and the key has changed by the time the node writes. So the
  * recognisers compare an update with the node's last read and with the key's previous update.
  */
-import { isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
@@ -18,6 +20,9 @@ import { explainStaleServiceRead } from "./service-reads.ts";
  * requests over updates by this factor.
  */
 const MIN_FAILURES_PER_SURPLUS_CAS = 3;
+
+/** Maelstrom's error code for a cas that found another value. */
+const PRECONDITION_FAILED = 22;
 
 /** States what an update overwrote. Returns undefined if it was the first update of its key. */
 export function describeOverwrite(update: ServiceCall): Claim | undefined {
@@ -150,4 +155,42 @@ export function explainUnretriedCas(
     messages: [firstFailed.reply.id],
   };
   return cause(claim, phrase("advice-confirm-after-cas"));
+}
+
+export function describeRefusedCas({ node, service, from, value, request, reply }: ServiceCall): Claim {
+  return {
+    kind: "cas-refused",
+    node,
+    service,
+    from: bodyValue(from),
+    value: bodyValue(value),
+    messages: [request.id, reply.id],
+  };
+}
+
+/** Recognises a node that lost the race for a key, and passed the service's error on to its client. */
+export function explainForwardedRefusal(
+  run: Run,
+  request: SendEvent,
+  errorReply: SendEvent,
+): Cause | undefined {
+  const journal = Journal.of(run);
+  const refusal = listServiceCalls(run).findLast(
+    (call) =>
+      call.node === errorReply.src &&
+      call.type === "cas" &&
+      bodyField(call.reply, "code") === PRECONDITION_FAILED &&
+      journal.sendPosition(call.request) > journal.arrivalPosition(request) &&
+      journal.arrivalPosition(call.reply) < journal.sendPosition(errorReply) &&
+      repeatsError(errorReply, call.reply),
+  );
+  return refusal && cause(describeRefusedCas(refusal), phrase("advice-retry-instead-of-failing"));
+}
+
+/** A library may wrap an error under another code, so the text decides if the reply has one. */
+function repeatsError(reply: SendEvent, original: SendEvent): boolean {
+  const text = bodyField(reply, "text");
+  const originalText = bodyField(original, "text");
+  if (typeof text === "string" && typeof originalText === "string") return text.includes(originalText);
+  return bodyField(reply, "code") === bodyField(original, "code");
 }

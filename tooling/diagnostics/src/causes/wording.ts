@@ -19,6 +19,8 @@ export const CAUSE_WORDING = {
   "advice-adds-to-last-read": "Does it add to what it read last?",
   "advice-cas-would-notice": "A cas would have noticed.",
   "advice-retry-cas-before-confirming": "Read again and retry until the cas succeeds, and only then confirm.",
+  "advice-retry-instead-of-failing":
+    "That is normal under contention: read again and retry, instead of passing the error on.",
   "advice-confirm-after-cas": "Confirm only after the cas has succeeded, and start over if it fails.",
   "advice-load-before-writing": "Does it load all that it had stored before it writes again?",
 

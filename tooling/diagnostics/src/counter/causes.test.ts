@@ -165,3 +165,100 @@ describe("a counter in a service", () => {
     expect(run.explainFinalRead("n1", 0)).toMatch(/^lin-kv had answered n1's last read with 3\./);
   });
 });
+
+describe("a node that stores its deltas in the background", () => {
+  test("is shown the cas that it gave up, even if its requests have no msg_id", () => {
+    const run = new CounterRun();
+    const cas = (node: string, from: number, to: number, reply: ExactRecord) => {
+      run.wait(1).send(node, "lin-kv", { type: "cas", key: "total", from, to, msg_id: null });
+      run.send("lin-kv", node, { ...reply, in_reply_to: null });
+    };
+    run.add("n0", 3);
+    run.add("n1", 4);
+    cas("n0", 0, 3, { type: "cas_ok" });
+    for (const _ of [1, 2]) cas("n1", 0, 4, { type: "error", code: 22 });
+    run.add("n1", 1);
+    // n2 has nothing to store.
+    run.add("n2", 0);
+    cas("n1", 3, 4, { type: "cas_ok" });
+    run.readStore("n0", 4);
+    expect(run.explainFinalRead("n0", 4)).toMatch(
+      /^n1's clients added 5, but its updates of lin-kv added 1\. lin-kv refused n1's cas from 0 to 4\./,
+    );
+  });
+
+  test.each([
+    ["missed the last update", false, true],
+    ["has read the last update", true, false],
+  ])("in an object is suspected of a cache only if it %s", (_, hasRead, isSuspected) => {
+    const run = new CounterRun();
+    const read = (value: ExactRecord) => run.ask("n0", { type: "read" }, { type: "read_ok", value });
+    run.add("n0", 3);
+    run.add("n1", 4);
+    read({ sum: 0 });
+    run.ask("n1", { type: "write", value: { sum: 2 } }, { type: "write_ok" });
+    if (hasRead) read({ sum: 2 });
+    expect(run.explainFinalRead("n0", hasRead ? 2 : 0)?.includes("cache")).toBe(isSuspected);
+  });
+});
+
+test.each([
+  ["current value 3 is not 0", /^lin-kv refused n0's cas from 0 to 4\. .* read again and retry/],
+  ["out of memory", /^To Maelstrom the add may or may not have happened/],
+])("an add that fails with %j is blamed on a refused cas only if it repeats that error", (text, expected) => {
+  const run = new CounterRun();
+  const add = run.callAdd("n0", 4);
+  const refusal = { type: "error", code: 22, text: "current value 3 is not 0" };
+  run.ask("n0", { type: "cas", from: 0, to: 4 }, refusal);
+  run.reply(add, { ...refusal, text }, { type: "info", exception: { class: "Error", message: text } });
+  expect(run.diagnose(checkCounter)[0]?.story.because).toMatch(expected);
+});
+
+describe("an add that never left its node", () => {
+  /** Both nodes gossip after each add, except that n1 says nothing of its last. */
+  function startRun(): CounterRun {
+    const run = new CounterRun();
+    for (let count = 1; count <= 5; count++) {
+      run.add("n0", 1, () => run.send("n0", "n1", { type: "gossip", counts: { n0: count } }));
+      run.add("n1", 1, () => run.send("n1", "n0", { type: "gossip", counts: { n1: count } }));
+    }
+    run.add("n1", 2);
+    return run;
+  }
+
+  test("is blamed on the timer if the next input sets off the gossip", () => {
+    const run = startRun().wait(2000);
+    run.reply(run.call("n1", { type: "read" }), { type: "read_ok", value: 12 }, { type: "ok", value: 12 });
+    run.sendInFlight("n1", "n0", { type: "gossip", counts: { n1: 7 } });
+    expect(run.explainFinalRead("n0", 10)).toMatch(
+      /^n1 got an add of 2, but told no node .* Use a real timer\.$/,
+    );
+  });
+
+  test.each([true, false])("raises the question of resending only if a message was lost: %s", (isLost) => {
+    const run = startRun();
+    if (isLost) run.drop(run.sendInFlight("n1", "n0", { type: "gossip", counts: { n1: 7 } }));
+    expect(run.explainFinalRead("n0", 10)?.includes("if a message is lost")).toBe(isLost);
+  });
+});
+
+test.each([
+  ["a count", { value: 4 }, true],
+  ["a bare acknowledgement", {}, false],
+])("a read need wait for a peer only if the reply has content: %s", (_, fields, mustWait) => {
+  const run = new CounterRun();
+  run.add("n0", 3);
+  run.add("n1", 4);
+  for (const msgId of [1, 2, 3]) {
+    const read = run.call("n0", { type: "read" });
+    run.send("n0", "n1", { type: "fetch", msg_id: msgId });
+    run.reply(
+      read,
+      { type: "read_ok", value: 3 },
+      { type: "ok", value: 3, ...(msgId === 3 ? { final: true } : {}) },
+    );
+    run.send("n1", "n0", { type: "fetch_ok", ...fields, in_reply_to: msgId });
+  }
+  const because = run.diagnose(checkCounter)[0]?.story.because;
+  expect(because?.includes('n0 sent "fetch" to n1, but answered before it had a reply.')).toBe(mustWait);
+});

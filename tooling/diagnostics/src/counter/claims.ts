@@ -3,7 +3,7 @@ import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../wording/drops.ts";
 import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
-import { formatTime } from "../wording/time.ts";
+import { formatRoughDuration, formatTime } from "../wording/time.ts";
 import type { MergeModel, MergeRule, MergeTarget } from "./merge-models.ts";
 
 interface WrongTotalParams {
@@ -63,6 +63,10 @@ export const COUNTER_CLAIMS = {
     `${p.node} told ${p.to} of ${p.delta}${p.reason === null ? ", but the message never arrived" : DROP_CLAUSES[p.reason]}.`,
   "add-never-reached": (p: { node: string; to: string; delta: number }): string =>
     `${p.node} got an add of ${p.delta}. No later message from it reached ${p.to} in time, directly or via other nodes.`,
+  "add-held-while-idle": (p: { node: string; delta: number; duration: Nanoseconds }): string =>
+    `${p.node} got an add of ${p.delta}, but told no node during ${formatRoughDuration(p.duration)} without input.`,
+  "answered-before-replies": (p: { node: string; type: string; callees: readonly string[] }): string =>
+    `While it handled the read, ${p.node} sent "${firstWords(p.type, 2)}" to ${listNodes(p.callees)}, but answered before it had a reply.`,
 
   // Key-value services
   "service-returned-right-total": (p: AtService & { total: number }): string =>

@@ -1,12 +1,14 @@
 /** Explains a wrong total of a counter that the nodes replicate among themselves, without a service. */
 import type { Run } from "@gossip-glomers/checkers";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
+import { findIdlePeriod, sendsOnlyOnInput } from "../evidence/idle-periods.ts";
 import { isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
+import { type Add, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
 import { findMergeModel, type MergeModel, readCarriedNumber } from "./merge-models.ts";
 import { explainConcurrentAdds, explainKilledNode, explainPartialSum } from "./missing-adds.ts";
+import { explainUnawaitedRequests } from "./unawaited-requests.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | undefined {
@@ -19,6 +21,7 @@ export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | und
     explainIsolatedNodes(run, read.node, phrase("advice-every-node-needs-every-add")) ??
     explainKilledNode(run, [read.node]) ??
     (model && explainLostDeltas(run, read, model)) ??
+    explainUnawaitedRequests(run, read) ??
     explainUnreachableAdd(run, read) ??
     (model && explainMerge(run, read, model)) ??
     explainPartialSum(run, read)
@@ -82,6 +85,14 @@ function explainUnreachableAdd(run: Run, read: WrongRead): Cause | undefined {
         reachedAt.set(message.dest, journal.arrivalPosition(message));
     }
     if (reachedAt.has(read.node)) continue;
+    const timer = explainInputDrivenTimer(journal, lastAdd, read);
+    if (timer !== undefined) return timer;
+
+    const wasMessageLost = [...reachedAt].some(([sender, since]) =>
+      journal
+        .sentBetween(sender, since, read.replyPosition)
+        .some((message) => isBetweenNodes(message) && run.drops.has(message.id)),
+    );
     return cause(
       {
         kind: "add-never-reached",
@@ -90,8 +101,36 @@ function explainUnreachableAdd(run: Run, read: WrongRead): Cause | undefined {
         delta: lastAdd.delta,
         messages: [lastAdd.request.id],
       },
-      phrase("advice-send-every-add-to-all"),
+      phrase("advice-send-every-add-to-all", { wasMessageLost }),
     );
   }
   return undefined;
+}
+
+/** Recognises a node that looks at the clock only when a message arrives, so that its last adds stay with it. */
+function explainInputDrivenTimer(journal: Journal, add: Add, read: WrongRead): Cause | undefined {
+  const { node, delta, arrival, request } = add;
+  const idle = findIdlePeriod(journal, node, arrival);
+  if (idle === undefined || !sendsOnlyOnInput(journal, node)) return undefined;
+  // The next input must set off the gossip. Otherwise the node may as well be waiting for a full batch.
+  const gossip = journal
+    .sentBy(node)
+    .filter((message) => isBetweenNodes(message) && journal.sendPosition(message) > arrival)
+    .filter((message) => journal.requestOf(message) === undefined);
+  const toReader = gossip.find(({ dest }) => dest === read.node);
+  if (toReader === undefined || gossip.some((message) => journal.sendPosition(message) < idle.end))
+    return undefined;
+  return {
+    claims: [
+      {
+        kind: "add-held-while-idle",
+        node,
+        delta,
+        duration: idle.duration,
+        messages: [request.id, toReader.id],
+      },
+      { kind: "sends-only-on-input", node },
+    ],
+    advice: phrase("advice-use-real-timer"),
+  };
 }

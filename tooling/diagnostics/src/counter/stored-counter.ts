@@ -22,6 +22,7 @@ import { phrase } from "../wording/phrase.ts";
 import { isAcknowledged, listAdds, listCounterNodes } from "./adds.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
+import { explainUnawaitedRequests } from "./unawaited-requests.ts";
 import type { WrongRead } from "./wrong-read.ts";
 import { explainWrongUpdates } from "./wrong-updates.ts";
 
@@ -101,5 +102,22 @@ function explainWrongRead(
       phrase("advice-use-what-was-read"),
     );
   }
-  return explainReadWithoutServiceCall(run, read.operation) ?? explainPartialSum(run, read);
+  // If the updates cannot be added up, the service itself may hold the wrong total.
+  const mayBeCached = listCounterUpdates(run).length > 0 || hasMissedUpdate(run, read.node);
+  return (
+    explainUnawaitedRequests(run, read) ??
+    (mayBeCached ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
+    explainPartialSum(run, read)
+  );
+}
+
+/** Whether another node made the last update of some key, and `node` never read that key afterwards. */
+function hasMissedUpdate(run: Run, node: string): boolean {
+  const missedKeys = new Set<string>();
+  for (const call of listServiceCalls(run)) {
+    if (!call.isOk) continue;
+    if (call.node === node) missedKeys.delete(getStorageKey(call));
+    else if (call.type !== "read") missedKeys.add(getStorageKey(call));
+  }
+  return missedKeys.size > 0;
 }

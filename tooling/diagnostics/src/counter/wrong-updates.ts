@@ -6,6 +6,7 @@
  */
 import type { Run } from "@gossip-glomers/checkers";
 import {
+  describeRefusedCas,
   explainIgnoredFailure,
   explainOverwrite,
   explainOverwriteAfterRestart,
@@ -13,6 +14,7 @@ import {
 import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type Add, isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
 import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
@@ -96,14 +98,33 @@ function explainImbalance(run: Run, node: string): Cause | undefined {
   // The books need not balance if an outcome is unknown, or if the node passes adds on to another one.
   const last = applied.at(-1)?.call;
   if (last === undefined || !adds.every(isAcknowledged)) return undefined;
-  const storingNodes = new Set(listCounterUpdates(run).map((update) => update.node));
-  if (storingNodes.size < listCounterNodes(run).length || hasUnansweredRequest(run, node, last.service))
-    return undefined;
-  const isStoredTwice = storedSum > addedSum && adds.every(({ delta }) => delta > 0);
-  return cause(
-    { kind: "stored-sum-differs", node, service: last.service, addedSum, storedSum },
-    isStoredTwice ? phrase("advice-add-stored-twice") : undefined,
-  );
+  if (mayPassAddsOn(run) || hasUnansweredRequest(run, node, last.service)) return undefined;
+  const imbalance: Claim = { kind: "stored-sum-differs", node, service: last.service, addedSum, storedSum };
+  if (adds.some(({ delta }) => delta < 0)) return cause(imbalance);
+  if (storedSum > addedSum) return cause(imbalance, phrase("advice-add-stored-twice"));
+
+  const refusal = findAbandonedCas(changes);
+  if (refusal === undefined) return cause(imbalance);
+  return {
+    claims: [imbalance, describeRefusedCas(refusal)],
+    advice: phrase("advice-keep-delta-until-stored"),
+  };
+}
+
+/** Whether some node got an add to store, but never updated the service itself. */
+function mayPassAddsOn(run: Run): boolean {
+  const storingNodes = new Set(listCounterUpdates(run).map(({ node }) => node));
+  return listAdds(run).some(({ node, delta }) => delta !== 0 && !storingNodes.has(node));
+}
+
+/** Finds the last failed cas after which the node's next successful update, if any, added less. */
+function findAbandonedCas(changes: readonly Change[]): ServiceCall | undefined {
+  const abandoned = changes.findLast(({ call, delta }, index) => {
+    if (call.type !== "cas" || call.isOk) return false;
+    const nextApplied = changes.slice(index + 1).find((later) => later.call.isOk);
+    return (nextApplied?.delta ?? 0) < delta;
+  });
+  return abandoned?.call;
 }
 
 function listChanges(run: Run, node: string): readonly Change[] {

@@ -113,11 +113,19 @@ export class Journal {
     const isString = typeof inReplyTo === "string" && inReplyTo !== "";
     const requestId = isString ? Number(inReplyTo) : inReplyTo;
     const request =
-      typeof requestId === "number" ? requestsByLink.get(`${dest} ${src}`)?.get(requestId) : undefined;
+      typeof requestId === "number"
+        ? requestsByLink.get(`${dest} ${src}`)?.get(requestId)
+        : this.#findRequestWithoutId(message);
     this.#requestByReplyId[id] = request;
     // An `in_reply_to` that is a string shows which request the node meant, but the request stays unanswered.
     if (request === undefined || isString) return;
     if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
+  }
+
+  /** A service also executes a request without a msg_id. It replies before it takes the next request. */
+  #findRequestWithoutId({ src, dest }: SendEvent): SendEvent | undefined {
+    const request = isService(src) ? this.deliveriesTo(src).at(-1)?.message : undefined;
+    return request?.src === dest && (bodyField(request, "msg_id") ?? null) === null ? request : undefined;
   }
 
   #addDelivery(id: number, position: TracePosition): void {

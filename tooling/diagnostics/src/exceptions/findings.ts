@@ -2,11 +2,13 @@
 
 import type { ExceptionsAnalysis, Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
+import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainFailedOperation } from "../replies/failed-operation.ts";
+import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
 import { findRetryLoop } from "../triage/retry-loop.ts";
@@ -80,8 +82,14 @@ function explainError(run: Run, op: Operation, node: string): ClaimedCase {
       claims: [{ kind: "client-reported", node, excerpt: firstWords(message, MAX_QUOTED_WORDS) }],
     };
   }
+  const { request, reply } = findLastExchange(run, op);
+  const refusal = request && reply && explainForwardedRefusal(run, request, reply);
+  const claims = refusal?.claims ?? [];
   return {
     ...common,
+    claims,
+    advice: refusal?.advice ?? common.advice,
+    steps: claimSteps(run, claims),
     headline: { kind: "replied-with-unexpected-error", node, type: op.f, error },
     quotes: error.isAbridged ? [quoteException(op)] : [],
   };

@@ -11,6 +11,7 @@ import {
   listCompletions,
   NEVER,
   type RawMessage,
+  type RawRead,
   type RawTrace,
   toJson,
   wasDelivered,
@@ -200,6 +201,34 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const isInTime = (reachedAt.get(claim.to) ?? NEVER) < lastReply;
     const isDescribed = add.dest === claim.node && add.body.delta === claim.delta;
     return isDescribed && raw.nodes.includes(claim.to) && !isInTime;
+  },
+
+  "add-held-while-idle": (claim, raw) => {
+    const add = raw.message(claim, 0);
+    const sends = raw.messages
+      .filter(({ src }) => src === claim.node)
+      .map(({ sendPosition }) => sendPosition);
+    const deliveries = raw.to(claim.node).flatMap(({ arrivalPositions }) => arrivalPositions);
+    const times = [...sends, ...deliveries]
+      .filter((position) => position >= add.arrivalPosition)
+      .map(raw.timeAt)
+      .sort((a, b) => a - b);
+    const wasIdle = times.some((time, index) => time - (times[index - 1] ?? time) === claim.duration);
+    return add.dest === claim.node && add.body.delta === claim.delta && wasIdle;
+  },
+
+  "answered-before-replies": (claim, raw) => {
+    const calls = (claim.messages ?? []).map((_, index) => raw.message(claim, index));
+    const isUnawaitedIn = ({ node, requestPosition, replyPosition }: RawRead, call: RawMessage) =>
+      node === claim.node &&
+      requestPosition < call.sendPosition &&
+      call.sendPosition < replyPosition &&
+      replyPosition < (raw.replyTo(call)?.arrivalPosition ?? NEVER);
+    return (
+      calls.every(({ src, body }) => src === claim.node && body.type === claim.type) &&
+      [...new Set(calls.map(({ dest }) => dest))].join() === claim.callees.join() &&
+      raw.reads.some((read) => calls.every((call) => isUnawaitedIn(read, call)))
+    );
   },
 
   "service-returned-right-total": (claim, raw) => {

@@ -87,7 +87,9 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
     allCited: (claim) => (claim.messages ?? []).map(getMessage),
     lastCited: (claim) => getMessage(claim.messages?.at(-1)),
     to: (address) => byDest.get(address) ?? [],
-    replyTo({ src, dest, body }) {
+    replyTo({ src, dest, body, arrivalPosition }) {
+      if (dest.endsWith("-kv") && (body?.msg_id ?? null) === null)
+        return byDest.get(src)?.find((reply) => reply.src === dest && reply.sendPosition > arrivalPosition);
       if (body?.msg_id === undefined) return undefined;
       return byInReplyTo.get(body.msg_id)?.find((reply) => isOnLink(reply, dest, src));
     },

@@ -107,6 +107,19 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
       return !calledService && Math.max(...receiptTimes) === at;
     }),
 
+  "cas-refused": (claim, raw) => {
+    const cas = raw.message(claim, 0);
+    const reply = raw.message(claim, 1);
+    return (
+      isOnLink(cas, claim.node, claim.service) &&
+      cas.body.type === "cas" &&
+      equalsParam(cas.body.from, claim.from) &&
+      equalsParam(cas.body.to, claim.value) &&
+      answers(raw, reply, cas) &&
+      reply.body.type === "error"
+    );
+  },
+
   "failed-cas-not-retried": ({ service, acknowledgedCount, failedCount, casCount }, raw) => {
     const casReplies = raw
       .to(service)
@@ -152,15 +165,11 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
 function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): boolean {
   const { node, service, by } = claim;
   const { update, staleReply } = raw.cited(claim, "update", "staleReply");
-  const read = raw
-    .to(service)
-    .find(({ src, body }) => src === node && body.msg_id === staleReply.body.in_reply_to);
+  const read = raw.to(service).find((request) => request.src === node && answers(raw, staleReply, request));
   // An update that was delivered twice has two acknowledgements.
   const wasAcknowledgedBefore = raw
     .to(by)
-    .filter(
-      ({ src, body }) => src === service && body.in_reply_to === update.body.msg_id && /_ok$/.test(body.type),
-    )
+    .filter((reply) => reply.src === service && answers(raw, reply, update) && /_ok$/.test(reply.body.type))
     .some(
       ({ sendPosition }) =>
         sendPosition < staleReply.sendPosition &&
@@ -173,6 +182,11 @@ function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): bo
   const areValuesQuoted =
     equalsParam(staleReply.body.value, claim.value) && equalsParam(getStoredValue(update), claim.lost);
   return areValuesQuoted && claim.value.json !== claim.lost.json;
+}
+
+function answers(raw: RawTrace, reply: RawMessage, request: RawMessage): boolean {
+  const msgId = request.body.msg_id ?? null;
+  return msgId === null ? raw.replyTo(request) === reply : reply.body.in_reply_to === msgId;
 }
 
 /** Whether a claim names the senders and the values of two updates correctly. */
