@@ -56,16 +56,27 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
   if (wrong === undefined) return [];
   // Without a key, the calls for the other replies would look just like those for the wrong one.
   const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
+  // If the story follows its data from a peer to the node, the services play no part in it.
+  const showsReplication = steps.some((step) => isReplicationTo(run, step, wrong.node));
   return [wrong, ...others].flatMap((step) => {
     if (step.operation === undefined) return [];
     const { request, reply } = exchangeOf(run, step.operation);
     if (request === undefined || reply === undefined) return [];
-    const messages = findCalls(run, request, reply, key);
+    const messages = findCalls(run, request, reply, key).filter(
+      ({ src }) => !(showsReplication && isService(src)),
+    );
     // Errors say the most, so they are sorted to the end, which is the part that is kept.
     messages.sort((a, b) => Number(containsError(a.body)) - Number(containsError(b.body)));
     const limit = step === wrong ? MAX_MESSAGES_PER_WRONG_REPLY : MAX_MESSAGES_PER_OTHER_REPLY;
     return messages.slice(-limit).map((message) => quotedStep(run, message, key));
   });
+}
+
+/** Whether a step is a peer's message to `node`, other than a client's request that the peer passed on. */
+function isReplicationTo(run: Run, step: Step, node: string | undefined): boolean {
+  const message = step.message === undefined ? undefined : run.messages.get(step.message);
+  if (message === undefined || step.phrase.id === "step-forwards") return false;
+  return isBetweenNodes(message) && message.dest === node;
 }
 
 /** Finds the messages of the calls that a node completed between a request and its reply. */

@@ -35,8 +35,9 @@ export class LogRun {
   }
 
   /** A poll from offset 0. A reply without entries omits the key. */
-  poll(node: string, entries: readonly LogEntry[]): this {
+  poll(node: string, entries: readonly LogEntry[], meanwhile?: () => void): this {
     const call = this.builder.call(node, { type: "poll", offsets: { [KEY]: 0 } }, [[keyword("poll")]]);
+    meanwhile?.();
     return this.#answerPoll(call, entries);
   }
 
