@@ -192,11 +192,11 @@ describe("a node that stores its deltas in the background", () => {
     ["has read the last update", true, false],
   ])("in an object is suspected of a cache only if it %s", (_, hasRead, isSuspected) => {
     const run = new CounterRun();
-    const read = (value: ExactRecord) => run.ask("n0", { type: "read" }, { type: "read_ok", value });
+    const read = (value: ExactRecord) => run.callService("n0", { type: "read" }, { type: "read_ok", value });
     run.add("n0", 3);
     run.add("n1", 4);
     read({ sum: 0 });
-    run.ask("n1", { type: "write", value: { sum: 2 } }, { type: "write_ok" });
+    run.callService("n1", { type: "write", value: { sum: 2 } }, { type: "write_ok" });
     if (hasRead) read({ sum: 2 });
     expect(run.explainFinalRead("n0", hasRead ? 2 : 0)?.includes("cache")).toBe(isSuspected);
   });
@@ -209,7 +209,7 @@ test.each([
   const run = new CounterRun();
   const add = run.callAdd("n0", 4);
   const refusal = { type: "error", code: 22, text: "current value 3 is not 0" };
-  run.ask("n0", { type: "cas", from: 0, to: 4 }, refusal);
+  run.callService("n0", { type: "cas", from: 0, to: 4 }, refusal);
   run.reply(add, { ...refusal, text }, { type: "info", exception: { class: "Error", message: text } });
   expect(run.diagnose(checkCounter)[0]?.story.because).toMatch(expected);
 });

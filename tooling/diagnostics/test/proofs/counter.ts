@@ -204,7 +204,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   },
 
   "add-held-while-idle": (claim, raw) => {
-    const add = raw.message(claim, 0);
+    const { add } = raw.cited(claim, "add");
     const sends = raw.messages
       .filter(({ src }) => src === claim.node)
       .map(({ sendPosition }) => sendPosition);
@@ -218,7 +218,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   },
 
   "answered-before-replies": (claim, raw) => {
-    const calls = (claim.messages ?? []).map((_, index) => raw.message(claim, index));
+    const calls = raw.messages.filter(({ id }) => claim.messages?.includes(id));
     const isUnawaitedIn = ({ node, requestPosition, replyPosition }: RawRead, call: RawMessage) =>
       node === claim.node &&
       requestPosition < call.sendPosition &&

@@ -108,8 +108,7 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
     }),
 
   "cas-refused": (claim, raw) => {
-    const cas = raw.message(claim, 0);
-    const reply = raw.message(claim, 1);
+    const { cas, reply } = raw.cited(claim, "cas", "reply");
     return (
       isOnLink(cas, claim.node, claim.service) &&
       cas.body.type === "cas" &&

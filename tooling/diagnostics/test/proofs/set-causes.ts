@@ -92,8 +92,7 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 
   "msg-id-reused": (claim, raw) => {
-    const first = raw.message(claim, 0);
-    const second = raw.message(claim, 1);
+    const { first, second } = raw.cited(claim, "first", "second");
     return (
       [first, second].every(({ src, body }) => src === claim.node && body.msg_id === claim.msgId) &&
       first.sendPosition < second.sendPosition &&
