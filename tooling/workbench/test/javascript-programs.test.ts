@@ -334,3 +334,30 @@ it("notes that --preempt has no effect on JavaScript", async () => {
   const { code, err } = await glomers(path, ...SHORT_ECHO, "--module", "node.mjs", "--preempt", "20");
   expect([code, err]).toEqual([0, expect.stringContaining("note: --preempt has no effect on JavaScript")]);
 });
+
+it("the keywords of a scripted operation reach the worker, and return from it", async () => {
+  const directory = writeFiles({});
+  await glomers(directory.path, "new", "log", "--workload", "kafka");
+  const script = [
+    "--at",
+    '0s n0 send [[:send "a" 5]]',
+    "--at",
+    '1s n0 assign ["a"]',
+    "--at",
+    "2s n0 poll [[:poll]]",
+  ];
+  const { out } = await glomers(
+    directory.path,
+    "test",
+    "-w",
+    "kafka",
+    "--module",
+    "log",
+    "--node-count",
+    "1",
+    ...script,
+  );
+  expect(out).toMatch(/^VALID/m);
+  expect(directory.readCurrentRun("history.edn")).toContain('[[:send "a" [0 5]]]');
+  expect(directory.readCurrentRun("trace.jsonl")).not.toContain(":name");
+});

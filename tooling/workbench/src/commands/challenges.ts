@@ -15,7 +15,7 @@ import {
   withoutVirtualTargets,
 } from "@gossip-glomers/engine";
 import { renderResults, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
-import { getWorkload } from "../challenges/challenge-options.ts";
+import { getWorkload, listNodes } from "../challenges/challenge-options.ts";
 import { collectResults, exitCodeForResults } from "../challenges/results.ts";
 import { runSolutions } from "../challenges/run-solutions.ts";
 import {
@@ -140,7 +140,10 @@ Exit codes:
     if (subject?.kind === "module") output.print(REAL_TIME_NOTE);
     if (subject !== null && isGo && code === exitCode.valid) {
       for (const workload of new Set(rows.map(getWorkload))) {
-        output.print(`${SWEEP_OFFER}: ${buildSweepCommand(workload, subject, getCliName())}`);
+        const isSingleNode = rows.every(
+          (row) => getWorkload(row) !== workload || listNodes(row).length === 1,
+        );
+        output.print(`${SWEEP_OFFER}: ${buildSweepCommand(workload, isSingleNode, subject, getCliName())}`);
       }
     }
     const offer =

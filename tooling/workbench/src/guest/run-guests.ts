@@ -5,7 +5,14 @@ import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/e
 import type { BaseRunConfig, CompletedRun } from "../run/run-case.ts";
 import type { PassedRun } from "../sweep/results.ts";
 import type { GuestPool } from "./guest-worker.ts";
-import { decodeEvent, type Job, type JobResult, type Report } from "./worker-protocol.ts";
+import {
+  decodeEvent,
+  decodeTestCase,
+  encodeTestCase,
+  type Job,
+  type JobResult,
+  type Report,
+} from "./worker-protocol.ts";
 
 /** The hooks that must run in the simulator's thread are missing. */
 export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler"> & { readonly again: string };
@@ -71,9 +78,9 @@ async function perform(
       config.trace?.write(event);
     }
   };
-  const result = await pool.perform(job, listener, config.signal);
+  const result = await pool.perform(encodeTestCase(job), listener, config.signal);
   if (result.run === null) return { ...result, run: null };
-  const { options, seed, crash, files } = result.run;
+  const { options, seed, crash, files } = decodeTestCase(result.run);
   const outcome = await judgeRecording({ ...config, options, seed }, { events, crash });
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { options, seed, again: config.again, outcome, machineLoad: null, files: isValid ? [] : files };

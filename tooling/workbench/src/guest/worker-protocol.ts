@@ -1,9 +1,12 @@
 /** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
 import type { Recording } from "@gossip-glomers/engine";
 import {
+  type Datum,
   isJson,
   parseTraceLine,
+  printEdn,
   printExactJson,
+  readEdn,
   type SavedFile,
   type TraceEvent,
   traceLine,
@@ -99,4 +102,23 @@ export function encodeEvent(event: TraceEvent): EncodedEvent {
 
 export function decodeEvent(encoded: EncodedEvent): TraceEvent {
   return typeof encoded === "string" ? parseTraceLine(encoded) : encoded;
+}
+
+/** The values of scripted operations may have keywords too, so they travel as EDN. */
+export function encodeTestCase<Case extends TestCase>(testCase: Case): Case {
+  return mapScriptedValues(testCase, printEdn);
+}
+
+export function decodeTestCase<Case extends TestCase>(encoded: Case): Case {
+  return mapScriptedValues(encoded, (text) => readEdn(String(text)));
+}
+
+function mapScriptedValues<Case extends TestCase>(testCase: Case, map: (value: Datum) => Datum): Case {
+  const { options } = testCase;
+  if (options.script === null) return testCase;
+  const operations = options.script.operations.map((operation) => ({
+    ...operation,
+    value: map(operation.value),
+  }));
+  return { ...testCase, options: { ...options, script: { ...options.script, operations } } };
 }

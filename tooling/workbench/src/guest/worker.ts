@@ -24,8 +24,10 @@ import { summarizePassedRun } from "../sweep/results.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
 import {
+  decodeTestCase,
   type ExploreJob,
   encodeEvent,
+  encodeTestCase,
   type JobResult,
   LAST_WORDS_FUNCTION,
   type Report,
@@ -126,7 +128,7 @@ async function judge({ options, seed }: TestCase, simulated: SimulatedRun): Prom
 
 function endRun({ options, seed }: TestCase, { crash, files }: Omit<SimulatedRun, "events">): RunEnd {
   sendEvents();
-  return { options, seed, crash, files };
+  return encodeTestCase({ options, seed, crash, files });
 }
 
 async function performRun(job: RunJob): Promise<JobResult> {
@@ -179,7 +181,8 @@ parentPort?.on("message", async (request: Request) => {
   }
   controller = new AbortController();
   try {
-    const result = request.kind === "explore" ? await performExploration(request) : await performRun(request);
+    const job = decodeTestCase(request);
+    const result = job.kind === "explore" ? await performExploration(job) : await performRun(job);
     report({ kind: "result", result });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

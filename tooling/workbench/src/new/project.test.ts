@@ -33,7 +33,7 @@ test.each([
 test("only a project in Go points to sweep", () => {
   const plan = (name: "go" | "js") =>
     planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", "glomers");
-  const command = "glomers sweep -w echo --module n/";
+  const command = "glomers sweep -w echo --module n/ --node-counts 1";
   expect(plan("go").sweepCommand).toBe(command);
   expect(plan("go").files.get("README.md")).toEqual({ text: expect.stringContaining(command) });
   expect(plan("js").sweepCommand).toBeNull();

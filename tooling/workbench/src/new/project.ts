@@ -132,8 +132,11 @@ export function planProject(
     language.module === null
       ? null
       : `${cliName} test -w ${workload} --module ${shellQuote(folderWithSlash + language.module)} ${exercises[workload].options}`;
+  const isSingleNode = exercises[workload].options.includes("--node-count 1 ");
   const sweepCommand =
-    name === "go" ? buildSweepCommand(workload, { file: folderWithSlash, args: [] }, cliName) : null;
+    name === "go"
+      ? buildSweepCommand(workload, isSingleNode, { file: folderWithSlash, args: [] }, cliName)
+      : null;
   const hasChallenge = CHALLENGES.some((challenge) => getWorkload(challenge) === workload);
   const playCommand = hasChallenge ? `${buildPrefix}${cliName} play ${subjectOptions}` : null;
 

@@ -3,12 +3,15 @@ import { type Subject, shellQuote } from "@gossip-glomers/engine";
 
 export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and random faults";
 
+/** @param isSingleNode - whether the program is written for one node, so that a cluster would fail anyway */
 export function buildSweepCommand(
   workload: string,
+  isSingleNode: boolean,
   { file, args }: Pick<Subject, "file" | "args">,
   cliName: string,
 ): string {
   const words = ["sweep", "-w", workload, "--module", file];
+  if (isSingleNode) words.push("--node-counts", "1");
   if (args.length > 0) words.push("--", ...args);
   return [cliName, ...words.map(shellQuote)].join(" ");
 }
