@@ -1,4 +1,13 @@
-/** Compares and searches message bodies without knowing the protocol that the nodes speak. */
+/**
+ * Compares and searches message bodies without knowing the protocol that the nodes speak.
+ *
+ * A fingerprint is a string that two messages share if they are the same in some sense. There are three:
+ *
+ *     function              equal for                        ignores
+ *     fingerprintMessage    a retransmission                 msg_id
+ *     fingerprintPayload    a copy that any node passes on   also sender, receiver and the order of fields
+ *     fingerprintFields     a copy under another type        also type and in_reply_to
+ */
 import {
   type ExactJson,
   isExactList,
@@ -10,32 +19,38 @@ import {
 /** The fields that Maelstrom's protocol defines for every body. They say nothing about its content. */
 export const ENVELOPE_FIELDS: readonly string[] = ["type", "msg_id", "in_reply_to"];
 
-const fingerprints = new WeakMap<SendEvent, string>();
+const messageFingerprints = new WeakMap<SendEvent, string>();
 
-/** Serializes sender, receiver and body without the msg_id. A retransmission has the same fingerprint. */
+/** Serializes sender, receiver and body without the msg_id. */
 export function fingerprintMessage(message: SendEvent): string {
+  const cached = messageFingerprints.get(message);
+  if (cached !== undefined) return cached;
   const { src, dest, body } = message;
-  const fingerprint =
-    fingerprints.get(message) ??
-    `${src} ${dest} ${printExactJson(isExactRecord(body) ? { ...body, msg_id: null } : body)}`;
-  fingerprints.set(message, fingerprint);
+  const fingerprint = `${src} ${dest} ${printExactJson(isExactRecord(body) ? { ...body, msg_id: null } : body)}`;
+  messageFingerprints.set(message, fingerprint);
   return fingerprint;
 }
 
-/** Serializes a body without its msg_id. Neither the sender nor the order of the fields matters. */
+/** Serializes a body without its msg_id. */
 export function fingerprintPayload({ body }: SendEvent): string {
-  return printWithout(body, ["msg_id"]);
+  return printExactJson(sortFields(body, ["msg_id"]));
 }
 
-/** Like `fingerprintPayload`, but also without the type: a node may forward a value under a type of its own. */
+/** Serializes a body without the protocol's fields: a node may forward a value under a type of its own. */
 export function fingerprintFields({ body }: SendEvent): string {
-  return printWithout(body, ENVELOPE_FIELDS);
+  return printExactJson(sortFields(body, ENVELOPE_FIELDS));
 }
 
-function printWithout(body: ExactJson, omitted: readonly string[]): string {
-  if (!isExactRecord(body)) return printExactJson(body);
-  const fields = Object.entries(body).filter(([name]) => !omitted.includes(name));
-  return printExactJson(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
+/** Sorts the fields of objects by name, at every depth. `omitted` applies to the top level only. */
+function sortFields(value: ExactJson, omitted: readonly string[] = []): ExactJson {
+  if (isExactList(value)) return value.map((element) => sortFields(element));
+  if (!isExactRecord(value)) return value;
+  const fields: [name: string, value: ExactJson][] = [];
+  for (const name of Object.keys(value).sort()) {
+    const field = value[name];
+    if (field !== undefined && !omitted.includes(name)) fields.push([name, sortFields(field)]);
+  }
+  return Object.fromEntries(fields);
 }
 
 /** Whether a string or number occurs anywhere in a body, as a value or a field name. Message ids do not count. */
@@ -48,13 +63,20 @@ export function mentions({ body }: Pick<SendEvent, "body">, wanted: string | num
   });
 }
 
-/** Whether a body is an error or wraps one. A numeric `code` is enough, because nodes may pass on only that. */
+/**
+ * Whether a body is an error, or has one in a nested object. Lists are not searched. A numeric `code` counts
+ * as an error, because a node that relays one may pass on only that.
+ */
 export function containsError(body: ExactJson | undefined): boolean {
   if (!isExactRecord(body)) return false;
-  return body.type === "error" || typeof body.code === "number" || Object.values(body).some(containsError);
+  const isError = body.type === "error" || typeof body.code === "number";
+  return isError || Object.values(body).some(containsError);
 }
 
+/** No leading zeros, and at most 15 digits, so that a `number` holds it exactly. */
 const INTEGER = "(?:0|-?[1-9]\\d{0,14})";
+
+/** Integers with one separator between each two, and perhaps a comma or semicolon after the last. */
 const PACKED_INTEGERS = new RegExp(`^${INTEGER}([,;:| ]${INTEGER})*[,;]?$`);
 
 /** Turns the string `"3,0,12"` into a list, and `"3"` into a number. Any other value is returned unchanged. */

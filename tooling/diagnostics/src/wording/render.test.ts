@@ -62,6 +62,23 @@ test("an empty override leaves a phrase out of all text of a finding", () => {
   });
 });
 
+test("an empty override leaves no empty line in details or quotes", () => {
+  const finding = plainFinding("kind", "warning", {
+    headline: phrase("was-down", { node: "n0" }),
+    details: [phrase("detail-output", { stream: "stdout", line: "hello" })],
+  });
+  const { details, story } = renderFinding(finding, { overrides: { "detail-output": "" } });
+  expect(details).toEqual([]);
+  expect(story).not.toHaveProperty("quotes");
+  expect(story.phrases.quotes).toEqual([]);
+});
+
+test("a claim drops its own full stop after a question mark, and none inside a quotation", () => {
+  expect(render(phrase("node-logged", { node: "n0", text: "is peer?.[0] set?" }))).toBe(
+    "n0 logged: is peer?.[0] set?",
+  );
+});
+
 test("values are printed as EDN, unless the caller formats them", () => {
   expect(render(answersNil)).toBe("n0 answers nil");
   expect(render(answersNil, { formatValue: String })).toBe("n0 answers null");

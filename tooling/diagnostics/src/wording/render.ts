@@ -38,8 +38,8 @@ export function render(phrases: Phrase | readonly Phrase[], options: RenderOptio
     .join(" ");
 }
 
-/** A claim may end in a quotation that has its own punctuation. */
-const REDUNDANT_FULL_STOP = /([…?])\.(?!\w)/;
+/** Matches a claim's final full stop if it follows a quotation that has its own punctuation. */
+const REDUNDANT_FULL_STOP = /([…?])\.$/;
 
 function renderPhrase<Id extends PhraseId>(
   { id, params }: PhraseOf<Id>,
@@ -52,28 +52,43 @@ function renderPhrase<Id extends PhraseId>(
   return id in CLAIM_WORDING ? text.replace(REDUNDANT_FULL_STOP, "$1") : text;
 }
 
-/** Returns a finding with all its text rendered again from its phrases. This explains all of its cases. */
+/**
+ * Returns a finding with all its text rendered again from its phrases. This can be slow: a finding explains
+ * its further cases lazily, and rendering forces that work.
+ */
 export function renderFinding(finding: Finding, options: RenderOptions): Finding {
-  const { summary, details } = finding.phrases;
+  const { summary } = finding.phrases;
+  const details = dropOmitted(finding.phrases.details, options);
   return {
     ...finding,
     summary: render(summary, options),
     story: renderStory(finding.story, options),
     details: details.map((detail) => render(detail, options)),
+    phrases: { summary, details },
   };
 }
 
-/** Returns a story with all its text rendered again from its phrases. This explains all of its cases. */
+/** Returns a story with all its text rendered again. Like `renderFinding`, it forces the lazy cases. */
 export function renderStory(story: Story, options: RenderOptions): Story {
-  const { headline, because, quotes } = story.phrases;
+  const { quotes: _oldQuotes, ...storyWithoutQuotes } = story;
+  const quotes = dropOmitted(story.phrases.quotes, options);
   return {
-    ...story,
-    headline: render(headline, options),
-    because: render(because, options),
+    ...storyWithoutQuotes,
+    headline: render(story.phrases.headline, options),
+    because: render(story.phrases.because, options),
     steps: renderSteps(story.steps, options),
     ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote, options)) }),
     others: story.others.map((other) => renderCase(other, options)),
+    phrases: { ...story.phrases, quotes },
   };
+}
+
+/**
+ * Drops the phrases that an empty override leaves out. Callers pair lines with their phrases by index, so a
+ * phrase must go together with its line.
+ */
+function dropOmitted(phrases: readonly Phrase[], options: RenderOptions): readonly Phrase[] {
+  return phrases.filter((phrase) => render(phrase, options) !== "");
 }
 
 function renderCase({ phrases, steps }: StoryCase, options: RenderOptions): StoryCase {

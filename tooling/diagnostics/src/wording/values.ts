@@ -10,10 +10,16 @@ import {
 } from "@gossip-glomers/history";
 import type { BodyValue, Operand, Renderer } from "./phrase.ts";
 
-/** A step has no word limit, so it has room for longer values than a claim. */
+/** The limit for a value from the history in a step, which has a line to itself. */
 export const MAX_STEP_VALUE_CHARS = 40;
+
+/** The limit for a value from the history in a claim, which shares a short paragraph with others. */
 const MAX_CLAIM_VALUE_CHARS = 20;
+
+/** A part of a message body is abbreviated if its JSON is longer than this, in steps and claims alike. */
 const MAX_JSON_CHARS = 28;
+
+/** An abbreviated list keeps at most this many elements. */
 const MAX_SHOWN_ELEMENTS = 3;
 
 /** Formats a value from the history in the renderer's notation. Strings and numbers are shown as they are. */
@@ -39,21 +45,40 @@ export function abbreviateJson(value: ExactJson | undefined, comparedTo?: ExactJ
   if (value === undefined || value === null) return "nothing";
   const json = printExactJson(value);
   if (json.length <= MAX_JSON_CHARS) return json;
-  if (isExactList(value))
-    return truncate(`[…,${value.slice(-MAX_SHOWN_ELEMENTS).map(printExactJson).join()}]`, MAX_JSON_CHARS);
-  const field = isExactRecord(value)
-    ? abbreviateToField(value, isExactRecord(comparedTo) ? comparedTo : value, key)
-    : null;
-  return field ?? truncate(json, MAX_JSON_CHARS);
+  if (isExactList(value)) return abbreviateList(value);
+  if (isExactRecord(value)) {
+    // Without an object to compare with, no field differs, and only `key` can select one.
+    const other = isExactRecord(comparedTo) ? comparedTo : value;
+    const name = chooseField(value, other, key);
+    if (name !== undefined) return abbreviateToField(value, name, other, key);
+  }
+  return truncate(json, MAX_JSON_CHARS);
 }
 
-function abbreviateToField(record: ExactRecord, other: ExactRecord, key?: string): string | null {
+/** `[…,7,8,9]`: as many of the last elements as fit. The last one is cut if it does not fit by itself. */
+function abbreviateList(list: readonly ExactJson[]): string {
+  const printLast = (count: number): string => {
+    const ellipsis = count < list.length ? "…," : "";
+    return `[${ellipsis}${list.slice(-count).map(printExactJson).join()}]`;
+  };
+  let count = MAX_SHOWN_ELEMENTS;
+  while (count > 1 && printLast(count).length > MAX_JSON_CHARS) count--;
+  return truncate(printLast(count), MAX_JSON_CHARS);
+}
+
+/** Returns `key` if either object has such a field, and otherwise the first field in which they differ. */
+function chooseField(record: ExactRecord, other: ExactRecord, key?: string): string | undefined {
   const names = Object.keys({ ...record, ...other });
-  const name =
-    names.find((field) => field === key) ?? names.find((field) => !isSameDatum(record[field], other[field]));
-  if (name === undefined) return null;
-  if (!(name in record)) return `{…} without ${abbreviateJson(name)}`;
-  return `{${abbreviateJson(name)}:${abbreviateJson(record[name], other[name], key)},…}`;
+  if (key !== undefined && names.includes(key)) return key;
+  return names.find((name) => !isSameDatum(record[name], other[name]));
+}
+
+/** `{"9":[1,2],…}`, or `{…} without "9"` if only `other` has the field. Its value is abbreviated in turn. */
+function abbreviateToField(record: ExactRecord, name: string, other: ExactRecord, key?: string): string {
+  const quotedName = abbreviateJson(name);
+  if (!(name in record)) return `{…} without ${quotedName}`;
+  const ellipsis = Object.keys(record).length > 1 ? ",…" : "";
+  return `{${quotedName}:${abbreviateJson(record[name], other[name], key)}${ellipsis}}`;
 }
 
 function truncate(text: string, maxChars: number): string {
