@@ -39,6 +39,18 @@ test("reports requests that carry no value", () => {
   );
 });
 
+test("gives no advice on requests if there were none", () => {
+  expect(explainBodies([ack])).toBe("On average, each value cost 1 ok messages.");
+});
+
+test("counts a call to a service as a cost, but not as an empty message between nodes", () => {
+  const body = { type: "read", msg_id: 1, key: "values" };
+  const read: SendEvent = { kind: "send", at: 0, id: 0, src: "n0", dest: "lin-kv", body };
+  expect(render(explainMessageCost(runOfEvents([broadcastOf7, read]), NODES))).toBe(
+    "On average, each value cost 1 read messages.",
+  );
+});
+
 test("has nothing to say about a run without values", () => {
   expect(explainMessageCost(runOfEvents([]), NODES)).toEqual([]);
 });

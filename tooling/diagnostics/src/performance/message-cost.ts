@@ -8,36 +8,54 @@ import {
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
+import { isBetweenNodes } from "../evidence/journal.ts";
 import { traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
 import { maxBy } from "./max-by.ts";
 
-/** A kind of message is reported only if it makes up this fraction of the traffic. */
-const MIN_TRAFFIC_FRACTION = 0.1;
+/** Empty requests are reported if they make up this share of all messages. */
+const MIN_EMPTY_SHARE = 0.1;
+
+/** The cost per value lists the types that make up this share of all messages. */
+const MIN_LISTED_TYPE_SHARE = 0.1;
+
+/** Early retries are reported if they make up this share of the requests. */
+const MIN_EARLY_RETRY_SHARE = 0.1;
+
+/** Requests may exceed the minimum without batching by this share before they count as redundant. */
+const TOLERATED_EXCESS_SHARE = 0.1;
 
 /** Says which messages a value costs, and how to save some. Empty if there were no values or messages. */
 export function explainMessageCost(run: Run, nodes: readonly string[]): readonly Phrase[] {
   const routes = traceValueRoutes(run);
   const valueCount = routes.values.length;
+  // Messages to and from services count towards the limit, so they are part of the cost.
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
   if (valueCount === 0 || messages.length === 0) return [];
-  const requests = messages.filter(({ body }) => isExactRecord(body) && body.in_reply_to === undefined);
+  // The advice is about gossip, so it rests only on the requests between nodes.
+  const requests = messages
+    .filter(isBetweenNodes)
+    .filter(({ body }) => isExactRecord(body) && body.in_reply_to === undefined);
 
+  // Empty requests belong to no value, so a cost per value would mislead. They are weighed against all
+  // messages, as the limit is, but the sentence gives them as a part of the requests, as no reply is empty.
   const emptyCount = requests.filter(({ body }) => isEmptyRequest(body)).length;
-  if (emptyCount >= messages.length * MIN_TRAFFIC_FRACTION) {
+  if (emptyCount >= messages.length * MIN_EMPTY_SHARE) {
     return [
       phrase("empty-requests", { count: emptyCount, total: requests.length }),
       phrase("advice-send-nothing-when-idle"),
     ];
   }
-  return [describeCostPerValue(messages, valueCount), ...explainWaste(run, routes, requests, nodes.length)];
+  const cost = describeCostPerValue(messages, valueCount);
+  if (requests.length === 0) return [cost];
+  return [cost, ...explainWaste(run, routes, requests, nodes.length)];
 }
 
 function describeCostPerValue(messages: readonly SendEvent[], valueCount: number): Phrase {
   const byType = groupBy(messages, ({ body }) => (isExactRecord(body) ? String(body.type) : "other"));
   const costs = [...byType]
-    .filter(([, ofType]) => ofType.length >= messages.length * MIN_TRAFFIC_FRACTION)
+    .filter(([, ofType]) => ofType.length >= messages.length * MIN_LISTED_TYPE_SHARE)
     .map(([type, ofType]) => ({ type, perValue: ofType.length / valueCount }))
     .sort((a, b) => b.perValue - a.perValue);
   return phrase("messages-per-value", { costs });
@@ -51,14 +69,14 @@ function explainWaste(
   nodeCount: number,
 ): readonly Phrase[] {
   const earlyRetries = countEarlyRetries(run, requests);
-  if (earlyRetries >= requests.length * MIN_TRAFFIC_FRACTION) {
+  if (earlyRetries >= requests.length * MIN_EARLY_RETRY_SHARE) {
     return [
       phrase("early-retries", { count: earlyRetries, total: requests.length }),
       phrase("advice-wait-before-resending"),
     ];
   }
 
-  // One value from the middle of the run stands for all.
+  // One value serves as a sample. The middle one is least affected by the start and the end of the run.
   const value = routes.values[Math.floor(routes.values.length / 2)] ?? 0;
   const carriers = routes.carriersOf(value);
   const links = countByLink(carriers);
@@ -73,7 +91,7 @@ function explainWaste(
 
   // Without batching, a value needs one request for each node but the first.
   const unbatchedMinimum = routes.values.length * (nodeCount - 1);
-  if (requests.length > unbatchedMinimum * (1 + MIN_TRAFFIC_FRACTION))
+  if (requests.length > unbatchedMinimum * (1 + TOLERATED_EXCESS_SHARE))
     return [phrase("advice-one-request-per-node")];
   const isUnbatched = requests.every((request) => routes.carriedBy(request).length === 1);
   return [isUnbatched ? phrase("advice-batch-values") : phrase("advice-batch-longer")];
@@ -84,6 +102,7 @@ function countEarlyRetries(run: Run, requests: readonly SendEvent[]): number {
   const replyDueAt = new Map<string, Nanoseconds>();
   let count = 0;
   for (const { id, at, src, dest, body } of requests) {
+    // A retry has a new msg_id, but is otherwise the same request on the same link.
     const { msg_id: _msgId, ...payload } = isExactRecord(body) ? body : {};
     const key = `${src} ${dest} ${printExactJson(payload)}`;
     if (at < (replyDueAt.get(key) ?? 0)) count++;
