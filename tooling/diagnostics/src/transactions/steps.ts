@@ -39,7 +39,9 @@ export function listTransactionSteps(
   if (txn.completion === txn.invocation) return [request];
 
   let reply = replyStep(run, txn.completion, { isWrong });
-  if (txn.status !== "info") reply = { ...reply, phrase: describeReply(context, txn, reply.node, isShown) };
+  // A transaction that timed out may be recorded as failed, although the node never said that it aborted.
+  const hasDefiniteReply = txn.status !== "info" && reply.role !== "silence";
+  if (hasDefiniteReply) reply = { ...reply, phrase: describeReply(context, txn, reply.node, isShown) };
 
   const steps = [request, reply];
   for (const { request: forward } of findHandling(run, txn.completion)?.forwards ?? []) {

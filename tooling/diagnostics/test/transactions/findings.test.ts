@@ -1,7 +1,7 @@
 /** Anomalies get the names that Adya and Jepsen give them. */
 import { runOfHistory } from "@gossip-glomers/checkers";
 import { concurrent, fail, info, ok, serial } from "@gossip-glomers/checkers/testing";
-import type { Operation } from "@gossip-glomers/history";
+import { keyword, type Operation } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Phenomenon } from "../../src/transactions/phenomena.ts";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
@@ -84,4 +84,13 @@ test("an intermediate read shows both writes, and does not call an indeterminate
     "process 0 writes 1 to key 9, writes 2",
     "process 0 gives no answer",
   ]);
+});
+
+test("a failed transaction that timed out is shown as unanswered, not as aborted", () => {
+  const history = EXAMPLES["aborted-read"].map((op) =>
+    op.type === "fail" ? { ...op, error: keyword("net-timeout") } : op,
+  );
+  const steps = explainLists(history)[0]?.story.steps ?? [];
+  const silences = steps.filter(({ role }) => role === "silence");
+  expect(silences.map(({ phrase }) => phrase.id)).toEqual(["step-no-reply"]);
 });
