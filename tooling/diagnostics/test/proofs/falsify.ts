@@ -18,7 +18,8 @@ interface Mutation<Value> {
 
 /** Returns one mutation for each param, and for each field of a nested param. */
 export function falsify(claim: Claim): readonly Mutation<Claim>[] {
-  return mutateFields(claim).filter(({ path }) => path !== "kind" && !path.startsWith("messages"));
+  // A claim's kind and the messages that it cites are not params.
+  return mutateFields(claim).filter(({ path }) => path !== "kind" && path !== "messages[]");
 }
 
 function mutateFields<Fields extends object>(fields: Fields): Mutation<Fields>[] {

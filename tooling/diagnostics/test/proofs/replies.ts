@@ -1,5 +1,5 @@
 /** Proofs of the claims about failed operations and unusable replies. */
-import { type Operation, type OperationEvent, printExactJson } from "@gossip-glomers/history";
+import { type Operation, printExactJson } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
 import type { ErrorReply } from "../../src/exceptions/client-failure.ts";
 import type { REPLY_CLAIMS } from "../../src/replies/claims.ts";
@@ -8,6 +8,7 @@ import { truncateLine } from "../../src/wording/excerpts.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
 import {
+  findRequest,
   hasType,
   isOnLink,
   isQuotationOf,
@@ -41,25 +42,18 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     return first !== undefined && first.node === node;
   },
 
-  // Cites the call, and then its reply if that was lost.
+  // Cites the call, and then its reply if that was lost. So the last cited message is the dropped one, if
+  // any.
   "call-unanswered": (claim, raw) => {
     const { call } = raw.cited(claim, "call");
-    const last = raw.lastCited(claim);
-    const dropReasons = raw.events.flatMap((event) =>
-      event.kind === "drop" && event.id === last.id ? event.reason : [],
-    );
-    const isReasonRight =
-      claim.reason === null ? dropReasons.length === 0 : dropReasons.includes(claim.reason);
-    const isCall = isOnLink(call, claim.node, claim.callee) && hasType(call, claim.type);
-    if (!isCall || !isReasonRight) return false;
+    if (!isOnLink(call, claim.node, claim.callee) || !hasType(call, claim.type)) return false;
 
-    const reply = raw.replyTo(call);
+    const lastCited = raw.lastCited(claim);
+    if (!hasDropReason(raw, lastCited, claim.reason)) return false;
+
     if (claim.outcome === "request-lost") return !wasDelivered(call);
-    if (claim.outcome === "reply-lost") return last === reply;
-    // A reply may still arrive after the client has timed out.
-    const repliedAt = raw.timeAt(reply?.arrivalPosition ?? NEVER);
-    const hadTimedOut = (event: OperationEvent) => event.reply === undefined && event.op.time <= repliedAt;
-    return claim.outcome === "no-reply" && listCompletions(raw).some(hadTimedOut);
+    if (claim.outcome === "reply-lost") return lastCited === raw.replyTo(call);
+    return claim.outcome === "no-reply" && didClientTimeOutDuring(raw, call);
   },
 
   "cas-kept-failing": (claim, raw) => {
@@ -67,6 +61,7 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     const errors = raw
       .to(claim.node)
       .filter(({ src, body }) => src === claim.service && body.type === "error")
+      .filter((error) => findRequest(raw, error)?.body.type === "cas")
       .filter(({ arrivalPosition }) => arrivalPosition > request.arrivalPosition)
       .slice(0, claim.count);
     const isKeyMissing = errors.every(({ body }) => body.code === KEY_DOES_NOT_EXIST);
@@ -96,14 +91,20 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
   "failed-without-reason": ({ node }, raw) =>
     listOutcomes(raw, node).some(({ op }) => op.type === "fail" && !Array.isArray(op.error)),
 
+  // A follow-up is a later RPC of the same operation, such as the commit after a poll.
   "follow-up-unanswered": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
+    const { followUp } = raw.cited(claim, "followUp");
+    if (followUp.dest !== claim.node || followUp.body.type !== claim.type) return false;
+
+    // A client has one operation at a time, so its next completion is that of the follow-up's operation.
     const completion = listCompletions(raw).find(
-      (event) => event.client === request.src && event.at > raw.timeAt(request.sendPosition),
+      (event) => event.client === followUp.src && event.at > raw.timeAt(followUp.sendPosition),
     );
-    if (completion?.reply === undefined || completion.reply > request.id) return false;
-    const isTooLate = raw.timeAt(raw.replyTo(request)?.arrivalPosition ?? NEVER) >= completion.at;
-    return isTooLate && request.dest === claim.node && request.body.type === claim.type;
+    // The completion names the reply to the first RPC. Message ids grow in the order of sending.
+    if (completion?.reply === undefined || completion.reply > followUp.id) return false;
+
+    const replyArrivedAt = raw.timeAt(raw.replyTo(followUp)?.arrivalPosition ?? NEVER);
+    return replyArrivedAt >= completion.at;
   },
 
   "sent-no-reply": ({ node }, raw) => listOutcomes(raw, node).some(({ reply }) => reply === undefined),
@@ -194,12 +195,40 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
   },
 };
 
+/** A null `reason` states that the message was never dropped. */
+function hasDropReason(raw: RawTrace, message: RawMessage, reason: string | null): boolean {
+  const drops = raw.events.flatMap((event) =>
+    event.kind === "drop" && event.id === message.id ? event : [],
+  );
+  return reason === null ? drops.length === 0 : drops.some((drop) => drop.reason === reason);
+}
+
+/**
+ * Whether a node made a call for a client's request, and that client timed out before the call returned. A
+ * call is for the request that was the node's latest input.
+ */
+function didClientTimeOutDuring(raw: RawTrace, call: RawMessage): boolean {
+  const latestInput = raw.events.findLast(
+    (event, position) =>
+      position < call.sendPosition && event.kind === "recv" && findMessage(raw, event.id)?.dest === call.src,
+  );
+  if (latestInput?.kind !== "recv") return false;
+  const completion = listCompletions(raw).find(({ request }) => request === latestInput.id);
+  if (completion === undefined || completion.reply !== undefined) return false;
+  // The call's reply may still arrive after the client has timed out.
+  const replyArrivedAt = raw.timeAt(raw.replyTo(call)?.arrivalPosition ?? NEVER);
+  return completion.op.time <= replyArrivedAt;
+}
+
 interface Outcome {
   readonly op: Operation;
   readonly reply: RawMessage | undefined;
 }
 
-/** The completed operations to which a node replied, or which it was sent and no node replied to. */
+/**
+ * Lists a node's completed operations. An operation belongs to the node that replied, which may be a leader.
+ * If there was no reply, it belongs to the node that was asked.
+ */
 function listOutcomes(raw: RawTrace, node: string): readonly Outcome[] {
   const outcomes: Outcome[] = [];
   for (const event of listCompletions(raw)) {
@@ -213,15 +242,17 @@ function findMessage(raw: RawTrace, id: number | undefined): RawMessage | undefi
   return raw.messages.find((message) => message.id === id);
 }
 
+/** Whether the phrase for an operation's outcome agrees with the history and with the node's reply. */
 function describesFailure(outcome: Phrase, op: Operation, reply: RawMessage | undefined): boolean {
-  const [name, text] = Array.isArray(op.error) ? op.error : [];
+  // The history records an error as a keyword and a text: `[:not-supported "cas is not supported yet"]`.
+  const [keyword, text] = Array.isArray(op.error) ? op.error : [];
   switch (outcome.id) {
     case "outcome-error-reply":
       return quotesError(outcome.params, reply);
     case "outcome-error-text":
       return typeof text === "string" && outcome.params.text === truncateLine(text);
     case "outcome-error-name":
-      return outcome.params.error === name?.name;
+      return outcome.params.error === keyword?.name;
     case "outcome-malformed-reply":
     case "outcome-unusable-reply":
       return op.exception !== undefined;

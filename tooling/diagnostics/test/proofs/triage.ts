@@ -57,9 +57,10 @@ const BAD_REPLY_PROOFS: ProofsOf<BadReplyClaims> = {
     return delivered.length + undelivered.length >= 2;
   },
   "succeeded-after-error": (claim, raw) => {
-    const { first, second } = raw.cited(claim, "request", "first", "second");
-    const isOrdered = second.src === claim.node && first.sendPosition < second.sendPosition;
-    return isOrdered && first.body.type === "error" && second.body.type !== "error";
+    const { request, first, second } = raw.cited(claim, "request", "first", "second");
+    const areReplies = [first, second].every((reply) => isReplyFrom(claim.node, request, reply));
+    const isOrdered = first.sendPosition < second.sendPosition;
+    return areReplies && isOrdered && first.body.type === "error" && second.body.type !== "error";
   },
   "open-request-unanswered": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
@@ -78,8 +79,11 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
 
 /** Whether the request has the claim's type, and the reply is the claim's node's to that request. */
 function isReply(claim: ReplyClaim, request: RawMessage, reply: RawMessage): boolean {
-  const isAddressed = isOnLink(reply, claim.node, request.src);
-  return isAddressed && request.body.type === claim.type && reply.body.in_reply_to === request.body.msg_id;
+  return request.body.type === claim.type && isReplyFrom(claim.node, request, reply);
+}
+
+function isReplyFrom(node: string, request: RawMessage, reply: RawMessage): boolean {
+  return isOnLink(reply, node, request.src) && reply.body.in_reply_to === request.body.msg_id;
 }
 
 function hasField({ body }: RawMessage, quotedName: string): boolean {
