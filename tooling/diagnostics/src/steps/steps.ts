@@ -37,10 +37,11 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
   const event = run.operationEvents.get(operation.index);
   const node = event?.node;
   const client = event?.client ?? `process ${operation.process}`;
-  const request = describeRequest(invocation, node === undefined);
+  // A history without a trace names no nodes: `process 1 reads key 0` instead of `c1 asks n0 to read key 0`.
+  const isThirdPerson = node === undefined;
+  const request = describeRequest(invocation, isThirdPerson);
   return {
     role: "request",
-    // A history without a trace names no nodes: `process 1 reads key 0`.
     phrase:
       node === undefined
         ? phrase("step-invokes", { client, request })
@@ -55,21 +56,23 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
 
 /** `n0 answers 7`, or `n0 gives no answer`. */
 export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
-  const { node: askedNode, reply: firstReplyId } = run.operationEvents.get(completion.index) ?? {};
+  const event = run.operationEvents.get(completion.index);
+  // An operation may make several RPCs, such as a poll and its commit. If a later one failed, the step shows
+  // that.
   const followUp = findFailedFollowUp(run, completion);
-  const replyId = followUp === undefined ? firstReplyId : followUp.reply?.id;
+  const replyId = followUp === undefined ? event?.reply : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
-  const node = reply?.src ?? askedNode;
+  const node = reply?.src ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
+  // A history without a trace has no replies at all, so the operation must also have timed out or be
+  // indeterminate.
   const isUnanswered = replyId === undefined && (completion.type === "info" || isTimeout(run, completion));
-  const silence =
-    followUp?.request === undefined
-      ? phrase("step-no-reply", { node: replier })
-      : phrase("step-no-reply-to-follow-up", { node: replier, type: typeOf(followUp.request) });
   return {
     role: isUnanswered ? "silence" : "answer",
-    phrase: isUnanswered ? silence : describeOutcome(run, completion, replier),
+    phrase: isUnanswered
+      ? describeSilence(replier, followUp?.request)
+      : describeOutcome(run, completion, replier),
     // The send time matters: by the time the client has the reply, the node may have learned more.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
@@ -77,6 +80,11 @@ export function replyStep(run: Run, completion: Operation, overrides: StepOverri
     ...(replyId === undefined ? {} : { message: replyId }),
     ...overrides,
   };
+}
+
+function describeSilence(node: string, followUp: SendEvent | undefined): Phrase {
+  if (followUp === undefined) return phrase("step-no-reply", { node });
+  return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp) });
 }
 
 function describeOutcome(run: Run, completion: Operation, node: string): Phrase {
@@ -90,7 +98,9 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
   const argument = findInvocation(run, completion).value;
-  if (value !== null && isSameDatum(argument, value)) return phrase("step-confirms", { node });
+  // An operation without a result, such as a write, completes with the value that it was invoked with.
+  const isAcknowledgement = value !== null && isSameDatum(argument, value);
+  if (isAcknowledgement) return phrase("step-confirms", { node });
   // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
   if (f === "read" && argument === null)
     return phrase("step-replies", { node, reply: phrase("reply-value", { value: historyValue(value) }) });
@@ -106,13 +116,16 @@ export function messageStep(run: Run, messageOrId: SendEvent | number, overrides
 
   const type = bodyField(message, "type");
   const sends = phrase("step-sends", { from: src, to: dest, type: typeof type === "string" ? type : null });
-  const link = { at, node: src, to: dest };
-  const arrives = run.deliveries.get(id);
-  if (arrives !== undefined)
-    return { role: "told", phrase: sends, ...link, arrives, message: id, ...overrides };
+  const common = { at, node: src, to: dest };
+  const deliveredAt = run.deliveries.get(id);
+  if (deliveredAt !== undefined) {
+    return { role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...overrides };
+  }
+
+  // A message that was still in flight when the run ended was not dropped, and has no reason.
   const reason = run.drops.get(id)?.reason ?? null;
   const undelivered = phrase("step-undelivered", { step: sends, to: dest, reason });
-  return { role: "lost", phrase: undelivered, ...link, message: id, ...overrides };
+  return { role: "lost", phrase: undelivered, ...common, message: id, ...overrides };
 }
 
 function clientMessageStep(run: Run, message: SendEvent, overrides: StepOverrides): Step {

@@ -6,11 +6,16 @@
  *     A -rw-> B   A's read missed what B wrote. This is an anti-dependency.
  *
  * A model may add `process` or `realtime`: A completed before B began. Most cycles of two transactions have a
- * common name:
+ * common name. The first row that fits gives it:
  *
- *     rw + process or realtime    stale read
- *     rw + wr                     read skew; on one key, an intermediate or a non-repeatable read
- *     rw + rw                     write skew; on one key, a lost update
+ *     rw, and the reader had to see the writer                 stale read
+ *     rw, and the read saw a value that the writer replaced    intermediate read
+ *     rw + wr on one key                                       non-repeatable read
+ *     rw + wr on different keys                                read skew
+ *     rw, and both read one version, then wrote that key       lost update
+ *     rw + rw on different keys                                write skew
+ *
+ * The first two rows come first because a single read shows them, which is easier to follow than a cycle.
  */
 import {
   type Cycle,
@@ -28,6 +33,7 @@ import {
   type Transaction,
   WR,
 } from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Anomaly } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
@@ -54,7 +60,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
     .sort((a, b) => b.from.completion.index - a.from.completion.index);
 
   const transactions = cycle.map(({ from }) => from);
-  const general: Anomaly = {
+  const unnamed: Anomaly = {
     phenomenon: namePhenomenon(cycle, misses.length),
     headline: { kind: "txn-cycle", count: cycle.length, messages: context.citeRequests(...transactions) },
     advice: citeBrokenRule(misses.length),
@@ -65,26 +71,41 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
     cycle,
   };
   const [miss] = misses;
-  if (cycle.length !== 2 || miss === undefined) return general;
+  if (cycle.length !== 2 || miss === undefined) return unnamed;
 
+  // The checks below follow the rows of the table at the top of the file.
   const stale = misses.find(({ from, to }) => context.mustSee(from, to));
   if (stale !== undefined) return describeStaleRead(context, stale);
-  for (const { from: reader, fromStep: step, to: writer } of misses) {
-    const value = elementsOf(step.value).at(-1) ?? null;
-    const isIntermediate =
-      context.findWrite(step, value)?.transaction === writer &&
-      !isSameDatum(lastWrite(writer.requestedSteps, step)?.value, value);
-    if (isIntermediate) return describeIntermediateRead(context, { reader, step, writer, value });
+
+  const intermediate = misses.find((dependency) => isIntermediateRead(context, dependency));
+  if (intermediate !== undefined) {
+    const { from: reader, fromStep: step, to: writer } = intermediate;
+    return describeIntermediateRead(context, { reader, step, writer, value: getLatestValue(step) });
   }
 
-  // The cycle has two edges: `miss`, and the one that leads back. See the table at the top of the file.
+  // The edge that leads back from the writer to the reader. Undefined if it is `process` or `realtime`.
   const back = dataDependencies.find((dependency) => dependency !== miss);
   if (back?.type === "wr") return describePartialRead(context, miss, back);
-  if (isLostUpdate(miss)) return { ...general, ...describeLostUpdate(context, miss) };
+  if (isLostUpdate(miss)) return { ...unnamed, ...describeLostUpdate(context, miss) };
   if (back?.type === "rw" && back.toStep.keyIdentity !== miss.toStep.keyIdentity) {
-    return { ...general, ...describeWriteSkew(context, miss, back) };
+    return { ...unnamed, ...describeWriteSkew(context, miss, back) };
   }
-  return general;
+  return unnamed;
+}
+
+/**
+ * Whether the read returned one of the writer's own values, but not its final one for the key (Adya's G1b).
+ */
+function isIntermediateRead(context: TransactionContext, miss: DataDependency): boolean {
+  const { fromStep: read, to: writer } = miss;
+  const value = getLatestValue(read);
+  if (context.findWrite(read, value)?.transaction !== writer) return false;
+  return !isSameDatum(lastWrite(writer.requestedSteps, read)?.value, value);
+}
+
+/** The value of a register, or the last element of a list. */
+function getLatestValue(read: MicroOperation): Datum {
+  return elementsOf(read.value).at(-1) ?? null;
 }
 
 function namePhenomenon(cycle: Cycle, antiDependencyCount: number): Phenomenon {
@@ -128,6 +149,7 @@ function describePartialRead(
   };
 }
 
+/** Whether both transactions read the same version of a key, and then wrote to that key. */
 function isLostUpdate({ from, fromStep, to }: DataDependency): boolean {
   return [from, to].every((txn) => hasUpdated(txn, fromStep));
 }

@@ -1,4 +1,4 @@
-/** A first question: did a node print more than can be read, in one line or in many? */
+/** Explains a node that exceeded the limit on its output, with one overlong line or with too many lines. */
 
 import { clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
@@ -17,7 +17,9 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
     steps: [],
     details: [phrase("detail-output", { stream, line })],
   };
-  // The reply to a request that was open then was the overlong line, or was stuck behind the output.
+  // Requests that were pending at the node when it exceeded the limit, and then timed out. If the output went
+  // to stdout, it explains those timeouts: each reply was either the overlong line itself, or queued behind
+  // it.
   const unanswered = clientRequests(run).filter(
     (request) => request.node === node && request.at <= at && request.until >= at && hasTimedOut(request),
   );

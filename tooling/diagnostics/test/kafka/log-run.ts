@@ -4,7 +4,7 @@ import { type ExactRecord, keyword } from "@gossip-glomers/history";
 import type { Finding } from "../../src/finding.ts";
 import { type Call, RunBuilder } from "../run-builder.ts";
 
-const KEY = "7";
+export const KEY = "7";
 const PRECONDITION_FAILED = 22;
 
 export interface LogEntry {

@@ -22,19 +22,24 @@ export function explainInputDrivenTimer(missing: MissingValue): MissingValueCaus
   const { journal } = flow;
   for (const node of listHolders(missing)) {
     const receipt = flow.firstReceiptsAt(node).get(spread.value);
-    const idle = receipt && findIdlePeriod(journal, node, receipt.position);
-    if (receipt === undefined || idle === undefined) continue;
+    if (receipt === undefined) continue;
+    const idle = findIdlePeriod(journal, node, receipt.position);
+    if (idle === undefined) continue;
 
     const toLackingNodes = flow
       .transmissionsFrom(node)
       .filter(({ message }) => lackingNodes.includes(message.dest));
+    // A node that never gossips to a lacking node was not the one to pass the value on.
     const to = toLackingNodes[0]?.message.dest;
-    const didTimerFire = toLackingNodes.some(
+    if (to === undefined) continue;
+
+    // If the node did gossip between getting the value and the end of its silence, the timer is not at fault.
+    const didGossip = toLackingNodes.some(
       ({ position }) => receipt.position < position && position < idle.end,
     );
-    if (to === undefined || didTimerFire) continue;
-    if (!sendsOnlyOnInput(journal, node) || !holdsValuesBack(flow, node)) continue;
+    if (didGossip) continue;
 
+    if (!sendsOnlyOnInput(journal, node) || !holdsValuesBack(flow, node)) continue;
     return {
       site: { kind: "sender", from: node, to },
       claims: [
@@ -48,21 +53,28 @@ export function explainInputDrivenTimer(missing: MissingValue): MissingValueCaus
   return undefined;
 }
 
-/** A node that forwards each value immediately also sends only on input, but has no timer to get wrong. */
+/**
+ * Whether a node batches: it first sent some value too long after receiving it for that to be a reaction. A
+ * node that forwards each value immediately also sends only on input, but has no timer to get wrong.
+ */
 function holdsValuesBack(flow: ValueFlow, node: string): boolean {
   const firstReceipts = flow.firstReceiptsAt(node);
-  const forwarded = new Set<WrittenValue>();
+  const alreadySent = new Set<WrittenValue>();
   for (const { message, values } of flow.transmissionsFrom(node)) {
     for (const value of values) {
-      const receipt = forwarded.has(value) ? undefined : firstReceipts.get(value);
-      if (receipt !== undefined && message.at - flow.journal.timeAt(receipt.position) > MAX_REACTION_NS)
-        return true;
-      forwarded.add(value);
+      // A retransmission is late by nature, so only the first send counts.
+      if (alreadySent.has(value)) continue;
+      alreadySent.add(value);
+      const receipt = firstReceipts.get(value);
+      if (receipt === undefined) continue;
+      const delay = message.at - flow.journal.timeAt(receipt.position);
+      if (delay > MAX_REACTION_NS) return true;
     }
   }
   return false;
 }
 
+/** The step is placed at the start of the idle period. */
 function idleStep(journal: Journal, node: string, { end, duration }: IdlePeriod): Step {
   return {
     role: "silence",
