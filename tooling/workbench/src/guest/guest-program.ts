@@ -25,7 +25,8 @@ const HEAD_BYTES = 200;
 const SLOW_BUILD_MS = 5_000;
 
 /**
- * Builds the program at `path`. Returns null if that is a module which exports a server.
+ * Builds the program at `path`. Returns null for a JavaScript or TypeScript module that exports a server:
+ * such a module is imported as it is, and does not run as a guest.
  *
  * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`

@@ -47,6 +47,7 @@ export interface PoolOptions extends WorkerOptions {
 let workerCount = 0;
 
 export class GuestWorker {
+  /** `interruptWorker` finds the thread by this name, so it must be unique in the process. */
   readonly #name = `glomers guest ${++workerCount}.`;
   readonly #status = new Int32Array(
     new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
@@ -95,11 +96,13 @@ export class GuestWorker {
     signal?.addEventListener("abort", abort);
     this.#thread.on("message", listener);
     try {
-      const ending = await this.#supervise(job, signal);
-      if ("run" in ending) return ending;
+      const resultOrCause = await this.#supervise(job, signal);
+      if ("run" in resultOrCause) return resultOrCause;
+      // A limit was exceeded. The node whose step began last is named in the report.
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
+      // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
-      const crash = { reason: describeStop(ending, node, frames), isNodesFault: true };
+      const crash = { reason: describeStop(resultOrCause, node, frames), isNodesFault: true };
       return { run: { options: job.options, seed: job.seed, crash, files: [] } };
     } finally {
       signal?.removeEventListener("abort", abort);
@@ -112,17 +115,23 @@ export class GuestWorker {
     this.#thread.postMessage(request);
   }
 
-  /** Waits until the job is done or has to be stopped. Rejects if the worker fails for another reason. */
+  /**
+   * Waits for the first of these, and then stops listening:
+   *
+   * - The worker reports a result. Resolves with it.
+   * - The watchdog finds a limit exceeded, or V8 ends the worker for lack of heap. Resolves with the cause.
+   * - The worker reports a failure, or dies of any other error. Rejects.
+   */
   #supervise(job: Job, signal: AbortSignal | undefined): Promise<JobResult | StopCause> {
     const watchdog = new Watchdog(this.#limits, getRunSeconds(this.#limits, job.options));
     return new Promise((resolve, reject) => {
       const stopListening = (): void => {
-        clearInterval(timer);
+        clearInterval(watchdogTimer);
         this.#thread.off("message", onReport).off("error", onError);
       };
-      const finish = (ending: JobResult | StopCause): void => {
+      const finish = (resultOrCause: JobResult | StopCause): void => {
         stopListening();
-        resolve(ending);
+        resolve(resultOrCause);
       };
       const onReport = (report: Report): void => {
         if (report.kind === "result") finish(report.result);
@@ -136,7 +145,8 @@ export class GuestWorker {
         if (isOutOfMemory) resolve({ kind: "memory", megabytes: this.#limits.memoryMegabytes });
         else reject(error);
       };
-      const timer = setInterval(() => {
+      // A busy worker sends no messages, so its progress is sampled from shared memory.
+      const watchdogTimer = setInterval(() => {
         const cause = watchdog.check({
           step: Atomics.load(this.#status, SLOT.step),
           run: Atomics.load(this.#status, SLOT.run),
@@ -151,7 +161,8 @@ export class GuestWorker {
   }
 
   /**
-   * Has the worker send its remaining events, and returns the guest's stack. Both may fail.
+   * Interrupts a stuck worker, which then sends its "last words": its remaining events and the guest's stack.
+   * Returns the stack, which is empty if the worker exits or does not respond in time.
    *
    * @throws {WorkloadError} if the worker is stuck in the workload's code, and not in a guest
    */
@@ -165,7 +176,7 @@ export class GuestWorker {
         if (report.kind === "failed" && report.isWorkloadError) reject(new WorkloadError(report.message));
       });
     });
-    // The rejection may come before it is awaited.
+    // `frames` may reject while `interruptWorker` is awaited, which would count as an unhandled rejection.
     frames.catch(() => {});
     const disconnect = await interruptWorker(this.#name, `${LAST_WORDS_FUNCTION}()`);
     try {

@@ -4,7 +4,10 @@ import { OptionError, type TestOptions } from "@gossip-glomers/engine";
 export interface GuestLimits {
   /** How long one node may run without waiting, in real seconds. */
   readonly stepSeconds: number;
-  /** For all nodes of a run together: the JavaScript heap, and again buffers and WebAssembly memories. */
+  /**
+   * The limit for all nodes of a run together. It applies twice: to the JavaScript heap, and separately to
+   * the memory outside it (buffers and WebAssembly memories).
+   */
   readonly memoryMegabytes: number;
 }
 
@@ -14,9 +17,11 @@ const DEFAULT_MEMORY_MEGABYTES = 2_048;
 /** Below this, a worker thread cannot even load the simulator. */
 const MIN_MEMORY_MEGABYTES = 64;
 
-/** A whole run may take this many times the limit of a step, plus ten times its `--time-limit`. */
-const STEPS_PER_RUN = 30;
-const MAX_SLOWDOWN = 10;
+/** A run's budget of real time has a fixed part: this many times the limit of a step. */
+const STEP_LIMITS_PER_RUN = 30;
+
+/** The rest of the budget grows with `--time-limit`: this many real seconds for each simulated second. */
+const REAL_SECONDS_PER_VIRTUAL_SECOND = 10;
 
 /** @throws {OptionError} if a variable is set to something other than a sufficient number */
 export function readGuestLimits(env: NodeJS.ProcessEnv): GuestLimits {
@@ -36,7 +41,7 @@ function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number
 
 /** The real time that a whole run may take. It ends a run whose steps are each just short enough. */
 export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
-  return STEPS_PER_RUN * stepSeconds + MAX_SLOWDOWN * timeLimitSeconds;
+  return STEP_LIMITS_PER_RUN * stepSeconds + REAL_SECONDS_PER_VIRTUAL_SECOND * timeLimitSeconds;
 }
 
 /** Why a worker thread was ended in the middle of a run. */

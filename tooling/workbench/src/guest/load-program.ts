@@ -37,7 +37,7 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
   }
 }
 
-/** The engine knows the names of Go's functions, but not their lines. */
+/** Lists the Go functions on the stack. V8's frames for WebAssembly have their names, but no source lines. */
 function describeWebAssemblyStack(): readonly string[] {
   Error.stackTraceLimit = MAX_SEARCHED_FRAMES;
   const frames = new Error().stack?.matchAll(/^\s*at (\S+) \(wasm:/gm) ?? [];

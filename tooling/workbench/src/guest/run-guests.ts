@@ -14,7 +14,11 @@ import {
   type Report,
 } from "./worker-protocol.ts";
 
-/** The hooks that must run in the simulator's thread are missing. */
+/**
+ * Omits `ready` and `scheduler`: the simulator calls them directly, and functions cannot be sent to its
+ * thread.
+ * `again` is the command that repeats the run.
+ */
 export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler"> & { readonly again: string };
 
 export async function runGuests(pool: GuestPool, config: GuestRunConfig): Promise<CompletedRun> {
@@ -47,7 +51,8 @@ export async function exploreGuests(
     latest = progress;
     onProgress(progress);
   });
-  // A worker that had to be ended has reported only its progress.
+  // A worker that exceeded a limit was ended before it could report its totals. Its latest progress stands in
+  // for them, plus one for the run that was under way.
   const effort = exploration ?? { states: latest.states, runs: latest.runs + 1, deviations: 0 };
   return { ...effort, failure: run };
 }

@@ -1,4 +1,7 @@
-/** Tells the user of one kind of time what the other is for. */
+/**
+ * Hints on choosing between real time (`--bin`), which decides the official limits, and virtual time
+ * (`--module`), in which a seed repeats a run exactly.
+ */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { type Subject, shellQuote } from "@gossip-glomers/engine";

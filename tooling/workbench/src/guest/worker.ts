@@ -104,14 +104,22 @@ async function simulate({ options, seed }: TestCase, hooks: Hooks): Promise<Simu
     hosts.push(created.host);
     return created;
   };
-  const write = (event: TraceEvent): void => {
+  // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
+  const recordEvent = (event: TraceEvent): void => {
     unsentEvents.push(event);
     hooks.trace?.write(event);
   };
   unsentEvents = [];
   runCount += 1;
   Atomics.store(status, SLOT.run, runCount);
-  const recording = await recordRun({ ...hooks, options, seed, workload, environment, trace: { write } });
+  const recording = await recordRun({
+    ...hooks,
+    options,
+    seed,
+    workload,
+    environment,
+    trace: { write: recordEvent },
+  });
   Atomics.store(status, SLOT.run, 0);
   const dataFiles = hosts.flatMap((host) => host.listDataFiles());
   return { ...recording, files: dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content })) };
