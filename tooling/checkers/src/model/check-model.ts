@@ -9,7 +9,8 @@ import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
 import { type Counterexample, deferCounterexample } from "./counterexample.ts";
 import { type DeadEnd, describeDeadEnd } from "./dead-end.ts";
-import type { AnyModel, Partition } from "./partitions.ts";
+import { type AnyModel, type Partition, partitionCalls } from "./partitions.ts";
+import type { RecordedCall } from "./recorded-operations.ts";
 import { ModelSearch } from "./search.ts";
 import { StateMachine } from "./state-machine.ts";
 
@@ -44,9 +45,9 @@ interface Task {
   readonly runner: SearchRunner;
 }
 
-/** Returns the results in the order of the partitions. */
-export function checkPartitions(
-  partitions: readonly Partition[],
+/** Returns a result for each key, in the order of their first operations. */
+export function checkModel(
+  calls: readonly RecordedCall[],
   model: AnyModel,
   options: ModelOptions,
 ): readonly KeyResult[] {
@@ -54,7 +55,7 @@ export function checkPartitions(
   const paused = new Map<Partition, Task>();
   let pausedSteps = 0;
   let isRefuted = false;
-  let remaining = partitions;
+  let remaining = partitionCalls(calls, model);
   while (remaining.length > 0 && !isRefuted) {
     for (const partition of remaining) {
       const task = paused.get(partition) ?? startTask(partition, model, options);
@@ -62,7 +63,7 @@ export function checkPartitions(
       pausedSteps -= runner.steps;
       const mayPause = pausedSteps < MAX_PAUSED_STEPS || isRefuted;
       const status = runner.run(search, mayPause ? STEPS_PER_TURN : Number.POSITIVE_INFINITY);
-      results.set(partition, summarize(task, status, model));
+      results.set(partition, summarize(task, status, model, calls));
       if (status === "exhausted") isRefuted = true;
       if (status === "paused" && !runner.isStopped && !isRefuted) {
         paused.set(partition, task);
@@ -83,7 +84,12 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
   return { partition, search, runner: new SearchRunner({ configurations, ...monitor }) };
 }
 
-function summarize({ partition, search, runner }: Task, status: SearchStatus, model: AnyModel): KeyResult {
+function summarize(
+  { partition, search, runner }: Task,
+  status: SearchStatus,
+  model: AnyModel,
+  calls: readonly RecordedCall[],
+): KeyResult {
   const { key, entries } = partition;
   const { blocked } = search;
   const { steps } = runner;
@@ -97,6 +103,6 @@ function summarize({ partition, search, runner }: Task, status: SearchStatus, mo
     valid: false,
     steps,
     deadEnd,
-    counterexample: deadEnd && deferCounterexample(model, entries, blocked, deadEnd),
+    counterexample: deadEnd && deferCounterexample(model, calls, partition, blocked, deadEnd),
   };
 }

@@ -5,9 +5,8 @@ import type { Call } from "../run/calls.ts";
 import type { Run } from "../run/run.ts";
 import { mergeValidity, type Verdict } from "../verdict.ts";
 import { checkInvariant, type ViolatedInvariant } from "./check-invariant.ts";
-import { checkPartitions, type KeyResult, type ModelOptions } from "./check-model.ts";
+import { checkModel, type KeyResult, type ModelOptions } from "./check-model.ts";
 import type { AnyOperation, Specification } from "./model.ts";
-import { partitionCalls } from "./partitions.ts";
 import { recordCalls } from "./recorded-operations.ts";
 
 /** results.edn lists this many violations of the invariant, and counts all. */
@@ -32,7 +31,7 @@ export function checkSpecification(
   const { model, invariant } = specification;
   const calls = recordCalls(run.history);
   const violations = checkInvariant(calls, specification);
-  const keys = model ? checkPartitions(partitionCalls(calls, model), model, options) : [];
+  const keys = model ? checkModel(calls, model, options) : [];
   return {
     valid: mergeValidity([violations.length === 0, ...keys.map(({ valid }) => valid)]),
     result: {

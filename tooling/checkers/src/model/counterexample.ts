@@ -2,9 +2,11 @@
 import { lazily } from "../lazily.ts";
 import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
 import type { DescribedCall } from "./describe-call.ts";
-import type { AnyModel, ModelEntry } from "./partitions.ts";
+import type { AnyModel, ModelEntry, Partition } from "./partitions.ts";
+import type { RecordedCall } from "./recorded-operations.ts";
 import { ModelSearch } from "./search.ts";
 import { StateMachine } from "./state-machine.ts";
+import { findSuspectFailures } from "./suspect-failures.ts";
 import { findWitness } from "./witness.ts";
 
 const UNMERGED_SEARCH_STEPS = 50_000;
@@ -15,19 +17,29 @@ export interface Counterexample {
   /** The operations that contradict each other. See `ModelWitness`. */
   readonly witness: readonly DescribedCall[];
   readonly assumedCount: number;
+  /** Failed operations, latest first. If any one of them took effect, the blocked operation is legal. */
+  readonly suspectFailures: readonly DescribedCall[];
 }
 
+/** @param calls of all keys, including the failed ones that are in no partition */
 export function deferCounterexample(
   model: AnyModel,
-  entries: readonly ModelEntry[],
+  calls: readonly RecordedCall[],
+  partition: Partition,
   blocked: ModelEntry,
   deadEnd: DeadEnd,
 ): () => Counterexample {
+  const { entries } = partition;
   return lazily(() => {
     const { entries: witness, assumedCount } = findWitness(model, entries, blocked);
     const hasMergedStates = deadEnd.hasMoreStates && model.leadsTo !== undefined;
     const unmerged = hasMergedStates ? searchWithoutMerging(model, entries, blocked) : null;
-    return { deadEnd: unmerged ?? deadEnd, witness: witness.map(describeEntry), assumedCount };
+    return {
+      deadEnd: unmerged ?? deadEnd,
+      witness: witness.map(describeEntry),
+      assumedCount,
+      suspectFailures: findSuspectFailures(model, calls, partition, blocked),
+    };
   });
 }
 

@@ -1,0 +1,77 @@
+/**
+ * Looks for an operation that failed definitely, but may have taken effect.
+ *
+ * The search assumes that a failed operation changed nothing. If a node breaks that promise, a later and
+ * correct reply is blocked, and the witness does not contain the failed operation at all. So this repeats the
+ * search with one failed operation at a time treated as indeterminate.
+ */
+import { SearchRunner } from "../linearizability/search-runner.ts";
+import { type DescribedCall, describeCall } from "./describe-call.ts";
+import { ModelError } from "./model-error.ts";
+import { type AnyModel, type ModelEntry, type Partition, partitionCalls } from "./partitions.ts";
+import type { RecordedCall } from "./recorded-operations.ts";
+import { ModelSearch } from "./search.ts";
+import { StateMachine } from "./state-machine.ts";
+
+/** Only the latest failed updates of the key are tried. */
+const MAX_CANDIDATES = 8;
+
+/** One search gets this many steps, plus `TRIAL_STEPS_PER_OP` for each operation. */
+const TRIAL_STEPS = 20_000;
+const TRIAL_STEPS_PER_OP = 20;
+/** All searches get this many steps together. */
+const TOTAL_STEPS = 300_000;
+
+/**
+ * Returns the failed operations, latest first, of which each would make the history linearizable up to the
+ * completion of `blocked`, if it took effect.
+ *
+ * @param calls of all keys, in the order of their invocations
+ */
+export function findSuspectFailures(
+  model: AnyModel,
+  calls: readonly RecordedCall[],
+  { key, entries }: Partition,
+  blocked: ModelEntry,
+): readonly DescribedCall[] {
+  const relevant = entries.filter(({ invokedAt }) => invokedAt < blocked.completedAt);
+  const runner = new SearchRunner({ configurations: TOTAL_STEPS });
+  function runTrial(trial: readonly ModelEntry[]) {
+    const search = new ModelSearch(new StateMachine(model), trial, blocked.completedAt + 1);
+    return runner.run(search, TRIAL_STEPS + TRIAL_STEPS_PER_OP * trial.length);
+  }
+
+  const failures = calls.filter(
+    (call) =>
+      call.recorded.type === "fail" && call.recorded.invokedAt < blocked.completedAt && call !== blocked.call,
+  );
+  const suspects: DescribedCall[] = [];
+  let candidateCount = 0;
+  for (const call of failures.reverse()) {
+    if (candidateCount === MAX_CANDIDATES || runner.isStopped) break;
+    try {
+      const [partition] = partitionCalls([toIndeterminate(call)], model);
+      const candidate = partition?.key === key ? partition.entries[0] : undefined;
+      if (candidate === undefined) continue;
+      candidateCount++;
+      const others = relevant.filter((entry) => entry.call !== call);
+      const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
+      if (runTrial(relaxed) !== "reached-goal") continue;
+      // An error that the model verifies is also an observation. If dropping it suffices, it needs no effect.
+      if (others.length < relevant.length && runTrial(others) !== "exhausted") continue;
+      suspects.push(describeCall(call, candidate.op));
+    } catch (error) {
+      // The model failed on an operation or a state that the verdict does not rest on.
+      if (!(error instanceof ModelError)) throw error;
+    }
+  }
+  return suspects;
+}
+
+function toIndeterminate(call: RecordedCall): RecordedCall {
+  const completedAt = Number.POSITIVE_INFINITY;
+  return {
+    ...call,
+    recorded: Object.freeze({ ...call.recorded, type: "info", error: undefined, completedAt }),
+  };
+}
