@@ -1,11 +1,15 @@
-/** Recognises failures that a correct node has, too: regular errors, and requests that a kill cut off. */
+/** Recognises failures that a correct node has, too: regular errors, and those that the test's faults cause. */
 import { bodyField, exchangeOf, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 
 /** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
 const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
+
+/** No lost message explains `not-supported` or `malformed-request`. */
+const REJECTION_CODES: ReadonlySet<unknown> = new Set([10, 12]);
 
 export function hasResultCode(reply: SendEvent): boolean {
   return RESULT_CODES.has(bodyField(reply, "code"));
@@ -26,6 +30,7 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
 export function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;
+  if (mayFollowFromLoss(run, failure)) return true;
   // A kill is an operation of the nemesis. An exit has the same role, but no operation.
   const faults = allFaultSteps(run).filter(({ operation }) => operation !== undefined);
   const kills = faults.filter(({ role }) => role === "killed");
@@ -39,5 +44,17 @@ export function isExpectedFailure(run: Run, failure: Operation): boolean {
       ({ role, node, at }) => role === "restarted" && node === kill.node && at >= kill.at,
     );
     return kill.at <= failure.time && (restart === undefined || restart.at >= invokedAt);
+  });
+}
+
+/** Whether the test lost a message that the node sent while the operation was open, or the reply to one. */
+function mayFollowFromLoss(run: Run, failure: Operation): boolean {
+  const { request, reply } = exchangeOf(run, failure.index);
+  if (request === undefined) return false;
+  if (reply !== undefined && REJECTION_CODES.has(bodyField(reply, "code"))) return false;
+  const journal = Journal.of(run);
+  return journal.sentDuring(request.dest, request.at, failure.time).some((message) => {
+    const reason = run.drops.get((journal.replyTo(message) ?? message).id)?.reason;
+    return reason === "loss" || reason === "partition";
   });
 }
