@@ -142,7 +142,7 @@ function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] 
 }
 
 /** An operation without arguments can only be recognised by its name. */
-function carries(message: SendEvent, call: DescribedCall): boolean {
+export function carries(message: SendEvent, call: DescribedCall): boolean {
   const values = listArguments(call);
   if (values.length === 0) return mentions(message, call.invocation.f);
   return values.every((value) => mentions(message, value));

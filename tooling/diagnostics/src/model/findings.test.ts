@@ -1,7 +1,7 @@
 import { checkSpecification, type Model, runOfHistory, type Specification } from "@gossip-glomers/checkers";
 import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { RunBuilder, summarize } from "../../test/run-builder.ts";
+import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
 import type { Finding } from "../finding.ts";
 import { describeRequest } from "../steps/describe-operation.ts";
 import { render } from "../wording/render.ts";
@@ -23,6 +23,18 @@ class LogRun extends RunBuilder {
 
   get(node: string, text: string): this {
     this.reply(this.call(node, { type: "get" }), { type: "get_ok" }, { type: "ok", value: text });
+    return this;
+  }
+
+  /** The node stores the text in lin-kv, whose reply is lost. */
+  storeUnconfirmed(node: string, text: string): this {
+    this.send(node, "lin-kv", { type: "write", msg_id: 1, key: "log", value: text });
+    this.drop(this.sendInFlight("lin-kv", node, { type: "write_ok", in_reply_to: 1 }));
+    return this;
+  }
+
+  refuse(call: Call, code = 11): this {
+    this.reply(call, { type: "error", code }, { type: "fail", error: keyword("unavailable") });
     return this;
   }
 
@@ -112,6 +124,86 @@ describe("a history that contradicts a model", () => {
     if (isResent) run.wait(100).send("n0", "n1", { type: "copy", text: "a" });
     const steps = run.get("n1", "").explain()[0]?.story.steps;
     expect(steps?.filter(({ role }) => role === "lost")).toHaveLength(lostCount);
+  });
+
+  test("draws a service's lost reply and its request, if the node waited for it before the wrong reply", () => {
+    const run = new LogRun();
+    const get = run.call("n0", { type: "get" });
+    run.storeUnconfirmed("n0", "x").reply(get, { type: "get_ok" }, { type: "ok", value: "x" });
+    expect(run.explain()[0]?.story.steps).toMatchObject([
+      { role: "request" },
+      { role: "told", node: "n0", to: "lin-kv" },
+      { role: "lost", node: "lin-kv", to: "n0" },
+      { role: "answer", isWrong: true },
+    ]);
+  });
+
+  test("does not draw a lost reply that may belong to another client's request", () => {
+    const run = new LogRun();
+    const other = run.call("n0", { type: "get" });
+    const get = run.call("n0", { type: "get" });
+    run.storeUnconfirmed("n0", "x").reply(get, { type: "get_ok" }, { type: "ok", value: "x" });
+    run.reply(other, { type: "get_ok" }, { type: "ok", value: "" });
+    expect(run.explain()[0]?.story.steps.map(({ role }) => role)).toEqual(["request", "answer"]);
+  });
+
+  describe("with an update that failed definitely", () => {
+    function refusedAppend(code?: number): LogRun {
+      const run = new LogRun();
+      const append = run.call("n0", { type: "append" }, "a");
+      return run.storeUnconfirmed("n0", "a").refuse(append, code);
+    }
+
+    test("names and draws it if its effect explains the wrong reply", () => {
+      const run = refusedAppend();
+      run.refuse(run.call("n0", { type: "append" }, "b"));
+      const finding = run.append("n0", "c").get("n0", "ac").explain()[0];
+      expect(finding?.story.because).toBe(
+        'That reply would be legal if append("a") took effect, but it failed with the error unavailable. ' +
+          "A definite error promises that nothing happened. If unsure, reply with error 0 or 13.",
+      );
+      expect(finding?.story.steps.slice(0, 4)).toMatchObject([
+        { role: "request", operation: 0 },
+        { role: "told", to: "lin-kv" },
+        { role: "lost", to: "n0" },
+        { role: "answer", operation: 1, isGuilty: true },
+      ]);
+    });
+
+    test("does not mention it if the reply is wrong either way", () => {
+      const [finding] = refusedAppend().append("n0", "c").get("n0", "z").explain();
+      expect(finding?.summary).not.toContain('append("a")');
+    });
+
+    test("does not mention it if it has another key", () => {
+      const model: Model<string> = { ...log, key: ({ input }) => input === "a" };
+      const [finding] = refusedAppend().append("n0", "c").get("n0", "ac").explain({ model });
+      expect(finding?.summary).not.toContain('append("a")');
+    });
+
+    test("does not mention it if its request never arrived", () => {
+      const run = new LogRun();
+      run.kill("n1");
+      run.reply(run.call("n1", { type: "append" }, "a"), { type: "error", code: 1 }, { type: "fail" });
+      expect(run.append("n0", "c").get("n0", "ac").explain()[0]?.summary).not.toContain('append("a")');
+    });
+
+    test.each([
+      [11, ["not-linearizable", "never-ok"]],
+      [10, ["never-ok", "not-linearizable"]],
+    ])("puts the wrong reply first if a lost message explains the failure (error %i)", (code, kinds) => {
+      const findings = refusedAppend(code).get("n0", "a").explain();
+      expect(findings.map(({ kind }) => kind)).toEqual(kinds);
+    });
+  });
+
+  test("counts the possible states that it does not list", () => {
+    const run = new LogRun();
+    const appends = [..."abc"].map((text) => run.call("n0", { type: "append" }, text));
+    for (const append of appends) run.reply(append, { type: "append_ok" });
+    const [finding] = run.get("n0", "z").explain();
+    expect(finding?.story.because).toContain("There are 6 possible states");
+    expect(finding?.story.quotes?.slice(4)).toEqual(["… and 2 more."]);
   });
 
   describe("with a forwarded update that the network delivers twice", () => {

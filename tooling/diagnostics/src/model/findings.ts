@@ -2,16 +2,17 @@
  * Explains a history that contradicts a model or an invariant. Nothing here knows what the model means: the
  * checker supplies the states, what they allow, and a few operations that contradict each other.
  */
-import type {
-  Counterexample,
-  DeadEnd,
-  DescribedCall,
-  DescribedOutcome,
-  KeyResult,
-  ModelError,
-  Run,
-  SpecificationAnalysis,
-  ViolatedInvariant,
+import {
+  type Counterexample,
+  type DeadEnd,
+  type DescribedCall,
+  type DescribedOutcome,
+  exchangeOf,
+  type KeyResult,
+  type ModelError,
+  type Run,
+  type SpecificationAnalysis,
+  type ViolatedInvariant,
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -104,17 +105,21 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const headline = buildHeadline(deadEnd, abbreviate);
   const saysItAll = headline.id === "model-allows-only" && states.length === 1;
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
+  const kill = describeKill(run, calls);
+  // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
+  const failure = kill.length === 0 && duplicate === null ? findSuspectFailure(run, counterexample) : null;
+  const state = describeState(deadEnd, lastUpdate);
+  const because =
+    failure === null
+      ? fitWordLimit(state, kill, describeDuplicate(duplicate), describeWitness(counterexample))
+      : fitWordLimit(describeSuspectFailure(failure), phrase("advice-definite-error"));
+  const operations = failure === null ? calls : [failure, ...calls];
   return {
     headline,
-    because: fitWordLimit(
-      describeState(deadEnd, lastUpdate),
-      describeKill(run, calls),
-      describeDuplicate(duplicate),
-      describeWitness(counterexample),
-    ),
-    steps: listCallSteps(run, calls, duplicate),
-    operations: calls.map(endIndex),
-    details: saysItAll ? [] : quotes,
+    because,
+    steps: listCallSteps(run, calls, { duplicate, failure }),
+    operations: [...new Set(operations.map(endIndex))],
+    details: saysItAll ? [] : [...quotes, ...countUnquotedStates(deadEnd)],
   };
 }
 
@@ -139,6 +144,24 @@ function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: Described
   const state = abbreviateMiddle(only.state, MAX_VALUE_CHARS);
   if (lastUpdate === undefined) return phrase("model-state-unchanged", { state });
   return phrase("model-state-after", { call: abbreviateCall(lastUpdate), state });
+}
+
+function countUnquotedStates({ states, hasMoreStates }: DeadEnd): readonly Phrase[] {
+  const count = states.length - MAX_QUOTED_STATES;
+  return count > 0 ? [phrase("detail-model-more-states", { count, hasMore: hasMoreStates })] : [];
+}
+
+/** A request that never reached its node cannot have taken effect. */
+function findSuspectFailure(run: Run, { suspectFailures }: Counterexample): DescribedCall | null {
+  const suspect = suspectFailures.find(({ invocation }) => {
+    const { request } = exchangeOf(run, invocation.index);
+    return request === undefined || run.deliveries.has(request.id);
+  });
+  return suspect ?? null;
+}
+
+function describeSuspectFailure(failure: DescribedCall): Phrase {
+  return phrase("model-failure-took-effect", { call: abbreviateCall(failure), outcome: failure.outcome });
 }
 
 function describeWitness({ witness, assumedCount }: Counterexample): Phrase {

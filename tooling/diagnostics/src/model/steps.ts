@@ -14,6 +14,7 @@ import {
   listMessagesAbout,
   wasLossRepaired,
 } from "./carriers.ts";
+import { type LostExchange, listLostExchanges, mayHaveHiddenEffect } from "./lost-exchanges.ts";
 
 /** The longest call, result or state in a sentence. */
 export const MAX_VALUE_CHARS = 48;
@@ -24,6 +25,17 @@ const MAX_REPLY_CHARS = 100;
 /** A story has room for twelve steps. Requests are left out before replies, and replies before faults. */
 const MAX_FAULT_STEPS = 4;
 const MAX_SIDE_EFFECTS = 2;
+/** A lost exchange takes up to two steps. Those that may have had an effect say the most. */
+const MAX_LOST_WITH_EFFECT = 2;
+const MAX_OTHER_LOST = 1;
+
+/** The likely causes of a wrong reply, apart from the operations that contradict each other. */
+interface Suspects {
+  /** Shown in place of the other messages between nodes. */
+  readonly duplicate?: DuplicatedCarrier | null;
+  /** An operation that failed definitely, but may have taken effect. */
+  readonly failure?: DescribedCall | null;
+}
 
 export function abbreviateOutcome(
   outcome: DescribedOutcome,
@@ -38,25 +50,32 @@ export function abbreviateOutcome(
  * Returns the steps by importance.
  *
  * @param calls in the order of their completions. The last is the one that got a wrong reply.
- * @param duplicate is shown in place of the other messages between nodes
  */
 export function listCallSteps(
   run: Run,
   calls: readonly DescribedCall[],
-  duplicate: DuplicatedCarrier | null = null,
+  { duplicate = null, failure = null }: Suspects = {},
 ): readonly Step[] {
   const newestFirst = calls.toReversed();
   const [wrong, previous] = newestFirst;
   if (wrong === undefined) return [];
   const replies = newestFirst.flatMap((call) => describeReply(run, call, call === wrong));
-  const showsSideEffects = previous !== undefined && duplicate === null;
+  const update = failure ?? previous;
+  const showsSideEffects = update !== undefined && duplicate === null;
+  const shownCalls = failure === null ? newestFirst : [failure, ...newestFirst];
+  const lost = shownCalls.flatMap((call) => listLostExchanges(run, call, endTime(wrong)).toReversed());
+  const lostWithEffect = lost.filter(mayHaveHiddenEffect).slice(0, MAX_LOST_WITH_EFFECT);
+  const otherLost = lost.filter((exchange) => !mayHaveHiddenEffect(exchange)).slice(0, MAX_OTHER_LOST);
   return [
     ...replies.slice(0, 1),
     ...(duplicate === null ? [] : listDuplicateSteps(run, duplicate)),
-    ...listFaults(run, calls, endTime(wrong)),
+    ...(failure === null ? [] : listFailureSteps(run, failure)),
+    ...listFaults(run, shownCalls, endTime(wrong)),
     ...replies.slice(1),
+    ...quoteLostExchanges(run, lostWithEffect),
     ...newestFirst.map((call) => describeRequest(run, call)),
-    ...(showsSideEffects ? listSideEffects(run, previous, endTime(wrong)) : []),
+    ...(showsSideEffects ? listSideEffects(run, update, endTime(wrong)) : []),
+    ...quoteLostExchanges(run, otherLost),
   ];
 }
 
@@ -103,6 +122,19 @@ function listFaults(run: Run, calls: readonly DescribedCall[], until: Nanosecond
 /** Shows the message that arrived twice, and the call that it carries. */
 function listDuplicateSteps(run: Run, { call, message }: DuplicatedCarrier): readonly Step[] {
   return [quoteCarrier(run, message), describeRequest(run, call), ...describeReply(run, call, false)];
+}
+
+/** Marks the error reply as the root cause. */
+function listFailureSteps(run: Run, failure: DescribedCall): readonly Step[] {
+  const replies = describeReply(run, failure, false).map((step) => ({ ...step, isGuilty: true }));
+  return [...replies, describeRequest(run, failure)];
+}
+
+/** The reply comes first, because its step repeats the request and so can stand alone. */
+function quoteLostExchanges(run: Run, exchanges: readonly LostExchange[]): readonly Step[] {
+  return exchanges
+    .flatMap(({ request, reply }) => (reply === undefined ? [request] : [reply, request]))
+    .map((message) => quoteCarrier(run, message));
 }
 
 /**

@@ -64,6 +64,12 @@ export const MODEL_WORDING = {
   "advice-save-before-reply": "Does it save each change before it replies?",
   "model-update-delivered-twice": (p: { receiver: string; call: string }): string =>
     `The network delivered the data of ${p.call} to ${p.receiver} twice.`,
+  "model-failure-took-effect": (p: CallOutcome): string =>
+    `That reply would be legal if ${p.call} took effect, but it ${printOutcome(p.outcome)}.`,
+  "advice-definite-error":
+    "A definite error promises that nothing happened. If unsure, reply with error 0 or 13.",
+  "detail-model-more-states": (p: { count: number; hasMore: boolean }): string =>
+    `… and ${p.hasMore ? "at least " : ""}${p.count} more.`,
   "detail-model-allows": (p: { state: string; allowed: readonly DescribedOutcome[] }): string =>
     `In the state ${p.state}, the model allows ${printAlternatives(p.allowed)}.`,
   "label-model-key": (p: { key: string }): string => `key ${p.key}`,
