@@ -39,9 +39,9 @@ export {
   type SourceLocation,
   WorkloadError,
 } from "./workloads/define/workload-error.ts";
+export { exampleNames, workloadNames } from "./workloads/names.ts";
 export {
   createUnnamedFileError,
-  exampleNames,
   findWorkload,
   isMaelstromWorkload,
   isTransactional,

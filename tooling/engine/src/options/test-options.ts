@@ -5,7 +5,6 @@
  * `TestOptions` are derived from these tables.
  */
 import { isClient } from "@gossip-glomers/history";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import { layouts } from "@gossip-glomers/protocol/topology";
 import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, LOST_STATES } from "@gossip-glomers/simulator/vocabulary";
 import { parseScript, type ScriptContext } from "../script/notation.ts";
@@ -38,20 +37,6 @@ interface FileContext {
 
 /** The inputs, besides its own text, against which an option of the run is parsed. */
 interface RunContext extends ScriptContext, FileContext {}
-
-/** Maelstrom's workloads (MAELSTROM.md 1.1), in the order in which it lists them. */
-export const workloadNames: readonly WorkloadName[] = [
-  "broadcast",
-  "echo",
-  "g-counter",
-  "g-set",
-  "kafka",
-  "lin-kv",
-  "pn-counter",
-  "txn-list-append",
-  "txn-rw-register",
-  "unique-ids",
-];
 
 export const services: readonly string[] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 

@@ -10,9 +10,10 @@ import { flagValue, isRecord, type StoredRun } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { OptionError } from "../options/option.ts";
 import { InvalidValue, oneOf, type Parse } from "../options/parsers.ts";
-import { parseAvailability, parseModels, workloadNames } from "../options/test-options.ts";
+import { parseAvailability, parseModels } from "../options/test-options.ts";
 import { WORKLOAD_FILE_OPTION } from "../options/write-options.ts";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
+import { workloadNames } from "../workloads/names.ts";
 import {
   describeWorkloadChoices,
   findExample,

@@ -2,8 +2,8 @@
 
 import { type DatumRecord, isRecord, itemsOf, type Operation, wireJson } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { workloadNames } from "../options/test-options.ts";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
+import { workloadNames } from "../workloads/names.ts";
 
 /**
  * Returns the only workload that fits a history. Returns null if none fits, or if several do, as for a

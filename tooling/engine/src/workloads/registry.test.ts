@@ -2,8 +2,8 @@ import { runOfEvents } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
-import { workloadNames } from "../options/test-options.ts";
-import { selectWorkload } from "./registry.ts";
+import { exampleNames, workloadNames } from "./names.ts";
+import { examples, selectWorkload } from "./registry.ts";
 import { runWorkload } from "./run-workload.fixture.ts";
 import { listServers } from "./stores.fixture.ts";
 
@@ -24,4 +24,8 @@ test("transactions are checked against the requested consistency models", async 
   const options = { maelstromCompat: false };
   expect(createChecker(strict)(run, options).valid).toBe(false);
   expect(createChecker(lax)(run, options).valid).toBe(true);
+});
+
+test("the list of example names matches the examples", () => {
+  expect(exampleNames).toEqual(examples.map(({ name }) => name));
 });

@@ -9,12 +9,10 @@ import mutex from "./examples/mutex.ts";
 import queue from "./examples/queue.ts";
 import register from "./examples/register.ts";
 import { maelstromWorkloads } from "./maelstrom.ts";
+import { exampleNames } from "./names.ts";
 import type { Workload } from "./workload.ts";
 
-const examples: readonly Workload[] = [bank, kv, multiRegister, mutex, queue, register];
-
-/** Each example's source is `examples/<name>.ts`. */
-export const exampleNames: readonly string[] = examples.map(({ name }) => name);
+export const examples: readonly Workload[] = [bank, kv, multiRegister, mutex, queue, register];
 
 const workloadsByName: ReadonlyMap<string, Workload> = new Map(
   [...Object.values(maelstromWorkloads), ...examples].map((workload) => [workload.name, workload]),

@@ -3,7 +3,8 @@ import type { Datum, Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import type { Json } from "../define/api.ts";
 import { type Handlers, runDefined } from "../define/run-defined.fixture.ts";
-import { exampleNames, selectWorkload } from "../registry.ts";
+import { exampleNames } from "../names.ts";
+import { selectWorkload } from "../registry.ts";
 
 const REFUSED = 22;
 
