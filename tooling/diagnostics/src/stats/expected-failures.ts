@@ -30,7 +30,6 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
 export function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;
-  if (mayFollowFromLoss(run, failure)) return true;
   // A kill is an operation of the nemesis. An exit has the same role, but no operation.
   const faults = allFaultSteps(run).filter(({ operation }) => operation !== undefined);
   const kills = faults.filter(({ role }) => role === "killed");
@@ -48,7 +47,7 @@ export function isExpectedFailure(run: Run, failure: Operation): boolean {
 }
 
 /** Whether the test lost a message that the node sent while the operation was open, or the reply to one. */
-function mayFollowFromLoss(run: Run, failure: Operation): boolean {
+export function mayFollowFromLoss(run: Run, failure: Operation): boolean {
   const { request, reply } = exchangeOf(run, failure.index);
   if (request === undefined) return false;
   if (reply !== undefined && REJECTION_CODES.has(bodyField(reply, "code"))) return false;

@@ -9,7 +9,7 @@ import type { Run } from "@gossip-glomers/checkers";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { classifyFailure } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding.ts";
-import { isExpectedFailure, listFailures } from "../stats/expected-failures.ts";
+import { isExpectedFailure, listFailures, mayFollowFromLoss } from "../stats/expected-failures.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
 import { questionAnsweredBy } from "./questions.ts";
 import { findStorm, isCirculating } from "./storm.ts";
@@ -94,9 +94,12 @@ export function isExpectedAbsence(run: Run, { kind, operations }: Finding): bool
   // `unavailable` is about all operations, and `never-ok` about those with the `f` of its first one.
   const [first] = operations;
   const name = first === undefined ? undefined : findOperation(run, first)?.f;
-  return listFailures(run)
-    .filter(({ f }) => kind === "unavailable" || f === name)
-    .every((failure) => isExpectedFailure(run, failure));
+  const failures = listFailures(run);
+  // A test that demands availability demands it despite lost messages, so a loss is no excuse there.
+  if (kind === "unavailable") return failures.every((failure) => isExpectedFailure(run, failure));
+  return failures
+    .filter(({ f }) => f === name)
+    .every((failure) => isExpectedFailure(run, failure) || mayFollowFromLoss(run, failure));
 }
 
 /** Whether a finding says only that operations failed, or that there was nothing to check. */
