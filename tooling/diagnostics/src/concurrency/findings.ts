@@ -19,7 +19,7 @@ interface ExplainedFault {
   readonly event: NodeFaultEvent;
   /** Faults with the same key become one finding. */
   readonly findingKey: string;
-  /** Of a finding's faults with the same key, only the first becomes a case. */
+  /** Identifies duplicate faults: only the first with each key becomes a case. */
   readonly caseKey: string;
   readonly findingCase: FindingCase;
 }

@@ -109,11 +109,11 @@ function findInterleaving(run: Run, { story }: Finding): Interleaving | undefine
       };
     });
   const inGaps = overtaken.filter(({ preemption }) => preemption.gap !== null);
-  const ofHandlers = inGaps.filter(({ preemption }) => preemption.message !== null);
+  const handlerPreemptions = inGaps.filter(({ preemption }) => preemption.message !== null);
   return (
     [...inGaps, ...overtaken].find((found) => found.isHandlerShown && found.isOvertakerShown) ??
     inGaps.find((found) => found.update !== undefined && isForwardGap(found.preemption)) ??
-    ofHandlers.find((found) => found.isHandlerShown || found.isOvertakerShown) ??
+    handlerPreemptions.find((found) => found.isHandlerShown || found.isOvertakerShown) ??
     inGaps.find((found) => found.update !== undefined)
   );
 }

@@ -12,7 +12,8 @@ test("matches a reply to its request by a repeated id, whatever the field is cal
   const run = runOfEvents(script.events);
   const journal = Journal.of(run);
   for (const [requestId = -1, replyId = -1] of pairs) {
-    const [request, reply] = [run.messages.get(requestId), run.messages.get(replyId)];
+    const request = run.messages.get(requestId);
+    const reply = run.messages.get(replyId);
     expect(reply && journal.requestOf(reply)).toBe(request);
     expect(request && journal.replyTo(request)).toBe(reply);
   }

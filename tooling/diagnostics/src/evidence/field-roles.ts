@@ -105,12 +105,12 @@ function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath
 
   const carriers = new Set<FieldPath>();
   for (const type of new Set(accepted.map((path) => path.type))) {
-    const ofOtherTypes = accepted.filter((path) => path.type !== type);
-    if (areSufficient(ofOtherTypes)) continue;
+    const pathsInOtherTypes = accepted.filter((path) => path.type !== type);
+    if (areSufficient(pathsInOtherTypes)) continue;
     let needed = accepted.filter((path) => path.type === type);
     for (const candidate of needed.toSorted(byCount)) {
       const remaining = needed.filter((path) => path !== candidate);
-      if (areSufficient([...ofOtherTypes, ...remaining])) needed = remaining;
+      if (areSufficient([...pathsInOtherTypes, ...remaining])) needed = remaining;
     }
     for (const path of needed) carriers.add(path);
   }

@@ -253,7 +253,8 @@ describe("a history that contradicts a model", () => {
   });
 
   test("cuts long results down to where they differ", () => {
-    const [start, end] = ["x".repeat(300), "y".repeat(300)];
+    const start = "x".repeat(300);
+    const end = "y".repeat(300);
     const [finding] = new LogRun().append("n0", `${start}1${end}`).get("n0", `${start}2${end}`).explain();
     expect(finding?.story.headline).toMatch(
       /^get\(\) returned "…x{10}2y+…, but the model allows only "…x{10}1y+…/,

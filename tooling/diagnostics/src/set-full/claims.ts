@@ -68,7 +68,7 @@ interface LostMessages extends ValueOnLink {
   readonly isFinal: boolean;
 }
 
-/** What clients observed. These are the headlines. */
+/** The headlines, which state the symptom that clients observed. */
 export const SET_CLAIMS = {
   "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
   "more-values-missing": (p: { count: number }): string =>

@@ -42,8 +42,8 @@ export const allFaultSteps: (run: Run) => readonly Step[] = perRun((run) =>
 export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly Step[] {
   const restart = allFaultSteps(run).find(({ role, node, at }) => {
     if (role !== "restarted") return false;
-    const ofNode = steps.filter((step) => step.node === node);
-    return ofNode.some((step) => step.at < at) && ofNode.some((step) => step.at >= at);
+    const nodeSteps = steps.filter((step) => step.node === node);
+    return nodeSteps.some((step) => step.at < at) && nodeSteps.some((step) => step.at >= at);
   });
   return restart === undefined ? [] : [restart];
 }

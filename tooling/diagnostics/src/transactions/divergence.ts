@@ -67,10 +67,10 @@ export function warnOfDivergence(context: TransactionContext): readonly Finding[
 
   const divergences: Divergence[] = [];
   for (const reads of groupBy(listReplicaReads(context), ({ step }) => step.keyIdentity).values()) {
-    const ofKey = findDivergences(reads, settlingTime, hasCrashes);
-    if (ofKey.some((divergence) => convergesLater(run, divergence, reads))) return [];
+    const keyDivergences = findDivergences(reads, settlingTime, hasCrashes);
+    if (keyDivergences.some((divergence) => convergesLater(run, divergence, reads))) return [];
     // One example for each key is enough.
-    divergences.push(...ofKey.slice(0, 1));
+    divergences.push(...keyDivergences.slice(0, 1));
   }
   const cases = divergences.map((divergence) => () => explainDivergence(context, divergence));
   return buildFindings(run, "diverged-replicas", "warning", cases);

@@ -12,7 +12,7 @@ export function explainIdScheme(ids: IssuedIds): Cause | undefined {
   );
 }
 
-/** Of two ids, "all are the same" would only repeat the headline. */
+/** The minimum number of ids. With only two, "all are the same" would repeat the headline. */
 const MIN_CONSTANT_IDS = 3;
 
 function explainConstantId({ all }: IssuedIds): Cause | undefined {

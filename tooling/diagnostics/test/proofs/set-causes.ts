@@ -136,8 +136,12 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 
   "field-always-empty": ({ type, field, json, count }, raw) => {
-    const ofType = raw.messages.filter((message) => isBetweenNodes(message) && message.body.type === type);
-    return ofType.length === count && ofType.every(({ body }) => toJson(body[field]) === json);
+    const messagesOfType = raw.messages.filter(
+      (message) => isBetweenNodes(message) && message.body.type === type,
+    );
+    return (
+      messagesOfType.length === count && messagesOfType.every(({ body }) => toJson(body[field]) === json)
+    );
   },
 
   "all-nodes-stopped-sending": ({ at }, raw) => {

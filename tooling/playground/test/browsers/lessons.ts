@@ -1,4 +1,4 @@
-/** What a learner must see in every browser: each step's verdicts, and the message and line of usual slips. */
+/** The tests that run in every browser: each step's verdicts, and the message and line of usual slips. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { getStep, STEPS } from "../../src/lessons/steps.ts";
 import { encodeLink } from "../../src/workspace/share-link.ts";

@@ -67,7 +67,7 @@ export interface GoProcess {
 
 export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
 
-/** What the processes of one program have in common. */
+/** The parts that all processes of one program share. */
 interface SharedState {
   readonly program: GoProgram;
   readonly sourceLines: SourceLines;
