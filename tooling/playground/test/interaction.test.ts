@@ -2,10 +2,10 @@
 import { createRequire } from "node:module";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { getStep } from "../src/lessons/steps.ts";
+import { encodeLink } from "../src/workspace/share-link.ts";
+import { createWorkspace } from "../src/workspace/workspace.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, waitForStatus } from "./page.ts";
-
-/** Polls with a timeout that allows for a busy machine. */
-const poll = <T>(read: () => T) => expect.poll(read, { timeout: 20_000 });
 
 const readCode = (page: Page): Promise<string> =>
   page
@@ -72,18 +72,22 @@ browserTest(
     await startSlider.focus();
     const from = Number(await startSlider.getAttribute("aria-valuenow"));
     await page.keyboard.press("ArrowRight");
-    await poll(async () => Number(await startSlider.getAttribute("aria-valuenow"))).toBeCloseTo(from + 0.1);
+    await expect
+      .poll(async () => Number(await startSlider.getAttribute("aria-valuenow")))
+      .toBeCloseTo(from + 0.1);
     await page.getByRole("button", { name: "n0: move it across the cut" }).focus();
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Enter");
     const readPressed = (name: string) =>
       page.getByRole("button", { name: `${name}: move it` }).getAttribute("aria-pressed");
-    await poll(async () => [await readPressed("n1"), await readPressed("n2")]).toEqual(["true", "false"]);
+    await expect
+      .poll(async () => [await readPressed("n1"), await readPressed("n2")])
+      .toEqual(["true", "false"]);
 
     const ownCode = await readCode(page);
     await page.getByRole("button", { name: "Show a solution" }).focus();
     await page.keyboard.press("Enter");
-    await poll(() => readCode(page)).not.toBe(ownCode);
+    await expect.poll(() => readCode(page)).not.toBe(ownCode);
     // The button has disappeared. From its position, Tab moves into the editor and out again.
     expect(await hasFocusWithin(page, ".code")).toBe(true);
     while (!(await hasFocusWithin(page, ".editor"))) await page.keyboard.press("Tab");
@@ -91,7 +95,7 @@ browserTest(
     expect(await hasFocusWithin(page, ".editor")).toBe(false);
     await page.keyboard.press("Shift+Tab");
     await page.keyboard.press("ControlOrMeta+z");
-    await poll(() => readCode(page)).toBe(ownCode);
+    await expect.poll(() => readCode(page)).toBe(ownCode);
     // After an edit, Tab indents until Escape is pressed.
     await page.keyboard.press("Tab");
     expect(await hasFocusWithin(page, ".editor")).toBe(true);
@@ -117,10 +121,21 @@ browserTest("code survives back, forward, reload and a shared link", async () =>
   await page.reload();
   await ownLine.waitFor();
   await page.getByRole("button", { name: "Share" }).click();
-  await poll(() => page.url()).toContain("#2=1.");
+  await expect.poll(() => page.url()).toContain("#2=1.");
   // This clears the storage, so only the link has the code.
   await openPage(page.url());
   await ownLine.waitFor();
+});
+
+browserTest("a link that opens in the same tab leaves the learner's saved code alone", async () => {
+  const { page } = await openPage(`${PAGE_URL}#1`);
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.keyboard.insertText("// mine\n");
+  const workspace = createWorkspace(getStep("1"));
+  await page.goto(`${PAGE_URL}${await encodeLink({ ...workspace, code: `// theirs\n${workspace.code}` })}`);
+  await page.locator(".cm-line", { hasText: "// theirs" }).waitFor();
+  expect(await page.evaluate(() => localStorage.getItem("glomers code 1"))).toContain("// mine");
 });
 
 browserTest("a phone shows the name, Share and the current challenge without scrolling", async () => {
@@ -128,10 +143,12 @@ browserTest("a phone shows the name, Share and the current challenge without scr
   const { page } = await openIsolatedPage(`${PAGE_URL}#6a`, { viewport: { width, height: 844 } });
   for (const text of ["Gossip Glomers", "Share", "Take home", "6 Transactions"]) {
     const element = page.locator(".top-bar").getByText(text, { exact: true });
-    await poll(async () => {
-      const box = await element.boundingBox();
-      return box !== null && box.width > 20 && box.x >= 0 && Math.floor(box.x + box.width) <= width;
-    }).toBe(true);
+    await expect
+      .poll(async () => {
+        const box = await element.boundingBox();
+        return box !== null && box.width > 20 && box.x >= 0 && Math.floor(box.x + box.width) <= width;
+      })
+      .toBe(true);
   }
   await page.context().close();
 });

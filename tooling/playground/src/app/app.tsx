@@ -39,8 +39,8 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
 
   const runner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
   useEffect(() => void documentParsed.then(() => runner.startSpareWorker()), [runner]);
-  const isEditIncomplete = useRef(false);
-  const runState = useRun(runner, workspace, initialRun, isEditIncomplete);
+  const incompleteCode = useRef<string | null>(null);
+  const runState = useRun(runner, workspace, initialRun, incompleteCode);
   const grading = useGrading(() => new WorkerRunner(createWorker), workspace, runState.displayed);
 
   const [pane, setPane] = useState<Pane>("lesson");
@@ -99,7 +99,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
           isStale={runState.isStale}
           highlightedLine={stepRun === null ? null : highlightedLine}
           onChange={(code, isIncomplete) => {
-            isEditIncomplete.current = isIncomplete;
+            incompleteCode.current = isIncomplete ? code : null;
             controls.editCode(code);
           }}
           onReplace={controls.replaceCode}

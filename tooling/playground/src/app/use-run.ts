@@ -36,18 +36,19 @@ export interface RunState {
 /** The state that does not affect rendering. */
 interface Scheduling {
   lastStarted: Workspace | null;
-  isRequestInFlight: boolean;
+  /** Several can be pending at once, because the runner queues a request behind the running one. */
+  pendingRequestCount: number;
   /** Either starts the run after a pause, or reveals a pending error. */
   typingTimer: number;
   slowTimer: number;
 }
 
-/** @param isEditIncomplete whether the last edit left the cursor at a gap, as in `node.send(other, )` */
+/** @param incompleteCode the code, if the last edit left the cursor at a gap, as in `node.send(other, )` */
 export function useRun(
   runner: Runner,
   workspace: Workspace,
   initialRun: DisplayedRun | null,
-  isEditIncomplete: { readonly current: boolean } = { current: false },
+  incompleteCode: { readonly current: string | null } = { current: null },
 ): RunState {
   const [displayed, setDisplayed] = useState(initialRun);
   const [isRunning, setRunning] = useState(initialRun === null);
@@ -55,7 +56,7 @@ export function useRun(
   const [pendingError, setPendingError] = useState<LineNote | null>(null);
   const { current: scheduling } = useRef<Scheduling>({
     lastStarted: initialRun?.workspace ?? null,
-    isRequestInFlight: false,
+    pendingRequestCount: 0,
     typingTimer: 0,
     slowTimer: 0,
   });
@@ -67,14 +68,12 @@ export function useRun(
 
   const markIdle = (): void => {
     clearTimeout(scheduling.slowTimer);
-    scheduling.isRequestInFlight = false;
     setRunning(false);
     setSlow(false);
   };
   const cancelRequest = (): void => {
     clearTimeout(scheduling.slowTimer);
-    if (scheduling.isRequestInFlight) runner.cancel();
-    scheduling.isRequestInFlight = false;
+    if (scheduling.pendingRequestCount > 0) runner.cancel();
   };
 
   const handleResponse = (response: RunResponse, elapsedMs: number, isAfterTyping: boolean): void => {
@@ -102,11 +101,12 @@ export function useRun(
     if (request.kind === "stopped") return handleResponse(request, 0, isAfterTyping);
 
     setRunning(true);
-    scheduling.isRequestInFlight = true;
     clearTimeout(scheduling.slowTimer);
     scheduling.slowTimer = window.setTimeout(() => setSlow(true), SLOW_RUN_MS);
     const startedAt = performance.now();
+    scheduling.pendingRequestCount += 1;
     const response = await runner.run(request);
+    scheduling.pendingRequestCount -= 1;
     if (response !== null) handleResponse(response, performance.now() - startedAt, isAfterTyping);
   };
 
@@ -128,7 +128,7 @@ export function useRun(
     }
     // The older code may be in an endless loop, so the new run must not queue behind it.
     cancelRequest();
-    const delayMs = isEditIncomplete.current ? TYPING_STOPPED_MS : TYPING_PAUSE_MS;
+    const delayMs = incompleteCode.current === workspace.code ? TYPING_STOPPED_MS : TYPING_PAUSE_MS;
     scheduling.typingTimer = window.setTimeout(() => startRun(true), delayMs);
   }, [workspace]);
 

@@ -21,6 +21,7 @@ import {
   syntaxHighlighting,
 } from "@codemirror/language";
 import {
+  Annotation,
   type EditorState,
   type Extension,
   type Range,
@@ -55,7 +56,7 @@ export interface EditorCallbacks {
 }
 
 export interface CodeEditor {
-  /** Replaces the whole text, as one change that the learner can undo. */
+  /** Replaces the whole text, as one change that the learner can undo. It does not call `onChange`. */
   readonly setCode: (code: string) => void;
   readonly setMarks: (marks: EditorMarks) => void;
   readonly destroy: () => void;
@@ -63,6 +64,9 @@ export interface CodeEditor {
 
 /** The height of a two-line note. */
 const NOTE_HEIGHT_PX = 50;
+
+/** Marks a change made by `setCode`. Reported as an edit, it would save the code of a shared link. */
+const isReplacement = Annotation.define<boolean>();
 
 export function createCodeEditor(
   parent: HTMLElement,
@@ -73,8 +77,8 @@ export function createCodeEditor(
     onRun();
     return true;
   };
-  const changeListener = EditorView.updateListener.of(({ docChanged, state, view }) => {
-    if (!docChanged) return;
+  const changeListener = EditorView.updateListener.of(({ docChanged, transactions, state, view }) => {
+    if (!docChanged || transactions.some((transaction) => transaction.annotation(isReplacement))) return;
     view.setTabFocusMode(false);
     onChange(state.doc.toString(), isCursorAtGap(state));
   });
@@ -86,7 +90,11 @@ export function createCodeEditor(
   return {
     setCode(code) {
       const { doc } = view.state;
-      if (doc.toString() !== code) view.dispatch({ changes: { from: 0, to: doc.length, insert: code } });
+      if (doc.toString() === code) return;
+      view.dispatch({
+        changes: { from: 0, to: doc.length, insert: code },
+        annotations: isReplacement.of(true),
+      });
     },
     setMarks(marks) {
       const { note, isStale } = marks;
