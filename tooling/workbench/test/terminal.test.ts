@@ -2,8 +2,9 @@
 import { execFile, spawnSync } from "node:child_process";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { promisify } from "node:util";
+import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { afterAll, expect, it } from "vitest";
-import { bin, createTempDirectory, fixture, glomers, glomersInChild } from "./glomers.ts";
+import { bin, createTempDirectory, fixture, glomersInChild } from "./glomers.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -26,7 +27,7 @@ it("updates its progress line in place in a terminal", async () => {
   const sized = ["sh", "-c", 'stty cols 100 rows 30; exec "$@"', "sh", process.execPath, bin, ...echoTest];
   const { stdout } = await promisify(execFile)("python3", ["-c", script, ...sized], {
     cwd: directory.path,
-    env: { ...process.env, TERM: "xterm", NO_COLOR: "", FORCE_COLOR: "", CI: "" },
+    env: { ...process.env, TERM: "xterm", NO_COLOR: "", FORCE_COLOR: "" },
   });
   const progress = stdout.match(/\d\.\d s of 3 s {3}/g) ?? [];
   expect(progress.length).toBeGreaterThan(0);
@@ -34,8 +35,9 @@ it("updates its progress line in place in a terminal", async () => {
   expect(stdout).toContain("Everything looks good!");
 });
 
-it("writes neither progress nor escape codes to a pipe during a short run", async () => {
-  const { out } = await glomers(directory.path, ...echoTest);
+it("writes neither progress nor escape codes to a pipe during a short run, even in CI", async () => {
+  const env = { CI: "true", NO_COLOR: undefined, FORCE_COLOR: undefined };
+  const { out } = await glomersInChild(env, directory.path, ...echoTest);
   expect(out).toMatch(/^VALID/);
   expect(out).not.toContain("\u001b");
 });
@@ -54,7 +56,7 @@ it.skipIf(!existsSync("/dev/full"))("exits with the usual code if stderr cannot 
   const full = openSync("/dev/full", "w");
   const { status, signal } = spawnSync(process.execPath, [bin, "challenges", "3z"], {
     stdio: ["ignore", "ignore", full],
-    timeout: 9_000,
+    timeout: HANG_TIMEOUT_MS,
   });
   closeSync(full);
   expect([status, signal]).toEqual([254, null]);

@@ -5,7 +5,7 @@
  */
 import { clearLine, moveCursor } from "node:readline";
 import { escapeControls, escapeControlsExceptColours, wrapText } from "@gossip-glomers/report/terminal";
-import picocolors from "picocolors";
+import { shouldUseColours } from "./colour-support.ts";
 import type { Output } from "./context.ts";
 
 /** The line width in a pipe, and in a terminal that reports a width of 0. */
@@ -15,8 +15,11 @@ const CLEAR_SCREEN = "\u001b[2J\u001b[H";
 
 export function createProcessOutput(stdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): Output {
   const columns = (): number => stdout.columns || DEFAULT_COLUMNS;
-  // picocolors respects --no-color, NO_COLOR, FORCE_COLOR and whether stdout is a terminal.
-  const colours = picocolors.isColorSupported;
+  const colours = shouldUseColours({
+    isTerminal: stdout.isTTY === true,
+    argv: process.argv,
+    env: process.env,
+  });
   const escapeForStdout = colours ? escapeControlsExceptColours : escapeControls;
   let statusHeight = 0;
   const clear = (): void => {
