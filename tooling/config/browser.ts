@@ -1,7 +1,8 @@
 /** Finds Chromium for the browser tests: the one that GLOMERS_CHROMIUM names, or else one on the PATH. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { type Browser, chromium } from "playwright-core";
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
+import { HANG_TIMEOUT_MS } from "./timeouts.ts";
 
 /** In order of preference. The headless shell saves a third of the tests' time. */
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"];
@@ -35,4 +36,12 @@ export function launchBrowser(): Promise<Browser> {
   if (executablePath === undefined) throw new Error(MISSING_BROWSER_MESSAGE);
   browser ??= chromium.launch({ executablePath });
   return browser;
+}
+
+/** Opens a context in the shared browser. Playwright's own timeout of 30 s is too short on a busy machine. */
+export async function createBrowserContext(options: BrowserContextOptions = {}): Promise<BrowserContext> {
+  const sharedBrowser = await launchBrowser();
+  const context = await sharedBrowser.newContext(options);
+  context.setDefaultTimeout(HANG_TIMEOUT_MS);
+  return context;
 }

@@ -1,6 +1,7 @@
 /** The Vitest preset of the workspace. */
 import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
+import { HANG_TIMEOUT_MS } from "./timeouts.ts";
 
 /**
  * Modules that Node loads itself, once: built packages and the browser. Vitest would transform them for each
@@ -19,10 +20,10 @@ export const preset: ViteUserConfig = {
     // Isolation costs a third of a second per file, and no test leaves global state behind.
     isolate: false,
     server: { deps: { external: readOnce } },
-    // The timeouts only catch hangs. No test measures time, and on a busy machine the longest takes over a
-    // minute.
-    testTimeout: 180_000,
-    hookTimeout: 60_000,
+    // A wait times out before its test does, so that the failure names the wait.
+    testTimeout: 2 * HANG_TIMEOUT_MS,
+    hookTimeout: HANG_TIMEOUT_MS,
+    expect: { poll: { timeout: HANG_TIMEOUT_MS } },
     restoreMocks: true,
     passWithNoTests: false,
   },

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { pathToFileURL } from "node:url";
-import { hasBrowser, launchBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { onTestFinished, test } from "vitest";
 
@@ -47,8 +47,7 @@ async function resetPage(page: Page): Promise<void> {
 }
 
 async function createPage(options: BrowserContextOptions): Promise<Page> {
-  const browser = await launchBrowser();
-  const context = await browser.newContext(options);
+  const context = await createBrowserContext(options);
   return context.newPage();
 }
 

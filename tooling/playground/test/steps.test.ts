@@ -2,6 +2,7 @@
 import { expect } from "vitest";
 import { getSolution } from "../src/lessons/sources.ts";
 import { getStep } from "../src/lessons/steps.ts";
+import { withOption } from "../src/workspace/options.ts";
 import { encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
@@ -95,7 +96,9 @@ browserTest("a slow run hides the last result, and a failed grading scenario is 
   const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
   const code = getSolution(step).replace("await node.rpc(", "node.send(");
-  await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code })}`);
+  // The page ends a short run after 15 s of real time, which the step's own could exceed on a busy machine.
+  const options = withOption(step.options, "--time-limit", "1");
+  await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
   await page.locator(".grade", { hasText: "the network may also break, as in this run" }).waitFor();
   await page.locator(".explanation h1", { hasText: "never heard of" }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();

@@ -5,7 +5,7 @@ import { chmod, mkdtemp, realpath, rename, rm, symlink, writeFile } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { HostedNode } from "../src/index.ts";
 import { ProcessHost, type ProcessHostOptions, WallClock } from "../src/node.ts";
 import { HostHarness, isFault } from "./host-harness.ts";
@@ -375,7 +375,7 @@ describe("when the simulator's own process ends", () => {
     await once(child, "exit");
     expect(pid).toBeGreaterThan(0);
     // The parent has sent SIGKILL, but is no longer there to wait for it to take effect.
-    await vi.waitFor(() => expect(isAlive(pid)).toBe(false));
+    await expect.poll(() => isAlive(pid)).toBe(false);
   });
 });
 

@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { hasBrowser, launchBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
 import {
   inVirtualTime,
   parseTestArguments,
@@ -36,7 +36,7 @@ let page: Page;
 
 beforeAll(async () => {
   if (!hasBrowser) return;
-  context = await (await launchBrowser()).newContext({ offline: true });
+  context = await createBrowserContext({ offline: true });
   page = await context.newPage();
   page.on("console", (message) => browserErrors.push(message.text()));
   page.on("pageerror", ({ message }) => browserErrors.push(message));

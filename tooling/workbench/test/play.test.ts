@@ -3,7 +3,7 @@ import { appendFileSync, chmodSync, copyFileSync, readFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { hasBrowser, launchBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { bin, createTempDirectory, glomers, spawnGlomers } from "./glomers.ts";
@@ -11,7 +11,7 @@ import { bin, createTempDirectory, glomers, spawnGlomers } from "./glomers.ts";
 const directory = createTempDirectory();
 let context: BrowserContext;
 beforeAll(async () => {
-  if (hasBrowser) context = await (await launchBrowser()).newContext();
+  if (hasBrowser) context = await createBrowserContext();
 });
 afterAll(async () => {
   // The browser stays open, because all test files of this process share it.
@@ -75,16 +75,16 @@ test.skipIf(!hasBrowser)(
       /(http:[^\s#]+)#1/.exec(await play.waitForOutput("Ctrl-C ends it")) ?? [];
     const page = await context.newPage();
     await page.goto(link);
-    await page.locator(".explanation h1", { hasText: "Every echo came back" }).waitFor({ timeout: 60_000 });
+    await page.locator(".explanation h1", { hasText: "Every echo came back" }).waitFor();
     expect(await page.locator(".program").textContent()).toContain("glomers test -w echo");
 
     // A changed setting survives a reload.
     await page.getByRole("button", { name: "Settings" }).click();
     await page.getByLabel("Latency").fill("7");
     await page.getByLabel("Latency").blur();
-    await page.locator(".program", { hasText: "--latency 7" }).waitFor({ timeout: 60_000 });
+    await page.locator(".program", { hasText: "--latency 7" }).waitFor();
     await page.reload();
-    await page.locator(".program", { hasText: "--latency 7" }).waitFor({ timeout: 60_000 });
+    await page.locator(".program", { hasText: "--latency 7" }).waitFor();
 
     // The official run asks for the challenge's full time limit. The test does not wait for it to finish.
     const officialRequest = page.waitForRequest(
@@ -93,7 +93,7 @@ test.skipIf(!hasBrowser)(
     await page.getByRole("button", { name: "Make the official run" }).click();
     await officialRequest;
     await page.getByRole("button", { name: "Back to the short run" }).click();
-    await page.locator(".run-status", { hasText: "in real time" }).waitFor({ timeout: 60_000 });
+    await page.locator(".run-status", { hasText: "in real time" }).waitFor();
 
     // Editing the program starts a new run.
     appendFileSync(program, "\n# changed\n");

@@ -92,10 +92,10 @@ test("stdin is paused while stdout is blocked", async () => {
     },
   });
   const node = start(replyLater, stdout);
-  await vi.waitFor(() => expect(written).toHaveLength(1));
+  await expect.poll(() => written).toHaveLength(1);
   expect(node.stdin.isPaused()).toBe(true);
   release?.();
-  await vi.waitFor(() => expect(node.stdin.isPaused()).toBe(false));
+  await expect.poll(() => node.stdin.isPaused()).toBe(false);
 });
 
 test("if stdin fails, the node finishes pending requests and exits with 1", async () => {

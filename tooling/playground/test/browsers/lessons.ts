@@ -87,8 +87,8 @@ const SLIPS: readonly Slip[] = [
   },
 ];
 
-/** The timeout only catches hangs: grading makes two official runs, on a machine that may be busy. */
-const POLLING = { timeout: 170_000, interval: 100 };
+/** Grading makes up to three runs in one wait, so this waits longer than other tests do. */
+const POLLING = { timeout: 240_000, interval: 100 };
 
 /** "Valid" alone is not final, because grading follows it. */
 const FINAL_VERDICT = /Solved|Not good enough|Invalid|Stopped|Valid, but|Unknown/;
@@ -144,7 +144,7 @@ export function describeLessons(name: keyof typeof ENGINES): void {
 
     test.each(SLIPS)("$slip gets its message and line", async ({ step, edit, message, line }) => {
       expect(await judge(step, editSolution(step, edit))).toContain(message);
-      await expect.poll(() => readText(".cm-line.has-note"), { timeout: 20_000 }).toContain(line);
+      await expect.poll(() => readText(".cm-line.has-note")).toContain(line);
     });
   });
 }
