@@ -3,24 +3,26 @@
  *
  *     node bench/search.ts WORKLOAD FILE…
  *
- * Each file gets a process of its own. Its first round includes compiling the checker, as in `glomers check`.
+ * WORKLOAD is a name or a file, as for `-w`.
+ * Each history gets a process of its own. Its first round includes compiling the checker, as in `glomers check`.
  */
 import { spawnSync } from "node:child_process";
 import { basename } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { runOfHistory } from "@gossip-glomers/checkers";
-import { selectWorkload } from "@gossip-glomers/engine/data";
 import { readStoredRun } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
+import { resolveWorkload } from "../src/workload/resolve-workload.ts";
 
 const ROUNDS = 20;
 
 /** V8 compiles and collects garbage on other threads. This lets it finish with the reader first. */
 const SETTLE_MS = 300;
 
-async function measureFile(workload: string, path: string): Promise<void> {
+async function measureFile(reference: string, path: string): Promise<void> {
   const run = runOfHistory(readStoredRun(path, disk).history);
-  const check = selectWorkload(workload).createChecker({ consistencyModels: ["strict-serializable"] });
+  const workload = await resolveWorkload(reference, process.cwd());
+  const check = workload.createChecker({ consistencyModels: ["strict-serializable"] });
   await setTimeout(SETTLE_MS);
   const rounds = Array.from({ length: ROUNDS }, () => {
     const start = process.cpuUsage();

@@ -13,6 +13,9 @@
  * A model's `leadsTo` allows a fourth: states that no read can observe are equal. Otherwise k concurrent appends
  * have k! results.
  *
+ * The order of the search affects only its speed. It is depth-first, except that `#computePriority` postpones
+ * two kinds of paths on which backtracking would spend too long.
+ *
  * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
  */
 import { getOrAdd, groupBy } from "../get-or-add.ts";
@@ -26,9 +29,19 @@ import { printCanonically } from "./values.ts";
 /**
  * An indeterminate operation can take effect almost anywhere, so trying them depth-first would try all their
  * permutations before it corrects one early mistake. Each one therefore lowers a path's priority by as much as
- * this many completed operations raise it. Without indeterminate operations, the search is depth-first.
+ * this many completed operations raise it.
  */
 const INDETERMINATE_PENALTY = 16;
+
+/**
+ * Updates that do not commute, such as appends, give a different state in each order. Backtracking would try
+ * all orders of the latest updates before it corrects an earlier mistake. So the search prefers sets of
+ * linearized operations that it has seldom visited: each doubling of the visits lowers the priority this much.
+ */
+const REVISIT_PENALTY = 8;
+
+/** A few orders of one set are normal, so the penalty begins after this many doublings. */
+const FREE_DOUBLINGS = 2;
 
 /** A lookup in the cache costs one step for this many comparisons, so that steps remain a measure of time. */
 const COMPARISONS_PER_STEP = 16;
@@ -39,6 +52,7 @@ const OPS_PER_STEP = 8;
 /** The search keeps this many of the furthest configurations, each with a different state. */
 const MAX_FURTHEST_STATES = 100;
 
+/** The `stateKey` of all states that lead to no read. The ids of states are not negative. */
 const UNOBSERVABLE = -1;
 
 /** A sequence of linearized operations, newest first. Paths with a common prefix share a tail. */
@@ -92,6 +106,8 @@ export class ModelSearch implements ResumableSearch {
   readonly #groups: readonly (readonly ModelEntry[])[];
   readonly #usageCounts: UsageCounts;
   readonly #cache = new Map<number, Configuration>();
+  /** How often each set of linearized operations was visited, by hash. A collision only changes the order. */
+  readonly #visitCounts = new Map<number, number>();
   /** A priority queue: a stack of branches for each priority. */
   readonly #branches = new Map<number, Branch[]>();
   #topPriority = 0;
@@ -143,29 +159,32 @@ export class ModelSearch implements ResumableSearch {
   }
 
   #tryNextMove(): void {
-    let stack = this.#branches.get(this.#topPriority);
-    let branch = stack?.at(-1);
-    while (stack === undefined || branch === undefined) {
-      stack = this.#branches.get(--this.#topPriority);
-      branch = stack?.at(-1);
+    const stack = this.#branches.get(this.#topPriority);
+    const branch = stack?.at(-1);
+    if (stack === undefined || branch === undefined) {
+      this.#topPriority--;
+      return;
     }
-    const { from, isIndeterminate } = branch;
     const move = branch.nextMove++;
-    const isLastMove = isIndeterminate
-      ? !isInvokedBefore(this.#groups[move + 1]?.[0], deadline(from))
-      : move + 1 === from.pending.length;
-    if (isLastMove) {
+    if (!this.#hasMoveLeft(branch)) {
       stack.pop();
       this.#branchCount--;
     }
-    if (isIndeterminate) this.#linearizeIndeterminate(from, move);
-    else this.#linearizePending(from, move);
+    if (branch.isIndeterminate) this.#linearizeIndeterminate(branch.from, move);
+    else this.#linearizePending(branch.from, move);
+  }
+
+  #hasMoveLeft({ from, isIndeterminate, nextMove }: Branch): boolean {
+    if (isIndeterminate) return isInvokedBefore(this.#groups[nextMove]?.[0], deadline(from));
+    return nextMove < from.pending.length;
   }
 
   #linearizePending(from: Configuration, position: number): void {
     const entry = from.pending[position];
+    // A pending read is illegal in this state, or `#visit` would have linearized it.
     if (entry === undefined || entry.isReadOnly) return;
     this.#ownSteps++;
+    // An optional operation is left out only at its deadline. Doing that earlier would add no orders.
     if (entry.isOptional && position === 0) {
       this.#visit(from.state, from.invoked, from.pending.slice(1), from.usage, from.path);
     }
@@ -182,8 +201,10 @@ export class ModelSearch implements ResumableSearch {
     if (entry === undefined || !isInvokedBefore(entry, deadline(from))) return;
     const usage = this.#usageCounts.plusOne(group);
     for (const state of this.#machine.successors(from.state, entry)) {
+      // Using up an operation without changing the state cannot help.
       if (state === from.state) continue;
-      this.#visit(state, from.invoked, from.pending.slice(), usage, { entry, state, previous: from.path });
+      const path = { entry, state, previous: from.path };
+      this.#visit(state, from.invoked, from.pending.slice(), usage, path);
     }
   }
 
@@ -195,6 +216,7 @@ export class ModelSearch implements ResumableSearch {
     usage: Usage | null,
     pathBefore: Path | null,
   ): void {
+    // Linearize the pending reads that this state makes legal.
     let path = pathBefore;
     let kept = 0;
     for (const entry of pending) {
@@ -203,6 +225,7 @@ export class ModelSearch implements ResumableSearch {
     }
     if (kept < pending.length) pending.length = kept;
 
+    // Admit the operations that were invoked before the new deadline.
     let invoked = invokedBefore;
     for (let entry = this.#completed[invoked]; entry !== undefined; entry = this.#completed[++invoked]) {
       if (entry.invokedAt > (pending[0]?.completedAt ?? Number.POSITIVE_INFINITY)) break;
@@ -219,16 +242,25 @@ export class ModelSearch implements ResumableSearch {
       return;
     }
     this.#recordProgress(configuration);
-    if (pending.length === 0) return;
-    const priority = countLinearized(configuration) - INDETERMINATE_PENALTY * (usage?.length ?? 0);
-    if (isInvokedBefore(this.#groups[0]?.[0], deadline(configuration))) {
-      this.#push(priority - INDETERMINATE_PENALTY, {
-        from: configuration,
-        isIndeterminate: true,
-        nextMove: 0,
-      });
-    }
-    this.#push(priority, { from: configuration, isIndeterminate: false, nextMove: 0 });
+    if (pending.length > 0) this.#queueMoves(configuration);
+  }
+
+  #queueMoves(from: Configuration): void {
+    const priority = this.#computePriority(from);
+    const indeterminate = { from, isIndeterminate: true, nextMove: 0 };
+    if (this.#hasMoveLeft(indeterminate)) this.#push(priority - INDETERMINATE_PENALTY, indeterminate);
+    this.#push(priority, { from, isIndeterminate: false, nextMove: 0 });
+  }
+
+  /** Counts a visit to a new configuration, and returns its priority. Higher priorities are searched first. */
+  #computePriority(configuration: Configuration): number {
+    const indeterminateCount = configuration.usage?.length ?? 0;
+    const key = hashLinearizedSet(configuration, indeterminateCount);
+    const visitCount = (this.#visitCounts.get(key) ?? 0) + 1;
+    this.#visitCounts.set(key, visitCount);
+    const doublings = Math.max(Math.floor(Math.log2(visitCount)) - FREE_DOUBLINGS, 0);
+    const penalty = INDETERMINATE_PENALTY * indeterminateCount + REVISIT_PENALTY * doublings;
+    return countLinearized(configuration) - penalty;
   }
 
   #isLegalRead(state: InternedState, entry: ModelEntry): boolean {
@@ -238,13 +270,15 @@ export class ModelSearch implements ResumableSearch {
   /** Whether the state leads to any of the reads that could be linearized next. */
   #isObservable(state: InternedState, invoked: number, pending: readonly ModelEntry[]): boolean {
     if (!this.#machine.hasLookahead) return true;
-    let until = Number.POSITIVE_INFINITY;
+    // A read that is invoked after another has completed cannot be the next one.
+    let firstReadCompletion = Number.POSITIVE_INFINITY;
     for (let position = 0; ; position++) {
+      // The pending operations come first, and then those that are not invoked yet.
       const entry = pending[position] ?? this.#completed[invoked + position - pending.length];
-      if (entry === undefined || entry.invokedAt > until) return false;
+      if (entry === undefined || entry.invokedAt > firstReadCompletion) return false;
       if (!entry.isReadOnly) continue;
       if (this.#machine.leadsTo(state, entry)) return true;
-      until = Math.min(until, entry.completedAt);
+      firstReadCompletion = Math.min(firstReadCompletion, entry.completedAt);
     }
   }
 
@@ -273,13 +307,14 @@ export class ModelSearch implements ResumableSearch {
   /** Returns false, and adds nothing, if a cached configuration dominates this one. */
   #addToCache(configuration: Configuration): boolean {
     this.#usageCounts.select(configuration.usage);
-    const key = hash(configuration);
+    const key = hashLinearizedSet(configuration, configuration.stateKey);
     const first = this.#cache.get(key);
     let comparisons = 0;
     for (let visited = first; visited !== undefined; visited = visited.nextInCache) {
       if (++comparisons % COMPARISONS_PER_STEP === 0) this.#ownSteps++;
-      if (this.#usageCounts.includes(visited.usage) && isSameExceptUsage(visited, configuration))
-        return false;
+      const dominates =
+        this.#usageCounts.includes(visited.usage) && isSameExceptUsage(visited, configuration);
+      if (dominates) return false;
     }
     configuration.nextInCache = first;
     this.#cache.set(key, configuration);
@@ -320,10 +355,13 @@ function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
   );
 }
 
-/** FNV-1a over the fields that must be equal for dominance, cut to 30 bits so that V8 does not box it. */
-function hash({ stateKey, invoked, pending }: Configuration): number {
+/**
+ * Hashes the set of completed operations that are linearized, together with one more integer. The hash is
+ * FNV-1a, cut to 30 bits so that V8 does not box it.
+ */
+function hashLinearizedSet({ invoked, pending }: Configuration, extra: number): number {
   const prime = 0x01000193;
-  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ stateKey, prime);
+  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ extra, prime);
   for (const { invokedAt } of pending) result = Math.imul(result ^ invokedAt, prime);
   return result & 0x3fffffff;
 }
