@@ -30,7 +30,12 @@ export { formatScript } from "./script/notation.ts";
 export { buildWorkload } from "./workloads/define/build-workload.ts";
 export { runDeterministically, runUnguarded } from "./workloads/define/determinism.ts";
 export { t } from "./workloads/define/schema.ts";
-export { explainStuckWorkload, explainThrown } from "./workloads/define/user-code.ts";
+export {
+  explainStuckWorkload,
+  explainThrown,
+  publishRunningCall,
+  UserFunction,
+} from "./workloads/define/user-code.ts";
 export {
   createWorkloadError,
   type Locate,

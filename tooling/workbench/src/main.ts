@@ -11,6 +11,7 @@ import { createProcessOutput } from "./cli/process-output.ts";
 import { runProgram } from "./cli/program.ts";
 import { readInputFile } from "./files.ts";
 import { Interruption } from "./run/interruption.ts";
+import { setEndlessLoopHandler } from "./workload/resolve-workload.ts";
 
 const output = createProcessOutput(process.stdout, process.stderr);
 const interruption = new Interruption(forceExit);
@@ -43,6 +44,11 @@ process.stdout.once("error", (error) => {
 // exception, which is reported on stderr, which fails again, forever.
 process.stderr.on("error", () => {});
 interruption.listen(process, (text) => output.printError(text));
+// The listeners for `exit` kill the nodes, flush the trace and remove the temporary folders.
+setEndlessLoopHandler((message) => {
+  output.printError(message);
+  forceExit(exitCode.badArguments);
+});
 
 let hasExitCode = false;
 // A module under test may call process.exit(0), or await a promise that never settles. Node would then

@@ -102,7 +102,9 @@ export class GuestWorker {
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
       // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
-      const crash = { reason: describeStop(resultOrCause, node, frames), isNodesFault: true };
+      const reason = describeStop(resultOrCause, node, frames);
+      if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
+      const crash = { reason, isNodesFault: true };
       return { run: { options: job.options, seed: job.seed, crash, files: [] } };
     } finally {
       signal?.removeEventListener("abort", abort);
@@ -150,6 +152,7 @@ export class GuestWorker {
         const cause = watchdog.check({
           step: Atomics.load(this.#status, SLOT.step),
           run: Atomics.load(this.#status, SLOT.run),
+          workloadCall: Atomics.load(this.#status, SLOT.workloadCall),
           externalMegabytes: Atomics.load(this.#status, SLOT.externalMegabytes),
           residentMegabytes: process.memoryUsage.rss() / 2 ** 20,
           isAborted: signal?.aborted === true,
@@ -178,7 +181,10 @@ export class GuestWorker {
     });
     // `frames` may reject while `interruptWorker` is awaited, which would count as an unhandled rejection.
     frames.catch(() => {});
-    const disconnect = await interruptWorker(this.#name, `${LAST_WORDS_FUNCTION}()`);
+    const disconnect = await interruptWorker(
+      this.#name,
+      `${LAST_WORDS_FUNCTION}(${this.#limits.stepSeconds})`,
+    );
     try {
       return await frames;
     } finally {

@@ -46,7 +46,7 @@ export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }
 
 /** Why a worker thread was ended in the middle of a run. */
 export type StopCause =
-  | { readonly kind: "step" | "run"; readonly seconds: number }
+  | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
   | { readonly kind: "memory"; readonly megabytes: number }
   | { readonly kind: "interrupted" };
 
@@ -73,6 +73,11 @@ function explainCause(cause: StopCause, node: string): readonly [problem: string
       return [
         `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
         "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
+      ];
+    case "workload":
+      return [
+        `A function of the workload ran for ${cause.seconds} s of real time without returning`,
+        "Look for an endless loop in its file. If it only needs longer, set GLOMERS_STEP_SECONDS.",
       ];
     case "memory":
       return [

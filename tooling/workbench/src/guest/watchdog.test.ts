@@ -2,7 +2,14 @@ import { expect, test } from "vitest";
 import { readGuestLimits } from "./limits.ts";
 import { SAMPLE_INTERVAL_MS, type Sample, Watchdog } from "./watchdog.ts";
 
-const IDLE: Sample = { step: 1, run: 1, externalMegabytes: 0, residentMegabytes: 100, isAborted: false };
+const IDLE: Sample = {
+  step: 1,
+  run: 1,
+  workloadCall: 0,
+  externalMegabytes: 0,
+  residentMegabytes: 100,
+  isAborted: false,
+};
 
 /** Feeds a minute of samples to a watchdog, and returns when and why it first objects. */
 function watch(getSample: (index: number) => Partial<Sample>) {
@@ -22,6 +29,11 @@ test("a step is stopped at its limit, and a run of short steps at that of a run"
 test("judging and a series of short runs are never stopped", () => {
   expect(watch(() => ({ run: 0 }))).toBeNull();
   expect(watch((step) => ({ step, run: 1 + Math.floor(step / 100) }))).toBeNull();
+});
+
+test("one long call to the workload is stopped during judging, but many short ones are not", () => {
+  expect(watch(() => ({ run: 0, workloadCall: 7 }))).toEqual(["workload", 2_000]);
+  expect(watch((workloadCall) => ({ run: 0, workloadCall }))).toBeNull();
 });
 
 test("the growth of the process counts against a worker only within one of its steps", () => {

@@ -11,6 +11,8 @@ export interface Sample {
   readonly step: number;
   /** Identifies the run that is being simulated. 0 if there is none. */
   readonly run: number;
+  /** Identifies the running call to a function of the workload. 0 if there is none. */
+  readonly workloadCall: number;
   readonly externalMegabytes: number;
   /** The resident memory of the whole process. */
   readonly residentMegabytes: number;
@@ -25,6 +27,8 @@ export class Watchdog {
   #stepStart: Sample | null = null;
   #stepMs = 0;
   #runMs = 0;
+  #workloadCall = 0;
+  #workloadCallMs = 0;
 
   constructor(limits: GuestLimits, runSeconds: number) {
     this.#limits = limits;
@@ -33,6 +37,19 @@ export class Watchdog {
 
   /** Returns null while the worker may go on. */
   check(sample: Sample): StopCause | null {
+    return this.#checkWorkload(sample) ?? this.#checkNodes(sample);
+  }
+
+  /** Unlike the nodes, the workload also runs while a history is judged. */
+  #checkWorkload({ workloadCall }: Sample): StopCause | null {
+    const isSameCall = workloadCall !== 0 && workloadCall === this.#workloadCall;
+    this.#workloadCall = workloadCall;
+    this.#workloadCallMs = isSameCall ? this.#workloadCallMs + SAMPLE_INTERVAL_MS : 0;
+    const { stepSeconds } = this.#limits;
+    return this.#workloadCallMs >= stepSeconds * 1000 ? { kind: "workload", seconds: stepSeconds } : null;
+  }
+
+  #checkNodes(sample: Sample): StopCause | null {
     const isSameRun = sample.run !== 0 && sample.run === this.#stepStart?.run;
     const isSameStep = isSameRun && sample.step === this.#stepStart?.step;
     const stepStart = isSameStep ? (this.#stepStart ?? sample) : sample;

@@ -33,6 +33,8 @@ export const SLOT = {
   run: 2,
   /** The size of the worker's buffers and WebAssembly memories, as of its last measurement. */
   externalMegabytes: 3,
+  /** The id of the running call to a function of the workload, or 0. */
+  workloadCall: 4,
 } as const;
 
 /** The name of a global function in the worker, which the main thread calls before it ends the worker. */

@@ -11,6 +11,7 @@ import {
   type CreateEnvironment,
   explainStuckWorkload,
   judgeRecording,
+  publishRunningCall,
   type Recording,
   recordRun,
   type Workload,
@@ -44,6 +45,7 @@ const EVENTS_PER_BATCH = 2_000;
 const REPORT_INTERVAL_MS = 100;
 
 const { directory, status }: WorkerData = workerData;
+publishRunningCall(status.subarray(SLOT.workloadCall));
 
 /** Null until the first request, so that the thread can start while the program is being built. */
 let loaded: LoadedProgram | null = null;
@@ -205,8 +207,8 @@ setInterval(() => {
 }, REPORT_INTERVAL_MS).unref();
 
 // The inspector calls this on top of whatever the thread is doing, so the stack shows where a guest is stuck.
-Reflect.set(globalThis, LAST_WORDS_FUNCTION, () => {
-  const workloadError = explainStuckWorkload();
+Reflect.set(globalThis, LAST_WORDS_FUNCTION, (limitSeconds: number) => {
+  const workloadError = explainStuckWorkload(limitSeconds);
   if (workloadError !== null)
     return report({ kind: "failed", message: workloadError.message, isWorkloadError: true });
   const frames = loaded?.describeStack() ?? [];

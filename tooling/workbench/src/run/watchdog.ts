@@ -17,6 +17,14 @@ const HEARTBEAT_SLOT = 0;
 /** The index of the current run's seed in the shared array. It holds NaN between runs. */
 const SEED_SLOT = 1;
 
+/**
+ * The id of the running call to a workload file's function, or 0. No node is to blame for a stall during such a
+ * call, so ../workload/loop-watchdog.ts reports it.
+ */
+export const runningWorkloadCall: Int32Array = new Int32Array(
+  new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT),
+);
+
 /** All runs of a process share one worker, which the first run starts. */
 let sharedSlots: Float64Array | null = null;
 
@@ -34,7 +42,7 @@ function startWorker(timeoutMs: number): Float64Array {
   const slots = new Float64Array(new SharedArrayBuffer(2 * Float64Array.BYTES_PER_ELEMENT));
   // Only a child of `glomers challenges` has an IPC channel, and must not outlive its parent.
   const parentPid = process.send === undefined ? null : process.ppid;
-  const workerData = { slots, timeoutMs, parentPid, pid: process.pid };
+  const workerData = { slots, runningWorkloadCall, timeoutMs, parentPid, pid: process.pid };
   // The worker must not inherit Node's flags: --input-type=module would break its `require`.
   const worker = new Worker(WORKER_SOURCE, { eval: true, execArgv: [], workerData });
   // If no thread can be started, the run goes on without a watchdog.
@@ -53,13 +61,13 @@ function startWorker(timeoutMs: number): Float64Array {
  * whose parent has exited, since nothing else would.
  */
 const WORKER_SOURCE = `
-const { workerData: { slots, timeoutMs, parentPid, pid } } = require("node:worker_threads");
+const { workerData: { slots, runningWorkloadCall, timeoutMs, parentPid, pid } } = require("node:worker_threads");
 let lastHeartbeat = -1;
 let missedHeartbeats = 0;
 setInterval(() => {
   const heartbeat = slots[${HEARTBEAT_SLOT}];
   const seed = slots[${SEED_SLOT}];
-  const isHealthy = heartbeat !== lastHeartbeat || Number.isNaN(seed);
+  const isHealthy = heartbeat !== lastHeartbeat || Number.isNaN(seed) || runningWorkloadCall[0] !== 0;
   missedHeartbeats = isHealthy ? 0 : missedHeartbeats + 1;
   lastHeartbeat = heartbeat;
   if (missedHeartbeats < ${HEARTBEATS_PER_TIMEOUT}) return;
@@ -67,7 +75,7 @@ setInterval(() => {
   if (missedHeartbeats > ${HEARTBEATS_PER_TIMEOUT}) return;
   require("node:fs").writeSync(2,
     "glomers: no progress for " + timeoutMs / 1000 + " s, with seed " + seed + ". " +
-    "Unless a long history is being checked, a node is probably stuck in an endless loop, or else your workload file is. " +
+    "Unless a long history is being checked, a node is probably stuck in an endless loop. " +
     "Ctrl-C does not work in this state. To stop the process, run: kill -9 " + pid + "\\n");
 }, timeoutMs / ${HEARTBEATS_PER_TIMEOUT});
 `;

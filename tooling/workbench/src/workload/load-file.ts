@@ -14,27 +14,36 @@ import {
   createWorkloadError,
   explainThrown,
   isWorkload,
-  type Locate,
   OptionError,
   runDeterministically,
   runUnguarded,
   t,
+  UserFunction,
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
 import { transform } from "sucrase";
+import { type EndlessLoopHandler, watchForEndlessLoops } from "./loop-watchdog.ts";
 import { Sources } from "./sources.ts";
 
 const API_SPECIFIERS: readonly string[] = ["glomers/workload", "@gossip-glomers/workbench/workload"];
 
-/** @throws {OptionError} if there is no such file, or it does not export a valid workload */
-export function loadWorkloadFile(file: string, directory: string): Workload {
+/**
+ * @param onEndlessLoop - is called if the file's code gets stuck, now or later; null leaves it unwatched
+ * @throws {OptionError} if there is no such file, or it does not export a valid workload
+ */
+export function loadWorkloadFile(
+  file: string,
+  directory: string,
+  onEndlessLoop: EndlessLoopHandler | null,
+): Workload {
   const path = resolve(directory, file);
   if (!isFile(path)) {
     throw new OptionError(`Failed to validate "-w ${file}": Must be a file that exists, and ${path} is not`);
   }
+  if (onEndlessLoop !== null) watchForEndlessLoops(onEndlessLoop);
   const sources = new Sources(directory);
-  const locate: Locate = (part, stack) => sources.locateThrown(stack) ?? sources.locatePart(path, part);
+  const locate = sources.createLocate(path);
   let exports: unknown;
   try {
     exports = runDeterministically(() => new ModuleLoader(sources).load(path));
@@ -67,7 +76,9 @@ class ModuleLoader {
       module = { exports: {} };
       this.#modules.set(path, module);
       const evaluate = runUnguarded(() => this.#compile(path));
-      evaluate(module.exports, (specifier: string) => this.#require(specifier, path), module);
+      const args = [module.exports, (specifier: string) => this.#require(specifier, path), module];
+      const topLevel = new UserFunction(this.#sources.createLocate(path), []);
+      topLevel.watch(() => evaluate(...args));
     }
     return module.exports;
   }
@@ -113,8 +124,7 @@ class ModuleLoader {
 
   /** This `defineWorkload` finds the lines of mistakes in the sources. */
   #createDefine(path: string): (definition: unknown) => Workload {
-    const locate: Locate = (part, stack) =>
-      this.#sources.locateThrown(stack) ?? this.#sources.locatePart(path, part);
+    const locate = this.#sources.createLocate(path);
     return (definition) => buildWorkload(definition, locate);
   }
 }

@@ -1,5 +1,14 @@
 /** Resolves the value of `-w` to a workload. */
 import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
+import type { EndlessLoopHandler } from "./loop-watchdog.ts";
+
+/** Null in a thread or a process that is not the command line's own, and so must not be ended. */
+let endlessLoopHandler: EndlessLoopHandler | null = null;
+
+/** Makes `resolveWorkload` watch the files that it loads for endless loops. */
+export function setEndlessLoopHandler(handler: EndlessLoopHandler): void {
+  endlessLoopHandler = handler;
+}
 
 /**
  * If `reference` is a file, this runs its code. So pass only what the user typed on this command line, and
@@ -11,5 +20,5 @@ export async function resolveWorkload(reference: string, directory: string): Pro
   if (!isWorkloadFile(reference)) return selectWorkload(reference);
   // The compiler is large, and most commands do not need it.
   const { loadWorkloadFile } = await import("./load-file.ts");
-  return loadWorkloadFile(reference, directory);
+  return loadWorkloadFile(reference, directory, endlessLoopHandler);
 }

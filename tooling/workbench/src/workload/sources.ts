@@ -1,5 +1,5 @@
 /** The source files of a workload, in which the lines of its mistakes are looked up. */
-import { type PartPath, parseStack, type SourceLocation } from "@gossip-glomers/engine/data";
+import { type Locate, type PartPath, parseStack, type SourceLocation } from "@gossip-glomers/engine/data";
 import { displayPath } from "../files.ts";
 
 export class Sources {
@@ -27,8 +27,13 @@ export class Sources {
     return this.locateLine(path, Math.max(index, 0) + 1);
   }
 
+  /** Locates mistakes by their stack, or else by the part's name in the file at `path`. */
+  createLocate(path: string): Locate {
+    return (part, stack) => this.#locateThrown(stack) ?? this.#locatePart(path, part);
+  }
+
   /** Returns the innermost frame of a stack that is in these files, or null if there is none. */
-  locateThrown(stack: string): SourceLocation | null {
+  #locateThrown(stack: string): SourceLocation | null {
     const frame = parseStack(stack).find(({ file }) => this.#linesByPath.has(file));
     return frame === undefined ? null : this.locateLine(frame.file, frame.line);
   }
@@ -37,7 +42,7 @@ export class Sources {
    * Finds a part of the definition by its keys, each at or below the previous one. If a key is missing, or is
    * defined elsewhere, the result is the line of the enclosing part.
    */
-  locatePart(path: string, part: PartPath): SourceLocation {
+  #locatePart(path: string, part: PartPath): SourceLocation {
     const lines = this.#linesByPath.get(path) ?? [];
     const findFrom = (start: number, pattern: RegExp): number =>
       lines.findIndex(

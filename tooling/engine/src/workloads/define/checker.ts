@@ -21,7 +21,7 @@ export function createChecker(definition: Definition): Checker {
   return (run, { monitor }) => {
     const canIgnore = model?.canIgnore ?? null;
     const calls = invariant === null && canIgnore === null ? [] : readCalls(messages, run.history);
-    const ignoring = canIgnore !== null && { canIgnore: adaptCanIgnore(canIgnore, calls) };
+    const ignoring = canIgnore !== null && { canIgnore: adaptCanIgnore(canIgnore, calls, locate) };
     const specification = {
       ...(model !== null && { model: { ...createModel(definition, model), ...ignoring } }),
       ...(invariant !== null && { invariant: () => findViolations(invariant, calls, locate) }),
@@ -45,10 +45,12 @@ export function createChecker(definition: Definition): Checker {
 function adaptCanIgnore(
   canIgnore: UncheckedFunction,
   calls: readonly Call[],
+  locate: Locate,
 ): (op: { readonly invokedAt: number }) => boolean {
+  const caller = new UserFunction(locate, ["model", "canIgnore"]);
   const history = Object.freeze([...calls]);
   const byStart = new Map(calls.map((call) => [call.start, call]));
-  return ({ invokedAt }) => canIgnore(byStart.get(invokedAt), history) === true;
+  return ({ invokedAt }) => caller.watch(() => canIgnore(byStart.get(invokedAt), history)) === true;
 }
 
 /** A `Model` has one list of errors, but an error is an observation only for the messages that declare it. */

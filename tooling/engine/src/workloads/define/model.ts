@@ -33,12 +33,23 @@ export function createModel(
     ...(fingerprint !== null && {
       fingerprint: (state) => callForScalar(fingerprint, state, "fingerprint", locate),
     }),
-    ...(leadsTo !== null && {
-      // An error has no reply. Only a plain false merges states, so a forgotten return cannot change a verdict.
-      leadsTo: (state, { output }) => output === undefined || leadsTo(state, output) !== false,
-    }),
-    ...(describeState !== null && { describeState: (state) => String(describeState(state)) }),
+    ...(leadsTo !== null && { leadsTo: adaptLeadsTo(leadsTo, locate) }),
+    ...(describeState !== null && { describeState: adaptDescribeState(describeState, locate) }),
   };
+}
+
+function adaptLeadsTo(
+  leadsTo: UncheckedFunction,
+  locate: Locate,
+): (state: unknown, read: MessageOperation) => boolean {
+  const caller = new UserFunction(locate, ["model", "leadsTo"]);
+  // An error has no reply. Only a plain false merges states, so a forgotten return cannot change a verdict.
+  return (state, { output }) => output === undefined || caller.watch(() => leadsTo(state, output)) !== false;
+}
+
+function adaptDescribeState(describeState: UncheckedFunction, locate: Locate): (state: unknown) => string {
+  const caller = new UserFunction(locate, ["model", "describeState"]);
+  return (state) => caller.watch(() => String(describeState(state)));
 }
 
 function parseOperation(

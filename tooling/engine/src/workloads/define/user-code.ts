@@ -9,15 +9,27 @@ import { createWorkloadError, type Locate, type PartPath, WorkloadError } from "
 /** The function that is being called. */
 let running: UserFunction | null = null;
 
+/** Its only element is the id of the running call, or 0 between calls. */
+let runningCall: Int32Array = new Int32Array(1);
+let lastCallId = 0;
+
+/** Ids wrap around here, so that they remain small integers for V8. */
+const MAX_CALL_ID = 2 ** 30 - 1;
+
+/** Keeps the id of the running call in `shared[0]` from now on, so that another thread can detect a stuck one. */
+export function publishRunningCall(shared: Int32Array): void {
+  runningCall = shared;
+}
+
 /**
  * Returns the error for a function of a workload that has not returned, or null if none is running. This is
  * for code that interrupts a stuck thread, and so runs on top of that function's stack.
  */
-export function explainStuckWorkload(): WorkloadError | null {
-  return running?.explainStuck() ?? null;
+export function explainStuckWorkload(limitSeconds: number): WorkloadError | null {
+  return running?.explainStuck(limitSeconds) ?? null;
 }
 
-/** One function of a definition. */
+/** One function of a definition. With an empty path, it is the top level of a file. */
 export class UserFunction {
   readonly #locate: Locate;
   readonly #part: PartPath;
@@ -32,22 +44,39 @@ export class UserFunction {
     return createWorkloadError(this.#locate, { part: this.#part, problem, notes });
   }
 
-  explainStuck(): WorkloadError {
-    const problem = "does not return, and is probably in an endless loop";
-    return createWorkloadError(this.#locate, { part: this.#part, problem, cause: new Error(problem) });
+  explainStuck(limitSeconds: number): WorkloadError {
+    const symptom = this.#part.length === 0 ? "file does not finish loading" : "does not return";
+    return createWorkloadError(this.#locate, {
+      part: this.#part,
+      problem: `${symptom}, and is probably in an endless loop`,
+      notes: [`If it only needs more than ${limitSeconds} s, set GLOMERS_STEP_SECONDS.`],
+      cause: captureDeepStack(),
+    });
+  }
+
+  /** Marks the function as running during `action`, so that an endless loop is attributed to it. */
+  watch<Result>(action: () => Result): Result {
+    // Calls nest when a file imports another. The outermost one has the id.
+    const outer = running;
+    running = this;
+    lastCallId = (lastCallId % MAX_CALL_ID) + 1;
+    if (outer === null) runningCall[0] = lastCallId;
+    try {
+      return action();
+    } finally {
+      running = outer;
+      if (outer === null) runningCall[0] = 0;
+    }
   }
 
   /** @param describeArguments - completes "It was called with …" */
   call(action: () => unknown, describeArguments: () => string): unknown {
     let result: unknown;
-    running = this;
     try {
-      result = action();
+      result = this.watch(action);
     } catch (error) {
       if (error instanceof WorkloadError) throw error;
       throw explainThrown(this.#locate, this.#part, error, [`It was called with ${describeArguments()}.`]);
-    } finally {
-      running = null;
     }
     if (!(result instanceof Promise)) return result;
     // A rejection would otherwise end the process before this mistake is printed.
@@ -74,6 +103,17 @@ export class UserFunction {
       );
     });
   }
+}
+
+/** V8 records ten frames by default, which the interrupt and a library that the workload calls can use up. */
+const STUCK_STACK_FRAMES = 100;
+
+function captureDeepStack(): Error {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = STUCK_STACK_FRAMES;
+  const error = new Error("stuck");
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
 }
 
 const SEEDED_ALTERNATIVES = "generate gets `random` for random numbers, and `index` for a unique one.";
