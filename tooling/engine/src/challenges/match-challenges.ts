@@ -1,4 +1,5 @@
 /** Recognises a run that has the options of an official challenge, so that reports can show its limits. */
+import { getOrAdd } from "@gossip-glomers/checkers";
 import type { TraceHeader } from "@gossip-glomers/history";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
@@ -35,8 +36,13 @@ export function withDefaultPreemption(options: TestOptions): TestOptions {
   return { ...options, preemptMs: hasLimits ? 0 : DEFAULT_PREEMPT_MS };
 }
 
+/** The playground matches a run after every change, and parsing the same few command lines would slow it. */
+const headersByArgs = new Map<string, TraceHeader>();
+
 function parseHeader(args: string): TraceHeader {
-  return buildTraceHeader(parseTestArguments([...args.split(" "), "--bin", "any"]), 0);
+  return getOrAdd(headersByArgs, args, () =>
+    buildTraceHeader(parseTestArguments([...args.split(" "), "--bin", "any"]), 0),
+  );
 }
 
 function toComparisonKey({ workload, nodes, options }: TraceHeader): string {
