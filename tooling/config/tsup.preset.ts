@@ -5,6 +5,7 @@
  * package's `build` script runs `tsc --emitDeclarationOnly` after it.
  */
 import type { Options } from "tsup";
+import { licenceNotices } from "./licence-notices.ts";
 
 const common: Options = {
   format: "esm",
@@ -17,6 +18,7 @@ const common: Options = {
   sourcemap: true,
   splitting: true,
   silent: true,
+  esbuildPlugins: [licenceNotices],
 };
 
 /** A library: its own files bundled by entry, its dependencies left as imports. */

@@ -1,6 +1,7 @@
 import { copyFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { bin } from "@gossip-glomers/config/tsup";
 import { defineConfig, type Options } from "tsup";
 
@@ -39,7 +40,7 @@ export default defineConfig({
     "workload/workload": "src/workload/workload.ts",
   }),
   splitting: true,
-  esbuildPlugins: [lazyBuiltins],
+  esbuildPlugins: [lazyBuiltins, licenceNotices],
   // The plugin that removes the `node:` prefix would resolve built-in modules before `lazyBuiltins`.
   removeNodeProtocol: false,
   onSuccess: async () =>

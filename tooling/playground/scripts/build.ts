@@ -9,6 +9,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { fontFace } from "@gossip-glomers/config/fonts";
+import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { analyzeMetafile, build } from "esbuild";
 import { LESSON_DEFINES, LESSON_GLOBALS, PROJECT_TEMPLATE } from "./sources.ts";
 
@@ -39,6 +40,7 @@ async function bundleForBrowser(entryPoint: string, globalName = ""): Promise<Bu
     jsx: "automatic",
     jsxImportSource: "preact",
     define: LESSON_DEFINES,
+    plugins: [licenceNotices],
   });
   if (process.argv.includes("--parts")) console.log(await analyzeMetafile(metafile));
   const getOutput = (extension: string): string =>

@@ -1,6 +1,7 @@
 /** Bundles the browser scripts, the style sheet and its fonts into strings, which every document embeds. */
 import { fileURLToPath } from "node:url";
 import { fontFace } from "@gossip-glomers/config/fonts";
+import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { build } from "esbuild";
 import type { Assets } from "../src/html/assets.ts";
 
@@ -19,6 +20,7 @@ export async function buildAssets(): Promise<Assets> {
     target: "es2022",
     jsx: "automatic",
     jsxImportSource: "preact",
+    plugins: [licenceNotices],
   });
   const readOutput = (suffix: string): string =>
     outputFiles.find(({ path }) => path.endsWith(suffix))?.text.trim() ?? "";

@@ -1,0 +1,21 @@
+/** The built scripts and pages carry the licences of the packages that are bundled into them. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { root } from "./documents.ts";
+
+const dist = join(root, "tooling/glomers/dist");
+
+test("the command line has the licence of its argument parser", () => {
+  const scripts = readdirSync(dist).filter((name) => name.endsWith(".js"));
+  const hasNotice = (name: string): boolean =>
+    /^commander:\n\n.*MIT License/m.test(readFileSync(join(dist, name), "utf8"));
+  expect(scripts.some(hasNotice)).toBe(true);
+});
+
+test("the playground has the licences of its editor and its UI library", () => {
+  const page = brotliDecompressSync(readFileSync(join(dist, "playground.html.br"))).toString();
+  expect(/@codemirror\/view.*:\n\nMIT License/.test(page)).toBe(true);
+  expect(/^preact:\n\nThe MIT License/m.test(page)).toBe(true);
+});

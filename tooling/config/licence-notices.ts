@@ -1,0 +1,65 @@
+/**
+ * An esbuild plugin that ends each bundled script with the licences of the packages in it.
+ *
+ * Those licences require their text in every copy, and esbuild keeps only the few that stand in a source
+ * comment. A comment travels with its script, even into a page that somebody saves or shares.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { Options } from "tsup";
+
+type EsbuildPlugin = NonNullable<Options["esbuildPlugins"]>[number];
+
+/** The bytes that each input file contributes to an output file, as in esbuild's metafile. */
+type BundleInputs = Readonly<Record<string, { readonly bytesInOutput: number }>>;
+
+/** Matches a path up to the folder of its package. A plugin's virtual module, `namespace:path`, has none. */
+const PACKAGE_FOLDER = /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/;
+const LICENCE_FILE = /^licen[cs]e/i;
+
+/** It changes the outputs in memory, so it needs `write: false`, which tsup sets. */
+export const licenceNotices: EsbuildPlugin = {
+  name: "licence-notices",
+  setup({ initialOptions, onEnd }) {
+    initialOptions.metafile = true;
+    const workingDirectory = initialOptions.absWorkingDir ?? process.cwd();
+    onEnd(({ metafile, outputFiles = [] }) => {
+      for (const [path, { inputs }] of Object.entries(metafile?.outputs ?? {})) {
+        const script = outputFiles.find((file) => file.path === resolve(workingDirectory, path));
+        const folders = listPackageFolders(inputs).map((folder) => resolve(workingDirectory, folder));
+        if (script === undefined || !path.endsWith(".js") || folders.length === 0) continue;
+        script.contents = Buffer.from(`${script.text}${formatNotices(folders)}`);
+      }
+    });
+  },
+};
+
+function listPackageFolders(inputs: BundleInputs): readonly string[] {
+  const folders = new Set<string>();
+  for (const [path, { bytesInOutput }] of Object.entries(inputs)) {
+    const folder = PACKAGE_FOLDER.exec(path)?.[0];
+    if (folder !== undefined && bytesInOutput > 0) folders.add(folder);
+  }
+  return [...folders].sort();
+}
+
+/** Packages with the same licence text share one copy of it. */
+function formatNotices(folders: readonly string[]): string {
+  const namesByLicence = new Map<string, string[]>();
+  for (const folder of folders) {
+    const { name, licence } = readLicence(folder);
+    namesByLicence.set(licence, [...(namesByLicence.get(licence) ?? []), name]);
+  }
+  const notices = [...namesByLicence].map(([licence, names]) => `${names.join(", ")}:\n\n${licence}`);
+  const text = notices.join("\n\n").replaceAll("*/", "* /");
+  return `\n/*! Licences of the bundled packages\n\n${text}\n*/\n`;
+}
+
+/** Falls back on the licence's name if the package was published without its text. */
+function readLicence(folder: string): { readonly name: string; readonly licence: string } {
+  const { name, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  const file = readdirSync(folder).find((entry) => LICENCE_FILE.test(entry));
+  const text = file === undefined ? `Licence: ${license}` : readFileSync(join(folder, file), "utf8");
+  // A browser turns CRLF into LF, after which a script no longer has the hash in its page's policy.
+  return { name, licence: text.replace(/\r\n?/g, "\n").trim() };
+}
