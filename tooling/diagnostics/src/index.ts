@@ -24,6 +24,7 @@ export {
   type StoryStep,
 } from "./story.ts";
 export { rulesOutBusyMachine } from "./triage/busy-machine.ts";
+export { isStormFinding } from "./triage/questions.ts";
 export { triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export {

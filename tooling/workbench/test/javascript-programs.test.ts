@@ -249,6 +249,31 @@ describe("limits", () => {
   });
 });
 
+describe("nodes that answer errors with errors, and so stop virtual time", () => {
+  const NODE = `let nextId = 0;
+const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body: { ...body, msg_id: ++nextId } }));
+require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const answer = src.startsWith("c") ? { ...body, type: body.type + "_ok" } : { type: "error", code: 10 };
+  send(dest, src, { ...answer, in_reply_to: body.msg_id });
+  if (body.type === process.argv[2]) send(dest, dest === "n0" ? "n1" : "n0", { type: "gossip" });
+});`;
+
+  it.each([
+    ["test", "init", "--node-count 2 --time-limit 2 --seed 1"],
+    ["sweep", "echo", "--node-counts 2 --time-limit 2 --seeds 1 --latencies 0 --faults pause"],
+    ["explore", "echo", "--node-count 2"],
+  ])("get no verdict from %s, which shows the storm that %s began", async (command, trigger, flags) => {
+    const { path } = writeFiles({ "main.cjs": NODE });
+    const args = [command, "-w", "echo", "--module", "main.cjs", ...flags.split(" "), "--", trigger];
+    const { code, out } = await glomers(path, ...args);
+    const text = out.replace(/\s+/g, " ");
+    expect(text).toMatch(/stopped by a storm of \d+ messages at one instant/);
+    expect(text).toMatch(/n\d and n\d reply to each other's replies/);
+    expect(code).toBe(2);
+  });
+});
+
 describe("commands", () => {
   async function createBroadcastNode(language: string): Promise<TempDirectory> {
     const directory = createDirectory();

@@ -37,11 +37,17 @@ const QUESTION_BY_KIND: ReadonlyMap<string, Question> = new Map([
   ["busy-machine", "busy-machine"],
 ]);
 
+const STORM_HEADLINES: ReadonlySet<string> = new Set(["message-storm", "early-message-storm"]);
+
+export function isStormFinding(finding: Finding): boolean {
+  return questionAnsweredBy(finding) === "storm";
+}
+
 /** Returns null for a finding that answers none of the questions, such as an anomaly of the workload. */
 export function questionAnsweredBy({ kind, story }: Pick<Finding, "kind" | "story">): Question | null {
   const { id } = story.phrases.headline;
   // Too many messages and too much output share one kind.
-  if (kind === "flood") return id === "message-storm" ? "storm" : "bad-output";
+  if (kind === "flood") return STORM_HEADLINES.has(id) ? "storm" : "bad-output";
   // A reply to a client that never asked is misaddressed rather than late.
   if (id === "reply-unrequested") return "bad-output";
   return QUESTION_BY_KIND.get(kind) ?? null;

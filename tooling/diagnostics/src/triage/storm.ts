@@ -30,7 +30,9 @@ const MAX_BURST_GAP_NS: Nanoseconds = 2e6;
 const MAX_SAMPLED_MESSAGES = 20_000;
 
 export interface Storm {
-  readonly messagesPerOperation: number;
+  readonly messageCount: number;
+  /** Zero if the storm began while the nodes were set up, and stopped virtual time. */
+  readonly operationCount: number;
   readonly repetition: Repetition | null;
   /** Equal messages, each of which replies to the one before. */
   readonly replyChain: readonly SendEvent[] | null;
@@ -57,12 +59,12 @@ const cachedStorm = perRun((run: Run) => ({ storm: detectStorm(run) }));
 function detectStorm(run: Run): Storm | null {
   const operations = run.history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   const traffic = [...run.messages.values()].filter((message) => !involvesClient(message));
-  if (operations.length === 0 || traffic.length < MIN_REPEATS) return null;
+  if (traffic.length < MIN_REPEATS) return null;
 
   const sample = sampleFinalTraffic(run, traffic);
   const replyChain = findReplyChain(run, sample);
   // Heavy traffic is a storm if it is also fast. Light traffic is one only if a value never stops circulating.
-  const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
+  const isHeavy = traffic.length > Math.max(operations.length, 1) * MAX_MESSAGES_PER_OPERATION;
   const repeated = isHeavy ? findMostRepeated(traffic) : findCirculatingValue(run, sample);
   const repetition = repeated === null ? null : traceRepetition(run, repeated);
   const isStorm = isHeavy
@@ -70,7 +72,8 @@ function detectStorm(run: Run): Storm | null {
     : repetition !== null && isCirculating(repetition);
   if (!isStorm && replyChain === null) return null;
   return {
-    messagesPerOperation: Math.round(traffic.length / operations.length),
+    messageCount: traffic.length,
+    operationCount: operations.length,
     repetition,
     replyChain,
     timeouts: run.drops.size === 0 ? run.history.filter((op) => isTimeout(run, op)).length : 0,
@@ -130,13 +133,13 @@ function traceRepetition(run: Run, sample: SendEvent): Repetition | null {
 export function explainStorm(run: Run): readonly Finding[] {
   const storm = findStorm(run);
   if (storm === null) return [];
-  const { messagesPerOperation, timeouts } = storm;
+  const { timeouts } = storm;
   const { shown, ...cause } = explainTraffic(run, storm);
   const harm: readonly Claim[] = timeouts === 0 ? [] : [{ kind: "operations-timed-out", count: timeouts }];
   return buildFindings(run, "flood", "warning", [
     buildCase({
       ...cause,
-      headline: { kind: "message-storm", count: messagesPerOperation },
+      headline: describeVolume(storm),
       claims: [...cause.claims, ...harm],
       steps: shown.map((message, index) => ({
         ...quotedStep(run, message),
@@ -145,6 +148,11 @@ export function explainStorm(run: Run): readonly Finding[] {
       node: null,
     }),
   ]);
+}
+
+function describeVolume({ messageCount, operationCount }: Storm): Claim {
+  if (operationCount === 0) return { kind: "early-message-storm", count: messageCount };
+  return { kind: "message-storm", count: Math.round(messageCount / operationCount) };
 }
 
 interface TrafficCause extends Cause {

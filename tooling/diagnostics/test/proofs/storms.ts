@@ -21,6 +21,11 @@ export const STORM_PROOFS: ProofsOf<StormClaims> = {
     );
     return Math.round(traffic.length / operations.length) === count;
   },
+  "early-message-storm": ({ count }, raw) => {
+    const traffic = raw.messages.filter(({ src, dest }) => !isClient(src) && !isClient(dest));
+    const hasOperations = raw.events.some((event) => event.kind === "op" && event.op.process !== "nemesis");
+    return traffic.length === count && !hasOperations;
+  },
   "sent-repeatedly": (claim, raw) => {
     const { firstCopy } = raw.cited(claim, "firstCopy");
     if (!isOnLink(firstCopy, claim.from, claim.to)) return false;

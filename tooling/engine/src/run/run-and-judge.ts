@@ -7,6 +7,7 @@
  * same events, in Node and in a browser.
  */
 import { runOfEvents, type SearchMonitor } from "@gossip-glomers/checkers";
+import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import { type DatumRecord, keyword, type TraceEvent } from "@gossip-glomers/history";
 import { milliseconds, runSimulation } from "@gossip-glomers/simulator";
 import { buildTestCommand } from "../options/command-line.ts";
@@ -83,7 +84,7 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     results: interrupted === null ? verdict.datum : markInterrupted(verdict.datum, interrupted),
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
-      return verdict.findings;
+      return interrupted === null ? verdict.findings : leadWithStorm(verdict.findings);
     },
     run,
     machineLoad,
@@ -92,6 +93,11 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     nodeExited: run.faults.some(({ fault }) => fault.fault === "exited"),
     again: config.again ?? buildTestCommand(options, seed),
   };
+}
+
+/** Other findings may only reflect that a run is incomplete, but a storm is certain, and may be why it is. */
+function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
+  return [...findings.filter(isStormFinding), ...findings.filter((finding) => !isStormFinding(finding))];
 }
 
 export function createCrashedOutcome(

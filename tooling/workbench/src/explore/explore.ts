@@ -12,7 +12,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun, SharedRunConfig, TestCase } from "../run/run-case.ts";
 import { getScript } from "../shrink/changes.ts";
-import { failureCause } from "../sweep/cause.ts";
+import { failureCause, isStoppedByStorm } from "../sweep/cause.ts";
 import { type Bounds, Schedule } from "./schedule.ts";
 import { StateSet } from "./state-set.ts";
 
@@ -94,7 +94,7 @@ async function findFailure(
 ): Promise<CompletedRun | null> {
   // Delayed and lost messages count as faults, which excuse operations that never succeed.
   const hasFailed = ({ outcome }: CompletedRun): boolean =>
-    failureCause(outcome, choices.length > 0) !== null;
+    failureCause(outcome, choices.length > 0) !== null || isStoppedByStorm(outcome);
   if (hasFailed(result)) return result;
   if (!hasStaleValues(result.outcome)) return null;
   for (const thread of target.options.nodes.keys()) {

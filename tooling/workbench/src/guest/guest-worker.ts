@@ -105,7 +105,7 @@ export class GuestWorker {
       const reason = describeStop(resultOrCause, node, frames);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
       const crash = { reason, isNodesFault: true };
-      return { run: { options: job.options, seed: job.seed, crash, files: [] } };
+      return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
     } finally {
       signal?.removeEventListener("abort", abort);
       this.#thread.off("message", listener);

@@ -5,6 +5,7 @@ import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/e
 import type { BaseRunConfig, CompletedRun } from "../run/run-case.ts";
 import type { PassedRun } from "../sweep/results.ts";
 import type { GuestPool } from "./guest-worker.ts";
+import { markStopped } from "./standstill-limit.ts";
 import {
   decodeEvent,
   decodeTestCase,
@@ -85,8 +86,9 @@ async function perform(
   };
   const result = await pool.perform(encodeTestCase(job), listener, config.signal);
   if (result.run === null) return { ...result, run: null };
-  const { options, seed, crash, files } = decodeTestCase(result.run);
-  const outcome = await judgeRecording({ ...config, options, seed }, { events, crash });
+  const { options, seed, crash, files, stopReason } = decodeTestCase(result.run);
+  const judgeConfig = { ...config, options, seed, ...markStopped(stopReason) };
+  const outcome = await judgeRecording(judgeConfig, { events, crash });
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { options, seed, again: config.again, outcome, machineLoad: null, files: isValid ? [] : files };
   return { ...result, run };

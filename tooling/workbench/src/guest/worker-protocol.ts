@@ -62,6 +62,8 @@ export type Request =
 /** The end of a run whose events the worker has sent. */
 export interface RunEnd extends TestCase, Omit<Recording, "events"> {
   readonly files: readonly SavedFile[];
+  /** Why the worker has cut the run short; see `StandstillLimit`. */
+  readonly stopReason: string | null;
 }
 
 export interface JobResult {

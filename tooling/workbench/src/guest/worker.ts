@@ -17,13 +17,14 @@ import {
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine";
-import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
+import type { TraceEvent } from "@gossip-glomers/history";
 import type { GuestHost } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "../explore/explore.ts";
 import type { CompletedRun, TestCase } from "../run/run-case.ts";
 import { summarizePassedRun } from "../sweep/results.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
+import { markStopped, StandstillLimit } from "./standstill-limit.ts";
 import {
   decodeTestCase,
   type ExploreJob,
@@ -86,9 +87,7 @@ function throttleReports(): (message: Report) => void {
   };
 }
 
-interface SimulatedRun extends Recording {
-  readonly files: readonly SavedFile[];
-}
+type SimulatedRun = Recording & Pick<RunEnd, "files" | "stopReason">;
 
 type Hooks = Omit<Parameters<typeof recordRun>[0], keyof TestCase | "environment">;
 
@@ -106,9 +105,12 @@ async function simulate({ options, seed }: TestCase, hooks: Hooks): Promise<Simu
     hosts.push(created.host);
     return created;
   };
+  const standstillLimit = new StandstillLimit(options.nodes.length);
+  const signals = [standstillLimit.signal, hooks.signal].filter((signal) => signal !== undefined);
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const recordEvent = (event: TraceEvent): void => {
     unsentEvents.push(event);
+    standstillLimit.write(event);
     hooks.trace?.write(event);
   };
   unsentEvents = [];
@@ -120,25 +122,27 @@ async function simulate({ options, seed }: TestCase, hooks: Hooks): Promise<Simu
     seed,
     workload,
     environment,
+    signal: AbortSignal.any(signals),
     trace: { write: recordEvent },
   });
   Atomics.store(status, SLOT.run, 0);
   const dataFiles = hosts.flatMap((host) => host.listDataFiles());
-  return { ...recording, files: dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content })) };
+  const files = dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content }));
+  return { ...recording, files, stopReason: standstillLimit.stopReason };
 }
 
 async function judge({ options, seed }: TestCase, simulated: SimulatedRun): Promise<CompletedRun> {
   const again = buildTestCommand(options, seed);
   const outcome = await judgeRecording(
-    { options, seed, again, workload: await loadWorkload(options) },
+    { options, seed, again, workload: await loadWorkload(options), ...markStopped(simulated.stopReason) },
     simulated,
   );
   return { options, seed, again, outcome, machineLoad: null, files: simulated.files };
 }
 
-function endRun({ options, seed }: TestCase, { crash, files }: Omit<SimulatedRun, "events">): RunEnd {
+function endRun({ options, seed }: TestCase, { crash, files, stopReason }: SimulatedRun): RunEnd {
   sendEvents();
-  return encodeTestCase({ options, seed, crash, files });
+  return encodeTestCase({ options, seed, crash, files, stopReason });
 }
 
 async function performRun(job: RunJob): Promise<JobResult> {
@@ -164,11 +168,10 @@ async function performRun(job: RunJob): Promise<JobResult> {
 
 async function performExploration(job: ExploreJob): Promise<JobResult> {
   const reportProgress = throttleReports();
-  let crash: Recording["crash"] = null;
+  let latestRun: SimulatedRun | null = null;
   const runSchedule = async (testCase: TestCase, hooks: ScheduleHooks): Promise<CompletedRun> => {
-    const simulated = await simulate(testCase, hooks);
-    crash = simulated.crash;
-    return judge(testCase, simulated);
+    latestRun = await simulate(testCase, hooks);
+    return judge(testCase, latestRun);
   };
   const { failure, ...exploration } = await explore(
     { options: job.options, seed: job.seed, runSchedule },
@@ -176,8 +179,9 @@ async function performExploration(job: ExploreJob): Promise<JobResult> {
     controller.signal,
     (progress) => reportProgress({ kind: "explored", progress }),
   );
+  if (failure === null || latestRun === null) return { run: null, exploration };
   // An exploration stops at its first failure, so that is the latest run.
-  return { run: failure === null ? null : endRun(failure, { crash, files: failure.files }), exploration };
+  return { run: endRun(failure, latestRun), exploration };
 }
 
 parentPort?.on("message", async (request: Request) => {

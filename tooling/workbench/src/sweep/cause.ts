@@ -3,7 +3,7 @@
  * with the same cause as the same bug.
  */
 
-import type { Finding } from "@gossip-glomers/diagnostics";
+import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
 
 /** Findings that say that a type of operation never succeeded, and which error its clients got. */
@@ -28,6 +28,8 @@ const MIN_SUCCESSES = 50;
  */
 export function failureCause(outcome: RunOutcome, hadFaults = hasNemesisOperations(outcome)): string | null {
   if (outcome.kind === "crashed") return "crash";
+  // The errors of a run that a storm has cut short may only reflect that it is incomplete.
+  if (isStoppedByStorm(outcome)) return null;
   const errors = errorFindings(outcome);
   const [first] = errors;
   const isOnlyUnavailable =
@@ -36,6 +38,12 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasNemesisOperatio
     (errors.some(({ kind }) => NO_SUCCESS_KINDS.has(kind)) || countSucceeded(outcome) < MIN_SUCCESSES);
   if (isOnlyUnavailable && hadFaults) return null;
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
+}
+
+/** Whether the run has no verdict, and its report shows a message storm instead. */
+export function isStoppedByStorm(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed") return false;
+  return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
 }
 
 /** Whether the run's report leads with a type of operation that never succeeded. */

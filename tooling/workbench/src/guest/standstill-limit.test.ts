@@ -1,0 +1,53 @@
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { StandstillLimit } from "./standstill-limit.ts";
+
+interface Traffic {
+  readonly operations?: number;
+  readonly areReplies?: boolean;
+  readonly timeOf?: (index: number) => Nanoseconds;
+  readonly valueOfMessage?: (index: number) => number;
+}
+
+/** Sends 20,000 messages that differ in their ids, in a run of five nodes. */
+function isStopped({
+  operations = 1,
+  areReplies = false,
+  timeOf = () => 0,
+  valueOfMessage = () => 1,
+}: Traffic): boolean {
+  const limit = new StandstillLimit(5);
+  const op = { index: 0, time: 0, type: "invoke", process: 0, f: "add", value: 1 } as const;
+  for (let count = 0; count < operations; count++) limit.write({ kind: "op", at: 0, op });
+  for (let id = 0; id < 20_000; id++) {
+    const body = {
+      type: "add",
+      delta: valueOfMessage(id),
+      msg_id: id,
+      ...(areReplies && { in_reply_to: id - 1 }),
+    };
+    limit.write({ kind: "send", at: timeOf(id), id, src: "n0", dest: "n1", body });
+  }
+  return limit.signal.aborted;
+}
+
+test("messages that repeat at one instant end the run", () => {
+  expect(isStopped({})).toBe(true);
+  expect(isStopped({ valueOfMessage: (index) => index % 50 })).toBe(true);
+});
+
+test("a run goes on while time passes", () => {
+  expect(isStopped({ timeOf: (index) => Math.floor(index / 4_500) })).toBe(false);
+});
+
+test("a run goes on while new messages appear among the repeated ones", () => {
+  expect(isStopped({ valueOfMessage: (index) => Math.floor(index / 1_000) })).toBe(false);
+});
+
+test("a node may forward each of many equal operations at one instant", () => {
+  expect(isStopped({ operations: 2_000 })).toBe(false);
+});
+
+test("replies without requests end the run, however many operations it had", () => {
+  expect(isStopped({ operations: 2_000, areReplies: true })).toBe(true);
+});

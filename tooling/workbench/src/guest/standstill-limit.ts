@@ -1,0 +1,97 @@
+/**
+ * Ends a run in virtual time whose nodes exchange the same messages without end, all at one instant.
+ *
+ * Without latency, neither a message nor its handler takes time. So two nodes that reply to each other's replies
+ * stop the clock, and the run would never reach its time limit. Like a storm in real time (`StormLimit`), the
+ * run is judged as far as it got, so that the report shows the message that circulates.
+ */
+import {
+  involvesClient,
+  isExactRecord,
+  type Nanoseconds,
+  printExactJson,
+  type SendEvent,
+  type TraceEvent,
+  type TraceSink,
+} from "@gossip-glomers/history";
+
+/** Comparing messages takes time, so it begins only after this many at one instant, which few runs reach. */
+const UNCOMPARED_MESSAGES = 1_000;
+
+/** An exchange counts as endless after this many consecutive repeats, unless they may be a backlog. */
+const MIN_REPEATS = 4_000;
+
+/** A backlog has about one request for each operation and node. This leaves room for retries. */
+const BACKLOG_PER_OPERATION_AND_NODE = 2;
+
+export class StandstillLimit implements TraceSink {
+  readonly #controller = new AbortController();
+  readonly #nodeCount: number;
+  #operations = 0;
+  /** The messages between nodes, in the whole run, that are not replies. */
+  #requests = 0;
+  #instant: Nanoseconds = 0;
+  #messagesAtInstant = 0;
+  readonly #fingerprintsAtInstant = new Set<string>();
+  /** The number of messages since the last one that was new at this instant. */
+  #repeats = 0;
+
+  constructor(nodeCount: number) {
+    this.#nodeCount = nodeCount;
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  /** Why the limit has ended the run, in words that follow "the run was". Null if it has not. */
+  get stopReason(): string | null {
+    return this.signal.aborted ? String(this.signal.reason) : null;
+  }
+
+  write(event: TraceEvent): void {
+    if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
+    if (event.kind !== "send" || involvesClient(event)) return;
+    if (!isReply(event)) this.#requests += 1;
+    if (event.at !== this.#instant) this.#beginInstant(event.at);
+    this.#messagesAtInstant += 1;
+    if (this.#messagesAtInstant <= UNCOMPARED_MESSAGES) return;
+
+    const fingerprint = fingerprintWithoutIds(event);
+    this.#repeats = this.#fingerprintsAtInstant.has(fingerprint) ? this.#repeats + 1 : 0;
+    this.#fingerprintsAtInstant.add(fingerprint);
+    if (this.#repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
+      this.#controller.abort(`stopped by a storm of ${this.#messagesAtInstant} messages at one instant`);
+    }
+  }
+
+  /**
+   * Equal messages can be progress: after a partition, a node may forward each "add 1" that its peers have
+   * missed. Returns the most messages that such a backlog can explain, with a reply to each request.
+   */
+  #countBacklogMessages(): number {
+    const maxRequests = this.#operations * this.#nodeCount * BACKLOG_PER_OPERATION_AND_NODE;
+    return 2 * Math.min(this.#requests, maxRequests);
+  }
+
+  #beginInstant(instant: Nanoseconds): void {
+    if (this.#messagesAtInstant > UNCOMPARED_MESSAGES) this.#fingerprintsAtInstant.clear();
+    this.#instant = instant;
+    this.#messagesAtInstant = 0;
+    this.#repeats = 0;
+  }
+}
+
+/** Returns the part of a run's configuration from which the engine learns that the run was cut short. */
+export function markStopped(stopReason: string | null): { readonly signal?: AbortSignal } {
+  return stopReason === null ? {} : { signal: AbortSignal.abort(stopReason) };
+}
+
+function isReply({ body }: SendEvent): boolean {
+  return isExactRecord(body) && typeof body.in_reply_to === "number";
+}
+
+function fingerprintWithoutIds({ src, dest, body }: SendEvent): string {
+  const content = isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body;
+  return `${src} ${dest} ${printExactJson(content)}`;
+}
