@@ -32,12 +32,10 @@ test("does not count declared errors against the operations that succeeded", () 
   expect(describeOperations(results)).toBe("60 of 102 operations ended with ok");
 });
 
-test("counts client crashes separately from operations", () => {
-  expect(describeOperations(createResults({ valid: true, crashes: 2 }))).toBe(
-    "aside from 2 client crashes, all 5 operations succeeded",
-  );
+test("does not count the planned crashes of clients as operations", () => {
+  expect(describeOperations(createResults({ valid: true, crashes: 2 }))).toBe("all 5 operations succeeded");
   expect(describeOperations(createResults({ valid: false, crashes: 1 }))).toBe(
-    "aside from 1 client crash, all 5 operations ended with ok",
+    "all 5 operations ended with ok",
   );
 });
 

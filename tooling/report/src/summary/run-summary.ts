@@ -66,17 +66,15 @@ export function countDeclaredErrors(results: DatumRecord): number {
 
 /** `all 50 operations succeeded` */
 export function describeOperations(results: DatumRecord): string {
-  const { total, ok, clientCrashes } = countOperations(results);
+  const { total, ok } = countOperations(results);
   if (total === 0) return "there were no operations";
   // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much. With declared errors
   // it would claim too little, because those are correct replies.
   const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
   const verb = isMisleading ? "ended with ok" : "succeeded";
-  const crashes = `${clientCrashes} client ${clientCrashes === 1 ? "crash" : "crashes"}`;
-  const prefix = ok > 0 && clientCrashes > 0 ? `aside from ${crashes}, ` : "";
-  if (total === 1 && ok === 1) return `${prefix}the only operation ${verb}`;
+  if (total === 1 && ok === 1) return `the only operation ${verb}`;
   const share = ok === total ? "all" : `${ok} of`;
-  return `${prefix}${share} ${pluralize(total, "operation")} ${verb}`;
+  return `${share} ${pluralize(total, "operation")} ${verb}`;
 }
 
 interface RunShape {

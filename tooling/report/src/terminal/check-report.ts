@@ -15,9 +15,10 @@ import { pluralize, truncate } from "../format.ts";
 import { explainOverload } from "../summary/overload.ts";
 import { describeOperations } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
-import { escapeControls, quoteLine } from "./escape.ts";
+import { escapeControls } from "./escape.ts";
 import { formatValidity, leadsWithError, renderEvidence, renderOverload, renderVerdict } from "./findings.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
+import { renderStderr } from "./stderr.ts";
 import { createStyle, type Palette } from "./style.ts";
 import { alignColumns, FIELD_LABEL_WIDTH, hangLines, joinParagraphs, renderField, wrapText } from "./text.ts";
 
@@ -68,20 +69,6 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     challenge.flatMap((line) => wrapText(line, columns)),
     isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, compareWithStored(checked, palette))],
   ]);
-}
-
-/**
- * Renders the last line of each node's stderr, which often names the cause. Returns at most one paragraph.
- */
-export function renderStderr({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readonly string[] {
-  const lines: string[] = [];
-  for (const [node, log] of nodeLogs) {
-    const lastLine = log.findLast((line) => line.trim() !== "");
-    if (lastLine === undefined) continue;
-    const source = log.length === 1 ? node : `${node}, the last of ${log.length} lines`;
-    lines.push(renderField("Stderr", `${source}: ${quoteLine(lastLine)}`));
-  }
-  return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
 function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {

@@ -13,7 +13,6 @@ export {
   checkToJson,
   renderCheck,
   renderCheckTable,
-  renderStderr,
 } from "./check-report.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, quoteLine } from "./escape.ts";
@@ -27,5 +26,6 @@ export {
   renderRunReport,
   renderRunVerdict,
 } from "./run-report.ts";
+export { renderStderr } from "./stderr.ts";
 export { createStyle, DEFAULT_COLUMNS } from "./style.ts";
 export { alignColumns, wrapText } from "./text.ts";

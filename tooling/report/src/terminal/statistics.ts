@@ -40,7 +40,7 @@ export function renderStatistics(
 ): readonly string[] {
   const { fail, clientCrashes } = countOperations(results);
   const messages = describeStatistics(results, MESSAGE_STATISTICS);
-  if (clientCrashes > 0) messages.push("crashes of clients included");
+  if (clientCrashes > 0) messages.push(describeClientCrashes(clientCrashes));
   const topics = {
     Operations: describeOutcomes(results),
     // Not "Latency": the challenges use that word for the time until a value has reached every node.
@@ -56,7 +56,7 @@ export function renderStatistics(
 
 /** Empty if every operation was `ok`, because the run's summary already says so. */
 function describeOutcomes(results: DatumRecord): readonly string[] {
-  const { total, ok, fail, info } = countOperations(results);
+  const { total, ok, fail, info, clientCrashes } = countOperations(results);
   if (ok === total) return [];
   const parts = [`${ok} ok`, `${fail} fail`, `${info} info`];
   const okFraction = lookupNumber(results, ["availability", "ok-fraction"]);
@@ -65,8 +65,14 @@ function describeOutcomes(results: DatumRecord): readonly string[] {
     parts.push(`${(okFraction * 100).toFixed(decimals)} % available`);
     const declaredCount = countDeclaredErrors(results);
     if (declaredCount > 0) parts.push(`counting ${pluralize(declaredCount, "declared error")}`);
+    if (clientCrashes > 0) parts.push(describeClientCrashes(clientCrashes));
   }
   return parts;
+}
+
+/** Maelstrom's ratios count these as operations, so they differ from what the counts beside them suggest. */
+function describeClientCrashes(count: number): string {
+  return `counting ${count} planned ${count === 1 ? "crash" : "crashes"} of clients`;
 }
 
 function describeLatencies({ median, p99, max }: Latencies, hasFailedOps: boolean): readonly string[] {
