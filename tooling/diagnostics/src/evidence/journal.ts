@@ -69,6 +69,14 @@ export class Journal {
     return this.#byReceiver.get(receiver) ?? [];
   }
 
+  /** The deliveries between two positions, both inclusive. */
+  deliveriesBetween(receiver: string, from: TracePosition, to: TracePosition): readonly Delivery[] {
+    const deliveries = this.deliveriesTo(receiver);
+    const countArrivedBefore = (limit: TracePosition) =>
+      countBefore(deliveries, ({ position }) => position, limit);
+    return deliveries.slice(countArrivedBefore(from), countArrivedBefore(to + 1));
+  }
+
   /** In the order of sending, lost messages included. */
   sentBy(sender: string): readonly SendEvent[] {
     return this.#bySender.get(sender) ?? [];

@@ -38,6 +38,11 @@ export const allFaultSteps: (run: Run) => readonly Step[] = perRun((run) =>
   faultSteps(run, 0, Number.POSITIVE_INFINITY),
 );
 
+/** Whether any node was killed, or exited by itself. */
+export function hasKills(run: Run): boolean {
+  return allFaultSteps(run).some(({ role }) => role === "killed");
+}
+
 /** Returns the first restart that falls between two steps of the restarted node, if there is one. */
 export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly Step[] {
   const restart = allFaultSteps(run).find(({ role, node, at }) => {

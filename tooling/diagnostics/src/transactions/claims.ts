@@ -95,6 +95,8 @@ const ANOMALY_CLAIMS = {
   }): string => `${p.node} answered ${formatMicroOp(p.requested)} with ${formatMicroOp(p.returned)}.`,
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.otherNode} showed ${formatReadResult(p.otherResult)} in key ${p.key}, but ${p.node} still showed ${formatReadResult(p.result)}.`,
+  "txn-write-never-received": (p: ValueAtNode & { origin: string }): string =>
+    `Replicas diverge: ${p.node} never received ${p.value} in key ${p.key}, which ${p.origin} had confirmed.`,
   "txn-never-replicated": (): string => "The nodes never send each other anything.",
 } as const;
 
@@ -126,6 +128,14 @@ const CAUSE_CLAIMS = {
   /** Cites the lost message. */
   "txn-write-lost": (p: ValueAtNode & { to: string }): string =>
     `${p.node} sent ${p.value} to ${p.to}, but the message was lost.`,
+  /** Cites the writer, and the last message with `value`. The quiet time begins at `since`. */
+  "txn-write-not-resent": (p: {
+    key: string;
+    value: string;
+    since: Nanoseconds;
+    quietTime: Nanoseconds;
+  }): string =>
+    `It was not resent in ${formatRoughDuration(p.quietTime)} without a fault, and no newer write to key ${p.key} reached both nodes.`,
   /** Cites the request that `node` handled, and the message with `value`. */
   "txn-write-arrived-late": (p: ValueAtNode & { sender: string; at: Nanoseconds }): string =>
     `${p.node} got ${p.value} from ${p.sender} only at ${formatTime(p.at)}, after the read of key ${p.key} had arrived.`,

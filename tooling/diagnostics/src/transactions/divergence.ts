@@ -26,19 +26,14 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
+import { allFaultSteps, hasKills } from "../steps/fault-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainLostReplication, findFirstReceipt } from "./causes/replication.ts";
 import type { TransactionContext } from "./context.ts";
 import { listQuietPeriods, type QuietPeriod } from "./quiet-periods.ts";
 import { toReadResult } from "./read-result.ts";
+import { estimateSettlingTime } from "./repair-time.ts";
 import { listCauseSteps, listTransactionSteps } from "./steps.ts";
-
-/** The time that a write gets to reach all nodes, not counting the network's latency. */
-const MIN_SETTLING_TIME_NS: Nanoseconds = 5e9;
-
-/** Anti-entropy may need a digest, a request and the data, possibly by way of another node. */
-const MAX_REPLICATION_HOPS = 6;
 
 /** A read of a key that its transaction had not written before, so that it shows the state of the replica. */
 interface ReplicaRead extends TransactionAccess {
@@ -61,9 +56,8 @@ interface Divergence {
 export function warnOfDivergence(context: TransactionContext): readonly Finding[] {
   const { run } = context;
   if (context.isList || run.events.length === 0) return [];
-  const settlingTime = MIN_SETTLING_TIME_NS + MAX_REPLICATION_HOPS * findMaxLatency(run);
-
-  const hasCrashes = allFaultSteps(run).some(({ role }) => role === "killed");
+  const settlingTime = estimateSettlingTime(run);
+  const hasCrashes = hasKills(run);
 
   const divergences: Divergence[] = [];
   for (const reads of groupBy(listReplicaReads(context), ({ step }) => step.keyIdentity).values()) {
@@ -81,12 +75,6 @@ function convergesLater(run: Run, { settled, other }: Divergence, reads: readonl
   if (catchesUp(run, settled, other, reads)) return true;
   // If the settled read has the older value, it is no progress that the other node receives that value.
   return !isSuperseded(settled, other) && catchesUp(run, other, settled, reads);
-}
-
-function findMaxLatency({ messages, deliveries }: Run): Nanoseconds {
-  let max = 0;
-  for (const { id, at } of messages.values()) max = Math.max(max, (deliveries.get(id) ?? at) - at);
-  return max;
 }
 
 function listReplicaReads(context: TransactionContext): readonly ReplicaRead[] {

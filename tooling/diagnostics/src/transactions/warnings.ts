@@ -6,6 +6,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
+import { warnOfAbandonedWrites } from "./abandoned-writes.ts";
 import { findMisusedState } from "./causes/misused-state.ts";
 import type { TransactionContext } from "./context.ts";
 import { warnOfDivergence } from "./divergence.ts";
@@ -16,8 +17,15 @@ import { listCauseSteps } from "./steps.ts";
 /** Anomalies that no author intends, even under a model that allows them. */
 const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"];
 
-/** Returns the findings of the first check that has any, because the later ones may follow from it. */
 export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
+  const warnings = findFirstWarnings(context, analysis);
+  const showsDivergence = warnings.some(({ kind }) => kind === "diverged-replicas");
+  // A write that is never resent follows from none of the other mistakes, so it is reported beside them.
+  return showsDivergence ? warnings : [...warnings, ...warnOfAbandonedWrites(context)];
+}
+
+/** Returns the findings of the first check that has any, because the later ones may follow from it. */
+function findFirstWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
   const checks = [
     () => findUnwrittenValues(context),
     () => warnOfAlteredReplies(context),

@@ -18,7 +18,7 @@ export function pair(key: unknown, value: unknown): number {
  * Returns the encoded values of a message such as `{"txn":[["append",9,3]]}`, `{"writes":[[9,3]]}`,
  * `{"lists":{"9":[1,2,3]}}` or `{"key":9,"list":[1,2]}`.
  */
-export function pairsIn(message: SendEvent): readonly number[] {
+export function pairsIn(message: Pick<SendEvent, "body">): readonly number[] {
   const body: Body = Object(message.body);
   // A reply only repeats its request.
   if (body.in_reply_to !== undefined) return [];

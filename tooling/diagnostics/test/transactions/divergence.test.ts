@@ -11,7 +11,7 @@ const GRUDGE = new Map([
 ]);
 
 /** Both nodes have 11 in key 7. During a partition n0 writes 12, and its message to n1 is lost. */
-function loseWriteInPartition({ partitionMs = 1_000, heals = true } = {}): TxnRunBuilder {
+function loseWriteInPartition({ partitionMs = 1_000, heals = true, retries = false } = {}): TxnRunBuilder {
   const run = new TxnRunBuilder();
   // The diagnostics need several examples to infer which field carries the value.
   for (let value = 1; value <= 11; value++) {
@@ -22,6 +22,7 @@ function loseWriteInPartition({ partitionMs = 1_000, heals = true } = {}): TxnRu
   run.nemesis("start-partition", [keyword("isolated"), GRUDGE]);
   run.execute("n0", ["w", 7, 12]);
   run.lose("n0", "n1", { type: "copy", key: 7, value: 12 });
+  if (retries) run.wait(1).lose("n0", "n1", { type: "copy", key: 7, value: 12 });
   run.wait(partitionMs);
   if (heals) run.nemesis("stop-partition", keyword("network-healed"));
   return run;
@@ -65,7 +66,9 @@ test("there is no warning during the partition", () => {
 
 test("a node that backs off gets as much time as the partition lasted", () => {
   const diagnoseAfter = (delayMs: number) =>
-    readOnBothNodes(loseWriteInPartition({ partitionMs: 20_000 }), delayMs).diagnoseUnder(MODEL);
+    readOnBothNodes(loseWriteInPartition({ partitionMs: 20_000, retries: true }), delayMs).diagnoseUnder(
+      MODEL,
+    );
   expect(diagnoseAfter(19_000)).toEqual([]);
   expect(diagnoseAfter(21_000)).toHaveLength(1);
 });
@@ -82,10 +85,12 @@ test("there is no warning for a node that later receives the other value", () =>
   expect(run.diagnoseUnder(MODEL)).toEqual([]);
 });
 
-test("there is no warning unless reads on two nodes differ", () => {
+test("reads on one node alone show no divergence", () => {
   const run = loseWriteInPartition();
   run.wait(6_000).execute("n1", ["r", 7, 11]);
-  expect(run.diagnoseUnder(MODEL)).toEqual([]);
+  const headlines = run.diagnoseUnder(MODEL).map(({ story }) => story.phrases.headline.id);
+  // The messages do show it. See abandoned-writes.test.ts.
+  expect(headlines).toEqual(["txn-write-never-received"]);
 });
 
 test.each([

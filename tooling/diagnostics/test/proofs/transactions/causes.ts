@@ -18,7 +18,9 @@ import {
 import { pair } from "../transaction-messages.ts";
 import {
   citedTransactions,
+  everReceived,
   getTransaction,
+  hasWrite,
   listElements,
   listReads,
   listTransactions,
@@ -26,6 +28,7 @@ import {
   listWrites,
   misses,
   type RawRead,
+  type RawTransaction,
   writes,
 } from "./raw-transactions.ts";
 
@@ -65,6 +68,17 @@ function stores(update: RawMessage, { key, value }: Write): boolean {
 
 function isAccepted(raw: RawTrace, update: RawMessage): boolean {
   return /^(write|cas)_ok$/.test(raw.replyTo(update)?.body.type);
+}
+
+/** Whether the time begins with a fault's end or a lost message, ends within the run, and has no loss. */
+function isQuietPeriod({ events }: RawTrace, start: number, end: number): boolean {
+  const beginsWithDisturbance = events.some((event) => {
+    if (event.kind === "drop") return event.at === start;
+    return event.kind === "op" && event.op.process === "nemesis" && event.op.time === start;
+  });
+  const endsWithinRun = start < end && events.some(({ at }) => at >= end);
+  const hasLoss = events.some(({ kind, at }) => kind === "drop" && start < at && at < end);
+  return beginsWithDisturbance && endsWithinRun && !hasLoss;
 }
 
 function listAllReads(raw: RawTrace): readonly RawRead[] {
@@ -112,6 +126,27 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   "txn-write-lost": (claim, raw) => {
     const { message } = raw.cited(claim, "message");
     return isOnLink(message, claim.node, claim.to) && carries(message, claim) && wasDropped(raw, message);
+  },
+
+  "txn-write-not-resent": (claim, raw) => {
+    const { key, value, since, quietTime } = claim;
+    const { request, lost } = raw.cited(claim, "request", "lost");
+    const writer = getTransaction(raw, request);
+    if (!writes(writer, key, value) || !isQuietPeriod(raw, since, since + quietTime)) return false;
+
+    const wasResent = raw
+      .to(lost.dest)
+      .some((message) => hasWrite(message, key, value) && raw.timeAt(message.sendPosition) > since);
+    if (wasResent) return false;
+
+    const isOlder = (txn: RawTransaction) =>
+      txn.request.dest === request.dest && txn.completed < writer.invoked;
+    const otherValues = listTransactions(raw)
+      .filter((txn) => !isOlder(txn))
+      .flatMap(({ requested }) => listWrites(requested, key));
+    const reachedBoth = (other: string) =>
+      everReceived(raw, request.dest, key, other) && everReceived(raw, lost.dest, key, other);
+    return !otherValues.some(reachedBoth);
   },
 
   "txn-write-arrived-late": (claim, raw) => {
