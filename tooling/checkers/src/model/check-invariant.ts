@@ -1,8 +1,8 @@
 /** Runs a user's invariant, and resolves the operations that its violations name. */
 import { type DescribedCall, describeCall } from "./describe-call.ts";
-import type { AnyOperation, Specification } from "./model.ts";
+import type { AnyOperation, RecordedOperation, Specification } from "./model.ts";
 import { guard, ModelError } from "./model-error.ts";
-import { parseCall } from "./partitions.ts";
+import { type AnyModel, parseCall } from "./partitions.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
 import { describeValue } from "./state-machine.ts";
 import { isPlainObject } from "./values.ts";
@@ -10,6 +10,8 @@ import { isPlainObject } from "./values.ts";
 export interface ViolatedInvariant {
   /** The invariant's own words. */
   readonly message: string;
+  /** The invariant's name for the broken property, if it gives one. */
+  readonly name: string | null;
   readonly calls: readonly DescribedCall[];
 }
 
@@ -20,9 +22,7 @@ export function checkInvariant(
 ): readonly ViolatedInvariant[] {
   const { model } = specification;
   if (specification.invariant === undefined) return [];
-  const operations = calls.map((call) =>
-    model?.parse ? Object.freeze({ ...call.recorded, ...parseCall(call, model) }) : call.recorded,
-  );
+  const operations = calls.map((call) => toOperation(call, model));
   // The invariant gets a copy, which it may sort.
   const returned: unknown = guard("invariant", null, () => specification.invariant?.([...operations]));
   if (!isIterable(returned)) {
@@ -32,17 +32,22 @@ export function checkInvariant(
       null,
     );
   }
+  // A generator runs, and may throw, only when it is iterated.
   const violations = guard("invariant", null, () => [...returned]);
-  const positions = new Map<unknown, number>(
-    calls.map((call, position) => [call.recorded.invokedAt, position]),
+  const callsByInvocation = new Map<unknown, RecordedCall>(
+    calls.map((call) => [call.recorded.invokedAt, call]),
   );
   function describe(invokedAt: unknown): DescribedCall | undefined {
-    const position = positions.get(invokedAt) ?? -1;
-    const call = calls[position];
-    const op = operations[position];
-    return call && op && describeCall(call, op);
+    const call = callsByInvocation.get(invokedAt);
+    return call && describeCall(call, toOperation(call, model));
   }
   return violations.map((violation) => resolveViolation(violation, describe));
+}
+
+/** An invariant sees the same input and output as the model, if there is one. */
+function toOperation(call: RecordedCall, model: AnyModel | undefined): RecordedOperation<AnyOperation> {
+  if (model?.parse === undefined) return call.recorded;
+  return Object.freeze({ ...call.recorded, ...parseCall(call, model) });
 }
 
 function isIterable(value: unknown): value is Iterable<unknown> {
@@ -67,5 +72,6 @@ function resolveViolation(
     const problem = `named ${describeValue(operation)}, which is not an operation of the history`;
     throw new ModelError("invariant", problem, null);
   });
-  return { message: violation.message, calls };
+  const name = typeof violation.name === "string" ? violation.name : null;
+  return { message: violation.message, name, calls };
 }

@@ -2,7 +2,8 @@
  * Decides whether a history is linearizable under a model.
  *
  * One invalid key decides the verdict, and it may be much cheaper to refute than the others are to search. So
- * the keys take turns, and the check ends with the round in which a key is refuted.
+ * the keys take turns, and the check ends with the round in which a key is refuted. That round is completed,
+ * so that the report also names the other keys that are as cheap to refute.
  */
 import { SearchRunner, type SearchStatus } from "../linearizability/search-runner.ts";
 import type { SearchMonitor } from "../search-budget.ts";
@@ -39,6 +40,7 @@ export interface KeyResult extends Pick<Partition, "key"> {
   readonly counterexample: (() => Counterexample) | null;
 }
 
+/** The search of one key, with its budget. */
 interface Task {
   readonly partition: Partition;
   readonly search: ModelSearch;
@@ -61,11 +63,12 @@ export function checkModel(
       const task = paused.get(partition) ?? startTask(partition, model, options);
       const { search, runner } = task;
       pausedSteps -= runner.steps;
-      const mayPause = pausedSteps < MAX_PAUSED_STEPS || isRefuted;
-      const status = runner.run(search, mayPause ? STEPS_PER_TURN : Number.POSITIVE_INFINITY);
+      const mustFinish = pausedSteps >= MAX_PAUSED_STEPS && !isRefuted;
+      const status = runner.run(search, mustFinish ? Number.POSITIVE_INFINITY : STEPS_PER_TURN);
       results.set(partition, summarize(task, status, model, calls));
       if (status === "exhausted") isRefuted = true;
-      if (status === "paused" && !runner.isStopped && !isRefuted) {
+      const getsAnotherTurn = status === "paused" && !runner.isStopped && !isRefuted;
+      if (getsAnotherTurn) {
         paused.set(partition, task);
         pausedSteps += runner.steps;
       } else {
@@ -93,8 +96,10 @@ function summarize(
   const { key, entries } = partition;
   const { blocked } = search;
   const { steps } = runner;
-  if (status === "reached-goal" || blocked === null)
+  if (status === "reached-goal" || blocked === null) {
     return { key, valid: true, steps, deadEnd: null, counterexample: null };
+  }
+  // A search that only waits for its next turn has no dead end yet, and describing one is expensive.
   const hasEnded = status === "exhausted" || runner.isStopped;
   const deadEnd = hasEnded ? describeDeadEnd(model, entries, search) : null;
   if (status === "paused") return { key, valid: "unknown", steps, deadEnd, counterexample: null };

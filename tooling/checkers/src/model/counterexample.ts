@@ -9,6 +9,7 @@ import { StateMachine } from "./state-machine.ts";
 import { findSuspectFailures } from "./suspect-failures.ts";
 import { findWitness } from "./witness.ts";
 
+/** The budget of `searchWithoutMerging`, which only improves the report. */
 const UNMERGED_SEARCH_STEPS = 50_000;
 
 export interface Counterexample {
@@ -16,6 +17,7 @@ export interface Counterexample {
   readonly deadEnd: DeadEnd;
   /** The operations that contradict each other. See `ModelWitness`. */
   readonly witness: readonly DescribedCall[];
+  /** How many earlier operations the witness takes as given. */
   readonly assumedCount: number;
   /** Failed operations, latest first. If any one of them took effect, the blocked operation is legal. */
   readonly suspectFailures: readonly DescribedCall[];
@@ -43,7 +45,10 @@ export function deferCounterexample(
   });
 }
 
-/** `leadsTo` merges just the states that a reader wants to see. A short search without it lists them. */
+/**
+ * `leadsTo` merges the states that lead to no read. Those include the states in which the blocked read fails,
+ * which the report should list. So this repeats the search without the hint, and returns null if that takes long.
+ */
 function searchWithoutMerging(
   model: AnyModel,
   entries: readonly ModelEntry[],

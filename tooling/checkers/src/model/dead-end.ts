@@ -62,7 +62,7 @@ export function describeDeadEnd(
   const linearization = steps.slice(omittedCount).map(({ entry, state, previous }) => ({
     ...describeEntry(entry),
     stateAfter: machine.describe(state),
-    // The initial state is the first that a machine interns.
+    // The path's states belong to the search's machine, but every machine gives its initial state the same id.
     hasChangedState: state.id !== (previous?.state ?? machine.initial).id,
   }));
   const placed = new Set(steps.map(({ entry }) => entry));
@@ -98,7 +98,10 @@ function listSteps(path: Path | null): readonly Path[] {
   return steps.reverse();
 }
 
-/** A model that keeps its state in a variable, or draws random numbers, would get a correct node blamed. */
+/**
+ * Replays the linearization, and throws if the model now answers differently. A model that keeps its state in a
+ * variable, or draws random numbers, would otherwise get a correct node blamed.
+ */
 function assertRepeatable(machine: StateMachine, steps: readonly Path[]): void {
   let current: InternedState = machine.initial;
   for (const { entry, state } of steps) {

@@ -35,7 +35,9 @@ function describeOutcome({ type, error }: RecordedCall["recorded"], op: AnyOpera
   if (type === "fail") return { type, error: error ?? null };
   const output = printFields(op.output ?? null);
   // In Jepsen's histories, an operation without a result completes with its own arguments.
-  const hasResult = output !== "" && (output !== printFields(op.input) || output === "null");
+  // A null is a result all the same, as when a read without arguments finds nothing.
+  const repeatsArguments = output !== "null" && output === printFields(op.input);
+  const hasResult = output !== "" && !repeatsArguments;
   return { type, output: hasResult ? output : null };
 }
 
@@ -45,10 +47,13 @@ export function describeTransition(transition: Transition<unknown, unknown>): De
   return { type: "ok", output: output === "" ? null : output };
 }
 
-/** Named fields lose their braces, and a single field also its name. */
+/** Prints `{a: 1, b: 2}` as `a: 1, b: 2`, and `{a: 1}` as `1`. Any other value is printed as it is. */
 function printFields(value: unknown): string {
   if (!isPlainObject(value)) return printValue(value);
   const names = Object.keys(value);
-  if (!names.every((name) => /^[a-z_]/i.test(name))) return printValue(value);
-  return names.length === 1 ? printValue(Object.values(value)[0]) : printValue(value).slice(1, -1);
+  // An object with other keys, such as account numbers, is data and not a list of arguments.
+  const hasNamedFields = names.every((name) => /^[a-z_]/i.test(name));
+  if (!hasNamedFields) return printValue(value);
+  if (names.length === 1) return printValue(Object.values(value)[0]);
+  return printValue(value).slice(1, -1);
 }

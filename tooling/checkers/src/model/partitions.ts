@@ -44,27 +44,33 @@ export interface Partition {
 export function partitionCalls(calls: readonly RecordedCall[], model: AnyModel): readonly Partition[] {
   const partitions = new Map<string | null, ModelEntry[]>();
   for (const call of calls) {
-    const { type, error, invokedAt, completedAt } = call.recorded;
-    const op = parseCall(call, model);
-    const hasFailed = type === "fail";
-    if (hasFailed && (error === undefined || !model.errors?.includes(error))) continue;
-    const isReadOnly =
-      hasFailed || guard("isReadOnly", call.invocation, () => model.isReadOnly?.(op) === true);
-    if (type === "info" && isReadOnly) continue;
-    if (type === "info" && guard("canIgnore", call.invocation, () => model.canIgnore?.(call.recorded)))
-      continue;
-    const key = model.key ? guard("key", call.invocation, () => printCanonically(model.key?.(op))) : null;
-    getOrAdd(partitions, key, () => []).push({
-      call,
-      op,
-      invokedAt,
-      completedAt,
-      error: hasFailed ? error : undefined,
-      isReadOnly,
-      isOptional: false,
-    });
+    const entry = toEntry(call, model);
+    if (entry === null) continue;
+    const key = model.key
+      ? guard("key", call.invocation, () => printCanonically(model.key?.(entry.op)))
+      : null;
+    getOrAdd(partitions, key, () => []).push(entry);
   }
   return [...partitions].map(([key, entries]) => ({ key, entries }));
+}
+
+/** Returns null for an operation that constrains no order. */
+function toEntry(call: RecordedCall, model: AnyModel): ModelEntry | null {
+  const { invocation, recorded } = call;
+  const { type, invokedAt, completedAt } = recorded;
+  const op = parseCall(call, model);
+  const hasFailed = type === "fail";
+  const error = hasFailed ? recorded.error : undefined;
+  // A failure changes nothing. It observes the state only if the model lists its error.
+  const hasListedError = error !== undefined && model.errors?.includes(error) === true;
+  if (hasFailed && !hasListedError) return null;
+  const isReadOnly = hasFailed || guard("isReadOnly", invocation, () => model.isReadOnly?.(op) === true);
+  if (type === "info") {
+    // A read without a reply has neither an effect nor a result.
+    if (isReadOnly) return null;
+    if (guard("canIgnore", invocation, () => model.canIgnore?.(recorded))) return null;
+  }
+  return { call, op, invokedAt, completedAt, error, isReadOnly, isOptional: false };
 }
 
 /** @throws {MalformedOperationError} */

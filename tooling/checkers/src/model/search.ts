@@ -18,7 +18,7 @@
  *
  * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
  */
-import { getOrAdd, groupBy } from "../get-or-add.ts";
+import { groupBy } from "../get-or-add.ts";
 import type { ResumableSearch, SearchStatus } from "../linearizability/search-runner.ts";
 import { type Usage, UsageCounts } from "../linearizability/usage-counts.ts";
 import { guard } from "./model-error.ts";
@@ -35,8 +35,9 @@ const INDETERMINATE_PENALTY = 16;
 
 /**
  * Updates that do not commute, such as appends, give a different state in each order. Backtracking would try
- * all orders of the latest updates before it corrects an earlier mistake. So the search prefers sets of
- * linearized operations that it has seldom visited: each doubling of the visits lowers the priority this much.
+ * all orders of the latest updates before it returns to a read that an earlier choice made illegal. So the
+ * search prefers sets of linearized operations that it has seldom visited: each doubling of the visits lowers
+ * the priority this much.
  */
 const REVISIT_PENALTY = 8;
 
@@ -97,19 +98,23 @@ export class ModelSearch implements ResumableSearch {
   #hasDroppedStates = false;
   #hasMergedStates = false;
   #furthestDeadline = Number.NEGATIVE_INFINITY;
+  /** The steps of the search itself, without those that the machine counts for large states. */
   #ownSteps = 0;
 
   readonly #machine: StateMachine;
   readonly #goal: number;
+  /** The operations with a known outcome, in the order of invocation. */
   readonly #completed: readonly ModelEntry[];
   /** The indeterminate operations, grouped by content. Groups and members are in the order of invocation. */
   readonly #groups: readonly (readonly ModelEntry[])[];
   readonly #usageCounts: UsageCounts;
+  /** The visited configurations by hash. Those with equal hashes are chained through `nextInCache`. */
   readonly #cache = new Map<number, Configuration>();
   /** How often each set of linearized operations was visited, by hash. A collision only changes the order. */
   readonly #visitCounts = new Map<number, number>();
   /** A priority queue: a stack of branches for each priority. */
   readonly #branches = new Map<number, Branch[]>();
+  /** No branch has a higher priority than this. */
   #topPriority = 0;
   #branchCount = 0;
 
@@ -208,7 +213,11 @@ export class ModelSearch implements ResumableSearch {
     }
   }
 
-  /** Restores the invariants of a configuration, which modifies `pending`, and queues its moves if it is new. */
+  /**
+   * Builds the configuration after a move, and queues its own moves if it is new.
+   *
+   * @param pending is changed in place and then kept, so the caller must pass a copy
+   */
   #visit(
     state: InternedState,
     invokedBefore: number,
@@ -236,26 +245,27 @@ export class ModelSearch implements ResumableSearch {
 
     const stateKey = this.#isObservable(state, invoked, pending) ? state.id : UNOBSERVABLE;
     const configuration = { state, stateKey, invoked, pending, usage, path, nextInCache: undefined };
-    if (!this.#addToCache(configuration)) {
+    const setHash = hashLinearizedSet(invoked, pending);
+    if (!this.#addToCache(configuration, setHash)) {
       // The cached configuration stands for this one, but may have another state.
       if (stateKey === UNOBSERVABLE) this.#hasMergedStates = true;
       return;
     }
     this.#recordProgress(configuration);
-    if (pending.length > 0) this.#queueMoves(configuration);
+    if (pending.length > 0) this.#queueMoves(configuration, this.#computePriority(configuration, setHash));
   }
 
-  #queueMoves(from: Configuration): void {
-    const priority = this.#computePriority(from);
-    const indeterminate = { from, isIndeterminate: true, nextMove: 0 };
-    if (this.#hasMoveLeft(indeterminate)) this.#push(priority - INDETERMINATE_PENALTY, indeterminate);
+  #queueMoves(from: Configuration, priority: number): void {
+    if (isInvokedBefore(this.#groups[0]?.[0], deadline(from))) {
+      this.#push(priority - INDETERMINATE_PENALTY, { from, isIndeterminate: true, nextMove: 0 });
+    }
     this.#push(priority, { from, isIndeterminate: false, nextMove: 0 });
   }
 
   /** Counts a visit to a new configuration, and returns its priority. Higher priorities are searched first. */
-  #computePriority(configuration: Configuration): number {
+  #computePriority(configuration: Configuration, setHash: number): number {
     const indeterminateCount = configuration.usage?.length ?? 0;
-    const key = hashLinearizedSet(configuration, indeterminateCount);
+    const key = extendHash(setHash, indeterminateCount);
     const visitCount = (this.#visitCounts.get(key) ?? 0) + 1;
     this.#visitCounts.set(key, visitCount);
     const doublings = Math.max(Math.floor(Math.log2(visitCount)) - FREE_DOUBLINGS, 0);
@@ -283,16 +293,19 @@ export class ModelSearch implements ResumableSearch {
   }
 
   #push(priority: number, branch: Branch): void {
-    getOrAdd(this.#branches, priority, (): Branch[] => []).push(branch);
+    const stack = this.#branches.get(priority);
+    if (stack === undefined) this.#branches.set(priority, [branch]);
+    else stack.push(branch);
     this.#branchCount++;
     if (priority > this.#topPriority) this.#topPriority = priority;
   }
 
+  /** Adds the configuration to `furthest`, unless another one has a later deadline. */
   #recordProgress(configuration: Configuration): void {
-    const until = deadline(configuration);
-    if (until < this.#furthestDeadline) return;
-    if (until > this.#furthestDeadline) {
-      this.#furthestDeadline = until;
+    const reached = deadline(configuration);
+    if (reached < this.#furthestDeadline) return;
+    if (reached > this.#furthestDeadline) {
+      this.#furthestDeadline = reached;
       this.furthest.clear();
       this.#hasDroppedStates = false;
     }
@@ -305,9 +318,9 @@ export class ModelSearch implements ResumableSearch {
   }
 
   /** Returns false, and adds nothing, if a cached configuration dominates this one. */
-  #addToCache(configuration: Configuration): boolean {
+  #addToCache(configuration: Configuration, setHash: number): boolean {
     this.#usageCounts.select(configuration.usage);
-    const key = hashLinearizedSet(configuration, configuration.stateKey);
+    const key = extendHash(setHash, configuration.stateKey);
     const first = this.#cache.get(key);
     let comparisons = 0;
     for (let visited = first; visited !== undefined; visited = visited.nextInCache) {
@@ -355,13 +368,19 @@ function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
   );
 }
 
-/**
- * Hashes the set of completed operations that are linearized, together with one more integer. The hash is
- * FNV-1a, cut to 30 bits so that V8 does not box it.
- */
-function hashLinearizedSet({ invoked, pending }: Configuration, extra: number): number {
-  const prime = 0x01000193;
-  let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ extra, prime);
-  for (const { invokedAt } of pending) result = Math.imul(result ^ invokedAt, prime);
-  return result & 0x3fffffff;
+const FNV_OFFSET_BASIS = 0x811c9dc5;
+const FNV_PRIME = 0x01000193;
+/** V8 does not box integers of 30 bits. */
+const HASH_MASK = 2 ** 30 - 1;
+
+/** Hashes the set of completed operations that are linearized. */
+function hashLinearizedSet(invoked: number, pending: readonly ModelEntry[]): number {
+  let hash = extendHash(FNV_OFFSET_BASIS & HASH_MASK, invoked);
+  for (const entry of pending) hash = extendHash(hash, entry.invokedAt);
+  return hash;
+}
+
+/** One round of FNV-1a. */
+function extendHash(hash: number, integer: number): number {
+  return Math.imul(hash ^ integer, FNV_PRIME) & HASH_MASK;
 }

@@ -24,7 +24,7 @@ type AnyTransition = Transition<unknown, unknown>;
 
 /** A state costs one step for this many characters of its fingerprint, so that steps bound time and memory. */
 const CHARS_PER_STEP = 32;
-/** A string is much smaller than objects that print to the same length. */
+/** The same rate for a state that is a string, which needs much less memory than objects that print as long. */
 const STRING_CHARS_PER_STEP = 128;
 
 const NO_STATES: readonly InternedState[] = [];
@@ -107,9 +107,10 @@ export class StateMachine {
     const transition = this.#validate(returned, entry);
     if (transition.error !== entry.error) return null;
     const { output } = entry.op;
-    if (output !== undefined && "output" in transition && !isSameOutput(transition.output, entry))
-      return null;
-    if (!("state" in transition) || transition.state === state.value) return state;
+    const mustMatchOutput = output !== undefined && "output" in transition;
+    if (mustMatchOutput && !isSameOutput(transition.output, entry)) return null;
+    const keepsState = !("state" in transition) || transition.state === state.value;
+    if (keepsState) return state;
     const { invocation } = entry.call;
     const next = this.#intern(transition.state, invocation);
     if (entry.isReadOnly && next !== state) {
@@ -130,14 +131,23 @@ export class StateMachine {
     return returned;
   }
 
+  /**
+   * Returns the one object that stands for all states equal to `value`, and charges steps for its size.
+   *
+   * @param invocation the operation that gave the state, or null for the initial one
+   */
   #intern(value: unknown, invocation: Operation | null): InternedState {
-    const isPrimitive = typeof value !== "object" && typeof value !== "function" && !this.#model.fingerprint;
-    const states = isPrimitive ? this.#primitiveStates : this.#fingerprintedStates;
-    const fingerprint = isPrimitive ? value : this.#fingerprint(value, invocation);
-    const length = typeof fingerprint === "string" ? fingerprint.length : 0;
-    this.steps += isPrimitive
-      ? Math.floor(length / STRING_CHARS_PER_STEP)
-      : Math.ceil(length / CHARS_PER_STEP);
+    const isPrimitive = typeof value !== "object" && typeof value !== "function";
+    if (isPrimitive && this.#model.fingerprint === undefined) {
+      if (typeof value === "string") this.steps += Math.floor(value.length / STRING_CHARS_PER_STEP);
+      return this.#findOrAdd(this.#primitiveStates, value, value);
+    }
+    const fingerprint = this.#fingerprint(value, invocation);
+    if (typeof fingerprint === "string") this.steps += Math.ceil(fingerprint.length / CHARS_PER_STEP);
+    return this.#findOrAdd(this.#fingerprintedStates, fingerprint, value);
+  }
+
+  #findOrAdd(states: Map<unknown, InternedState>, fingerprint: unknown, value: unknown): InternedState {
     let state = states.get(fingerprint);
     if (state === undefined) {
       state = { id: this.#stateCount++, value: freezeDeeply(value) };
@@ -165,6 +175,7 @@ export class StateMachine {
   }
 }
 
+/** A transition has only `error`, or else only `state` and `output`. */
 function isTransition(value: unknown): value is AnyTransition {
   if (!isPlainObject(value)) return false;
   const isError = typeof value.error === "string";

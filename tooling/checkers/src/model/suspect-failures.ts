@@ -41,24 +41,26 @@ export function findSuspectFailures(
     return runner.run(search, TRIAL_STEPS + TRIAL_STEPS_PER_OP * trial.length);
   }
 
-  const failures = calls.filter(
-    (call) =>
-      call.recorded.type === "fail" && call.recorded.invokedAt < blocked.completedAt && call !== blocked.call,
-  );
+  const failures = calls
+    .filter(({ recorded }) => recorded.type === "fail" && recorded.invokedAt < blocked.completedAt)
+    .filter((call) => call !== blocked.call);
   const suspects: DescribedCall[] = [];
   let candidateCount = 0;
   for (const call of failures.reverse()) {
     if (candidateCount === MAX_CANDIDATES || runner.isStopped) break;
     try {
       const [partition] = partitionCalls([toIndeterminate(call)], model);
+      // There is no candidate if the call is a read, or belongs to another key.
       const candidate = partition?.key === key ? partition.entries[0] : undefined;
       if (candidate === undefined) continue;
       candidateCount++;
       const others = relevant.filter((entry) => entry.call !== call);
       const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
       if (runTrial(relaxed) !== "reached-goal") continue;
-      // An error that the model verifies is also an observation. If dropping it suffices, it needs no effect.
-      if (others.length < relevant.length && runTrial(others) !== "exhausted") continue;
+      // An error that the model verifies is also an observation, which the trial has dropped. If that alone
+      // allows an order, nothing suggests that the call took effect.
+      const wasObservation = others.length < relevant.length;
+      if (wasObservation && runTrial(others) !== "exhausted") continue;
       suspects.push(describeCall(call, candidate.op));
     } catch (error) {
       // The model failed on an operation or a state that the verdict does not rest on.

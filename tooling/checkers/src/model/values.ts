@@ -49,8 +49,9 @@ export function printValue(value: unknown): string {
 function print(value: unknown, isSorted: boolean): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "bigint") return `${value}n`;
-  if (typeof value === "function" || typeof value === "symbol")
+  if (typeof value === "function" || typeof value === "symbol") {
     throw new OpaqueValueError(`a ${typeof value}`);
+  }
   if (typeof value !== "object" || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map((item) => print(item, isSorted)).join(", ")}]`;
   const members: string[] = [];
@@ -58,7 +59,8 @@ function print(value: unknown, isSorted: boolean): string {
   if (isPlainObject(value)) {
     for (const name of Object.keys(value)) {
       if (value[name] === undefined) continue;
-      members.push(`${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${print(value[name], isSorted)}`);
+      const label = /^\w+$/.test(name) ? name : JSON.stringify(name);
+      members.push(`${label}: ${print(value[name], isSorted)}`);
     }
   } else if (value instanceof Set) {
     prefix = "Set ";
@@ -93,6 +95,7 @@ export function isSameJson(value: unknown, json: unknown): boolean {
     if (!Object.hasOwn(json, name) || !isSameJson(value[name], json[name])) return false;
     fieldCount++;
   }
+  // Every field of the value matches, so the JSON is equal unless it has further ones.
   return fieldCount === Object.values(json).filter((field) => field !== undefined).length;
 }
 

@@ -40,10 +40,12 @@ export function findWitness(
   const newestFirst = relevant
     .filter(({ completedAt }) => completedAt < blocked.completedAt)
     .sort((a, b) => b.completedAt - a.completedAt);
+  // The first attempt may drop any earlier operation. If its searches are too large, the second takes all but
+  // the latest as given.
   const candidateCounts = new Set([newestFirst.length, Math.min(WINDOW_OPS, newestFirst.length)]);
   for (const count of candidateCounts) {
     const assumed = newestFirst.slice(count);
-    // An update explains a state better than a read that merely saw it.
+    // Updates come first and so are preferred: they explain a state better than a read that merely saw it.
     const candidates = newestFirst
       .slice(0, count)
       .sort((a, b) => Number(a.isReadOnly) - Number(b.isReadOnly));
@@ -74,7 +76,8 @@ function createTrial(
     try {
       const search = new ModelSearch(new StateMachine(model), relaxed, blocked.completedAt + 1);
       const status = runner.run(search, TRIAL_STEPS + TRIAL_STEPS_PER_OP * entries.length);
-      return status === "paused" ? null : status === "exhausted";
+      if (status === "paused") return null;
+      return status === "exhausted";
     } catch (error) {
       // The model failed in a state that the real history does not reach, so the verdict stands.
       if (error instanceof ModelError) return null;
@@ -91,7 +94,8 @@ function minimize(candidates: readonly ModelEntry[], isContradictory: Trial): re
   const needed: ModelEntry[] = [];
   let longest = candidates.length;
   for (;;) {
-    // Invariant: `needed` is contradictory with the first `longest` candidates, and not with fewer than `shortest`.
+    // Invariant: `needed` and the first `longest` candidates are contradictory. With fewer than `shortest`
+    // candidates, they are not.
     let shortest = 0;
     while (shortest < longest) {
       // Witnesses are mostly recent, so the length doubles until bisecting is the smaller step.
@@ -101,8 +105,10 @@ function minimize(candidates: readonly ModelEntry[], isContradictory: Trial): re
       if (result) longest = length;
       else shortest = length + 1;
     }
-    const last = candidates[--longest];
+    // If the shortest prefix is empty, `needed` is contradictory by itself.
+    const last = candidates[longest - 1];
     if (last === undefined) return needed;
+    longest--;
     needed.push(last);
   }
 }

@@ -242,3 +242,23 @@ test("an invariant sees every outcome, and its violations name their operations"
     },
   ]);
 });
+
+test("the search returns to a read that it has missed without trying every order of the later updates", () => {
+  const history: Operation[] = [];
+  function record(type: OperationType, process: number, f: string, value: Datum): void {
+    history.push({ index: history.length, time: 0, type, process, f, value });
+  }
+  // The search tries "a" before "b", which the slow read rules out. Nine appends with 9! orders follow.
+  const overlapping = [..."cdefghijk"];
+  record("invoke", 100, "get", null);
+  record("invoke", 101, "append", "a");
+  record("invoke", 102, "append", "b");
+  record("ok", 101, "append", null);
+  record("ok", 102, "append", null);
+  for (const [process, text] of overlapping.entries()) record("invoke", process, "append", text);
+  for (const process of overlapping.keys()) record("ok", process, "append", null);
+  record("ok", 100, "get", "b");
+
+  const { leadsTo: _, ...model } = TEST_OBJECTS.log.model;
+  expect(checkSpecification(runOfHistory(history), { model }, { configurations: 100_000 }).valid).toBe(true);
+});

@@ -9,7 +9,7 @@ import type { Locate } from "./workload-error.ts";
 /** An operation whose input is the request's fields, and whose output is the reply's. */
 export type MessageOperation = ModelOperation<string, Payload, Payload>;
 
-type Step = (state: unknown, op: MessageOperation) => readonly Transition<unknown, Payload>[];
+type Step = Model<unknown, MessageOperation>["step"];
 
 /** A search takes millions of steps, so only the first of each message are tested for determinism. */
 const PURITY_TESTS_PER_STEP = 20;
@@ -94,25 +94,31 @@ function callForScalar(
 function adaptStep(message: Message, step: UncheckedFunction, locate: Locate): Step {
   const caller = new UserFunction(locate, ["model", "step", message.type]);
   const needsReply = Object.values(message.reply).some(({ kind }) => kind !== "optional");
+  function toTransition(result: unknown, state: unknown, op: MessageOperation): Transition<unknown, Payload> {
+    const transition = parseTransition(result, message, needsReply, op.output);
+    if (typeof transition !== "string") return transition;
+    throw caller.mistake(
+      `returned ${quote(result)}, ${transition}`,
+      `It was called with ${describeStepArguments(state, op)}.`,
+    );
+  }
+
   let callCount = 0;
-  return (state, { input, output }) => {
-    const action = (): unknown => step(state, input, output);
-    const describeArguments = (): string => `the state ${quote(state)} and the request ${quote(input)}`;
+  return (state, op) => {
+    const action = (): unknown => step(state, op.input, op.output);
+    const describeArguments = (): string => describeStepArguments(state, op);
     callCount++;
     const returned =
       callCount <= PURITY_TESTS_PER_STEP
         ? caller.callPure(action, describeArguments)
         : caller.call(action, describeArguments);
-    const results: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
-    return results.map((result) => {
-      const transition = parseTransition(result, message, needsReply, output);
-      if (typeof transition !== "string") return transition;
-      throw caller.mistake(
-        `returned ${quote(result)}, ${transition}`,
-        `It was called with ${describeArguments()}.`,
-      );
-    });
+    if (!Array.isArray(returned)) return toTransition(returned, state, op);
+    return returned.map((result) => toTransition(result, state, op));
   };
+}
+
+function describeStepArguments(state: unknown, { input }: MessageOperation): string {
+  return `the state ${quote(state)} and the request ${quote(input)}`;
 }
 
 /** Returns the transition, or a clause that says what is wrong with the step's result. */

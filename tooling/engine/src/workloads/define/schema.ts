@@ -81,8 +81,16 @@ export function findViolation(schema: Schema, value: unknown): Violation | null 
 }
 
 /** Validates the fields that an object has, and allows any to be absent. */
-export function findFieldViolation(fields: Fields, value: object): Violation | null {
-  return findInEntries(value, (name) => (Object.hasOwn(fields, name) ? fields[name] : undefined));
+export function findFieldViolation(
+  fields: Fields,
+  value: { readonly [name: string]: unknown },
+): Violation | null {
+  // A search calls this for every step, so it avoids the closure and the list of keys of `findInEntries`.
+  for (const name in value) {
+    const violation = findInEntry(name, value[name], Object.hasOwn(fields, name) ? fields[name] : undefined);
+    if (violation !== null) return violation;
+  }
+  return null;
 }
 
 function findMissingField(fields: Fields, value: object): Violation | null {
@@ -96,12 +104,16 @@ function findMissingField(fields: Fields, value: object): Violation | null {
 
 function findInEntries(collection: object, getSchema: (key: string) => Schema | undefined): Violation | null {
   for (const key of Object.keys(collection)) {
-    const schema = getSchema(key);
-    if (schema === undefined) return { path: toPointer(key), message: "is not a declared field" };
-    const violation = findViolation(schema, Reflect.get(collection, key));
-    if (violation !== null) return { path: toPointer(key) + violation.path, message: violation.message };
+    const violation = findInEntry(key, Reflect.get(collection, key), getSchema(key));
+    if (violation !== null) return violation;
   }
   return null;
+}
+
+function findInEntry(key: string, value: unknown, schema: Schema | undefined): Violation | null {
+  if (schema === undefined) return { path: toPointer(key), message: "is not a declared field" };
+  const violation = findViolation(schema, value);
+  return violation && { path: toPointer(key) + violation.path, message: violation.message };
 }
 
 function isJsonScalar(value: unknown): boolean {
