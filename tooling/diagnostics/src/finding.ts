@@ -1,6 +1,7 @@
 /** The output of this package. finding/build-findings.ts builds findings that have evidence. */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Linearization } from "./model/linearization.ts";
+import type { Symptom } from "./model/symptom.ts";
 import { plainStory, type Story } from "./story.ts";
 import type { Claim } from "./wording/claim.ts";
 import type { Phrase } from "./wording/phrase.ts";
@@ -17,6 +18,8 @@ export interface Finding {
   readonly story: Story;
   /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
   readonly linearization?: Linearization;
+  /** If a model or an invariant rejects the history, what sets the first case apart from its other bugs. */
+  readonly symptom?: Symptom;
   /** The time of the first case, if it has one. */
   readonly at?: Nanoseconds;
   /** The node to look at, if there is a single one. */

@@ -2,6 +2,7 @@ export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from 
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
 export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";
+export type { Symptom } from "./model/symptom.ts";
 export { explainMessageCost, isEmptyRequest } from "./performance/message-cost.ts";
 export {
   explainLatency,

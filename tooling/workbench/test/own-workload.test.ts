@@ -68,6 +68,25 @@ test.each([
   expect((await glomers(path, "test", ...SERVER, ...CONTENDED, "-w", file)).code).toBe(0);
 });
 
+test("failures groups the runs of one model by the operation that was wrong, and not by its values", async () => {
+  const path = createProject();
+  const source = readFileSync(join(path, "lock.ts"), "utf8");
+  // Each of these models contradicts the correct server in one way.
+  const models = [
+    source.replace('{ error: "locked" }', "{ state: holder }"),
+    source.replace("{ state: null }", '{ error: "not-owner" }'),
+  ];
+  for (const model of models) {
+    writeFileSync(join(path, "lock.ts"), model);
+    await glomers(path, "sweep", ...SERVER, "--seeds", "2", "--budget", "0");
+  }
+  const { out } = await glomers(path, "failures");
+  expect(out.match(/^### .*/gm)?.toSorted()).toEqual([
+    "### lock: not-linearizable, acquire failed with locked",
+    "### lock: not-linearizable, release succeeded",
+  ]);
+});
+
 test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
   const path = createProject();
   const { code, out } = await glomers(

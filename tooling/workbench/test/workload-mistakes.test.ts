@@ -76,6 +76,12 @@ const MISTAKES: readonly (readonly [title: string, from: string, to: string, mes
     "must return or yield",
   ],
   [
+    "a violation whose name is not a string",
+    MODEL,
+    `  invariant: () => [{ name: 1, message: "no", calls: [] }],\n${MODEL}`,
+    "whose name is 1",
+  ],
+  [
     "a final that returns no list",
     MODEL,
     `  final: () => ({ type: "release" }),\n${MODEL}`,

@@ -7,21 +7,25 @@ const CONTEXT_CHARS = 10;
 export function abbreviateMiddle(text: string, maxChars: number): string {
   if (text.length <= maxChars) return text;
   const headChars = Math.floor(maxChars / 3);
-  return `${text.slice(0, headChars)}…${text.slice(headChars + 1 - maxChars)}`;
+  const tailChars = maxChars - headChars - "…".length;
+  return `${text.slice(0, headChars)}…${text.slice(-tailChars)}`;
 }
 
 /** Returns a function that shortens each of `texts` to the part where they begin to differ. */
 export function abbreviateToDifference(texts: readonly string[], maxChars: number): (text: string) => string {
   const [first = "", ...others] = new Set(texts);
-  if (others.length === 0 || texts.every(({ length }) => length <= maxChars)) {
-    return (text) => abbreviateMiddle(text, maxChars);
-  }
-  let shared = 0;
-  while (shared < first.length && others.every((other) => other[shared] === first[shared])) shared++;
-  const start = Math.max(shared - CONTEXT_CHARS, 0);
+  const allFit = texts.every(({ length }) => length <= maxChars);
+  if (others.length === 0 || allFit) return (text) => abbreviateMiddle(text, maxChars);
+  const start = Math.max(measureCommonPrefix(first, others) - CONTEXT_CHARS, 0);
   return (text) => {
-    // The first character is the opening quote or bracket.
+    // The first character is kept, because it is the opening quote or bracket.
     const rest = start <= 1 ? text : `${text.charAt(0)}…${text.slice(start)}`;
     return rest.length <= maxChars ? rest : `${rest.slice(0, maxChars - 1)}…`;
   };
+}
+
+function measureCommonPrefix(first: string, others: readonly string[]): number {
+  let length = 0;
+  while (length < first.length && others.every((other) => other[length] === first[length])) length++;
+  return length;
 }

@@ -36,6 +36,11 @@ const REACTION_NS: Nanoseconds = 1e6;
 /** The strings and numbers in a printed value. */
 const PRINTED_SCALAR = /"(?:[^"\\]|\\.)*"|-?\b\d+(?:\.\d+)?/g;
 
+/** The index of the call's completion, or of its invocation if the history ends first. */
+export function endIndex({ invocation, completion }: DescribedCall): number {
+  return (completion ?? invocation).index;
+}
+
 export function endTime({ invocation, completion }: DescribedCall): Nanoseconds {
   return (completion ?? invocation).time;
 }
@@ -59,46 +64,51 @@ export function listMessagesAbout(run: Run, call: DescribedCall): readonly SendE
 /** Whether another carrier of the call reached the receiver of a lost one, so that the loss did no harm. */
 export function wasLossRepaired(run: Run, call: DescribedCall, lost: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
-  return journal
-    .deliveriesTo(lost.dest)
-    .some(
-      ({ message, position }) =>
-        message.id > lost.id &&
-        journal.timeAt(position) <= until &&
-        !involvesClient(message) &&
-        carries(message, call),
-    );
+  return journal.deliveriesTo(lost.dest).some(({ message, position }) => {
+    const isLaterPeerMessage = message.id > lost.id && !involvesClient(message);
+    const arrivedInTime = journal.timeAt(position) <= until;
+    return isLaterPeerMessage && arrivedInTime && carries(message, call);
+  });
 }
 
 /**
  * Finds an update that may have been executed twice, because the network duplicated the message that passed
- * it on. The update need not be among the calls that contradict each other: its second execution is in no
- * history. It must have the data of one of them, or a value that the wrong reply should not have had.
+ * it on. A history does not record the second execution, so the update need not be among `calls`, which
+ * contradict each other. The best suspect has an argument that the wrong reply should not have contained. The
+ * next best has the same arguments as one of `calls`.
  */
 export function findDuplicatedUpdate(
   run: Run,
-  { blocked, states, linearization, unplaced }: DeadEnd,
+  deadEnd: DeadEnd,
   calls: readonly DescribedCall[],
 ): DuplicatedCarrier | null {
+  const { blocked, linearization, unplaced } = deadEnd;
+  const updates = [...calls, ...linearization, ...unplaced].filter(({ isReadOnly }) => !isReadOnly);
+
+  const unexpected = findUnexpectedValues(deadEnd);
+  const withUnexpectedValue = updates.filter((update) =>
+    listArguments(update).some((argument) => unexpected.has(JSON.stringify(argument))),
+  );
+  const involved = new Set(calls.map(fingerprintArguments));
+  const withInvolvedData = updates.filter((update) => involved.has(fingerprintArguments(update)));
+
+  const firstInvocationAt = Math.min(...calls.map(({ invocation }) => invocation.time));
+  const findLatest = (suspects: readonly DescribedCall[]) =>
+    suspects
+      .flatMap((update) => listDuplicatedCarriers(run, update, blocked))
+      .filter(({ secondAt }) => secondAt >= firstInvocationAt)
+      .sort((a, b) => a.secondAt - b.secondAt)
+      .at(-1);
+  return findLatest(withUnexpectedValue) ?? findLatest(withInvolvedData) ?? null;
+}
+
+/** Returns the printed strings and numbers that are in the wrong reply, and in no reply that the model allows. */
+function findUnexpectedValues({ blocked, states }: DeadEnd): ReadonlySet<string> {
   const allowed = new Set(states.flatMap((state) => state.allowed).flatMap(listPrintedScalars));
   const unexpected = new Set(listPrintedScalars(blocked.outcome).filter((value) => !allowed.has(value)));
   // The wrong call's own arguments, such as its key, do not distinguish one update from another.
   for (const argument of listArguments(blocked)) unexpected.delete(JSON.stringify(argument));
-  const hasUnexpectedValue = (call: DescribedCall) =>
-    listArguments(call).some((argument) => unexpected.has(JSON.stringify(argument)));
-
-  const from = Math.min(...calls.map(({ invocation }) => invocation.time));
-  const involved = new Set(calls.map(fingerprintArguments));
-  const findLatest = (updates: readonly DescribedCall[], since: Nanoseconds) =>
-    updates
-      .flatMap((update) => listDuplicatedCarriers(run, update, blocked))
-      .filter(({ secondAt }) => secondAt >= since)
-      .sort((a, b) => a.secondAt - b.secondAt)
-      .at(-1);
-
-  const updates = [...calls, ...linearization, ...unplaced].filter(({ isReadOnly }) => !isReadOnly);
-  const withInvolvedData = updates.filter((update) => involved.has(fingerprintArguments(update)));
-  return findLatest(updates.filter(hasUnexpectedValue), from) ?? findLatest(withInvolvedData, from) ?? null;
+  return unexpected;
 }
 
 /**
@@ -110,10 +120,11 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
   const wrongNode = findRequest(run, wrong)?.dest;
   const duplicated: DuplicatedCarrier[] = [];
   for (const message of carriers) {
-    if (carriers.length > 1 && message.dest !== wrongNode) continue;
+    const isReplication = carriers.length > 1;
+    if (isReplication && message.dest !== wrongNode) continue;
     const [firstAt, secondAt] = listArrivalTimes(run, message);
-    if (firstAt === undefined || secondAt === undefined || secondAt > endTime(wrong)) continue;
-    duplicated.push({ call, message, firstAt, secondAt });
+    if (firstAt === undefined || secondAt === undefined) continue;
+    if (secondAt <= endTime(wrong)) duplicated.push({ call, message, firstAt, secondAt });
   }
   return duplicated;
 }
@@ -131,8 +142,8 @@ function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] 
   const request = findRequest(run, call);
   if (request === undefined) return [];
   const journal = Journal.of(run);
-  const until = call.completion?.time ?? journal.replyTo(request)?.at ?? Number.POSITIVE_INFINITY;
-  const end = journal.positionAt(until + REACTION_NS + 1) - 1;
+  const handledAt = call.completion?.time ?? journal.replyTo(request)?.at ?? Number.POSITIVE_INFINITY;
+  const end = lastPositionAt(journal, handledAt + REACTION_NS);
   const byReceiver = new Map<string, SendEvent>();
   for (const message of journal.sentBetween(request.dest, journal.arrivalPosition(request), end)) {
     if (involvesClient(message) || byReceiver.has(message.dest)) continue;
@@ -141,7 +152,12 @@ function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] 
   return [...byReceiver.values()];
 }
 
-/** An operation without arguments can only be recognised by its name. */
+/** The position of the last event at or before a time. */
+export function lastPositionAt(journal: Journal, time: Nanoseconds): number {
+  return journal.positionAt(time + 1) - 1;
+}
+
+/** Whether the message has all arguments of the call. A call without arguments is recognised by its name. */
 export function carries(message: SendEvent, call: DescribedCall): boolean {
   const values = listArguments(call);
   if (values.length === 0) return mentions(message, call.invocation.f);
@@ -166,7 +182,7 @@ function listScalars(value: Datum | undefined): readonly Scalar[] {
   return value !== undefined && isVector(value) ? value.flatMap(listScalars) : [];
 }
 
-/** A model's results are available only in print. */
+/** The checker keeps a model's results only as printed values, so their scalars are found by a pattern. */
 function listPrintedScalars(outcome: DescribedOutcome): readonly string[] {
   return outcome.type === "ok" ? (outcome.output?.match(PRINTED_SCALAR) ?? []) : [];
 }

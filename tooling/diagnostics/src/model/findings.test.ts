@@ -299,8 +299,16 @@ test("a violated invariant is reported in its own words, with the operations tha
     kind: "invariant-violated",
     summary: "The log shrank.",
     operations: [3, 5],
+    symptom: { type: "operation", f: "get", outcome: "ok", error: null },
   });
   expect(sentences(finding)).toHaveLength(4);
+});
+
+test("a violation's name is its symptom, whatever its message and its operations are", () => {
+  const [finding] = new LogRun()
+    .append("n0", "a")
+    .explain({ invariant: (operations) => [{ name: "length", message: "It has 1 entry.", operations }] });
+  expect(finding?.symptom).toEqual({ type: "property", name: "length" });
 });
 
 test("a step that throws is reported as the model's mistake, at no node", () => {

@@ -20,9 +20,10 @@ import { faultSteps } from "../steps/fault-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
-import { type DuplicatedCarrier, endTime, findDuplicatedUpdate } from "./carriers.ts";
+import { type DuplicatedCarrier, endIndex, endTime, findDuplicatedUpdate } from "./carriers.ts";
 import { buildLinearization } from "./linearization.ts";
 import { abbreviateOutcome, listCallSteps, MAX_VALUE_CHARS, nodeOf } from "./steps.ts";
+import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 
 /** With more alternatives than this, a headline only says that the result is not among them. */
 const MAX_ALTERNATIVES = 3;
@@ -41,11 +42,11 @@ export function explainSpecification(
   stuck.sort((a, b) => endIndex(a.deadEnd.blocked) - endIndex(b.deadEnd.blocked));
   const invalid = stuck.filter(({ valid }) => valid === false);
   const undecided = stuck.filter(({ valid }) => valid === "unknown");
-  const violationCases = violations.map((violation) => () => explainViolation(run, violation));
   const errors = [
-    ...buildFindings(run, "invariant-violated", "error", violationCases),
+    ...explainViolations(run, violations),
     ...explainKeys(run, "not-linearizable", "error", invalid),
   ];
+  // An undecided key is the reason for the verdict only if nothing is known to be wrong.
   const severity = errors.length === 0 ? "error" : "warning";
   return [...errors, ...explainKeys(run, "undecided", severity, undecided)];
 }
@@ -54,6 +55,21 @@ export function explainModelError(run: Run, { message, operation }: ModelError):
   const headline = phrase("model-error", { problem: message });
   const operations = operation === null ? [] : [operation.index];
   return buildFindings(run, "model-error", "error", [{ headline, operations, node: null }]);
+}
+
+/** Builds one finding for all violations, with the symptom of the first. */
+function explainViolations(run: Run, violations: readonly ViolatedInvariant[]): readonly Finding[] {
+  const [first] = violations;
+  if (first === undefined) return [];
+  const cases = violations.map((violation) => () => explainViolation(run, violation));
+  const findings = buildFindings(run, "invariant-violated", "error", cases);
+  const symptom = identifyViolation(first);
+  return symptom === null ? findings : addFields(findings, { symptom });
+}
+
+/** Changes the findings in place, because a spread would evaluate their lazy fields. */
+function addFields(findings: readonly Finding[], fields: Partial<Finding>): readonly Finding[] {
+  return findings.map((finding) => Object.assign(finding, fields));
 }
 
 /** Builds one finding for all keys, with the picture of the first. */
@@ -65,21 +81,24 @@ function explainKeys(
 ): readonly Finding[] {
   const [first] = keys;
   if (first === undefined) return [];
-  const cases = keys.map((result) => (): FindingCase => {
-    const { key, deadEnd } = result;
-    const label = key === null ? {} : { label: phrase("label-model-key", { key }) };
-    const counterexample = result.counterexample?.();
-    const explained = counterexample
-      ? explainCounterexample(run, counterexample)
-      : explainUndecidedKey(run, result);
-    return { ...explained, ...label, at: endTime(deadEnd.blocked) };
+  const cases = keys.map((result) => () => explainKey(run, result));
+  const findings = buildFindings(run, kind, severity, cases);
+  if (first.counterexample === null) {
+    return addFields(findings, { linearization: buildLinearization(run, first.key, first.deadEnd, null) });
+  }
+  const { deadEnd, witness } = first.counterexample();
+  return addFields(findings, {
+    linearization: buildLinearization(run, first.key, deadEnd, witness),
+    symptom: identifyWrongCall(deadEnd.blocked),
   });
-  const { deadEnd, witness = null } = first.counterexample?.() ?? { deadEnd: first.deadEnd };
-  const linearization = buildLinearization(run, first.key, deadEnd, witness);
-  // A spread would evaluate the finding's lazy fields.
-  return buildFindings(run, kind, severity, cases).map((finding) =>
-    Object.assign(finding, { linearization }),
-  );
+}
+
+function explainKey(run: Run, result: StuckKey): FindingCase {
+  const { key, deadEnd, counterexample } = result;
+  const label = key === null ? {} : { label: phrase("label-model-key", { key }) };
+  const explained =
+    counterexample === null ? explainUndecidedKey(run, result) : explainCounterexample(run, counterexample());
+  return { ...explained, ...label, at: endTime(deadEnd.blocked) };
 }
 
 function explainCounterexample(run: Run, counterexample: Counterexample): FindingCase {
@@ -90,24 +109,16 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
   const calls = sortByCompletion(needsUpdate ? [lastUpdate, blocked] : witness, blocked);
 
-  const outputs = [blocked.outcome, ...states.flatMap(({ allowed }) => allowed)].flatMap(outputOf);
-  const abbreviateOutput = abbreviateToDifference(outputs, MAX_VALUE_CHARS);
-  const abbreviate = (outcome: DescribedOutcome) => abbreviateOutcome(outcome, abbreviateOutput);
-  const abbreviateState = abbreviateToDifference(
-    states.map(({ state }) => state),
-    MAX_VALUE_CHARS,
-  );
-  const quotes = states
-    .slice(0, MAX_QUOTED_STATES)
-    .map(({ state, allowed }) =>
-      phrase("detail-model-allows", { state: abbreviateState(state), allowed: allowed.map(abbreviate) }),
-    );
+  const abbreviate = createOutcomeAbbreviator(deadEnd);
   const headline = buildHeadline(deadEnd, abbreviate);
-  const saysItAll = headline.id === "model-allows-only" && states.length === 1;
+  // With one state, whose outcomes the headline lists, quoting the states would only repeat it.
+  const isHeadlineComplete = headline.id === "model-allows-only" && states.length === 1;
+
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   const kill = describeKill(run, calls);
   // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
-  const failure = kill.length === 0 && duplicate === null ? findSuspectFailure(run, counterexample) : null;
+  const hasFault = kill.length > 0 || duplicate !== null;
+  const failure = hasFault ? null : findSuspectFailure(run, counterexample);
   const state = describeState(deadEnd, lastUpdate);
   const because =
     failure === null
@@ -119,20 +130,25 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
     because,
     steps: listCallSteps(run, calls, { duplicate, failure }),
     operations: [...new Set(operations.map(endIndex))],
-    details: saysItAll ? [] : [...quotes, ...countUnquotedStates(deadEnd)],
+    details: isHeadlineComplete ? [] : quoteStates(deadEnd, abbreviate),
   };
 }
 
-function buildHeadline(
-  { blocked, states, hasMoreStates }: DeadEnd,
-  abbreviate: (outcome: DescribedOutcome) => DescribedOutcome,
-): Phrase {
+type OutcomeAbbreviator = (outcome: DescribedOutcome) => DescribedOutcome;
+
+/** Shortens the observed result and the allowed ones alike, to the part in which they differ. */
+function createOutcomeAbbreviator({ blocked, states }: DeadEnd): OutcomeAbbreviator {
+  const outcomes = [blocked.outcome, ...states.flatMap(({ allowed }) => allowed)];
+  const abbreviateOutput = abbreviateToDifference(outcomes.flatMap(outputOf), MAX_VALUE_CHARS);
+  return (outcome) => abbreviateOutcome(outcome, abbreviateOutput);
+}
+
+function buildHeadline({ blocked, states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): Phrase {
   const observed = { call: abbreviateCall(blocked), outcome: abbreviate(blocked.outcome) };
   const outcomes = states.flatMap(({ allowed }) => allowed);
   const distinct = [...new Map(outcomes.map((outcome) => [JSON.stringify(outcome), outcome])).values()];
-  if (hasMoreStates || distinct.length === 0 || distinct.length > MAX_ALTERNATIVES) {
-    return phrase("model-forbids", observed);
-  }
+  const canListAll = !hasMoreStates && distinct.length > 0 && distinct.length <= MAX_ALTERNATIVES;
+  if (!canListAll) return phrase("model-forbids", observed);
   return phrase("model-allows-only", { ...observed, allowed: distinct.map(abbreviate) });
 }
 
@@ -146,15 +162,26 @@ function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: Described
   return phrase("model-state-after", { call: abbreviateCall(lastUpdate), state });
 }
 
-function countUnquotedStates({ states, hasMoreStates }: DeadEnd): readonly Phrase[] {
-  const count = states.length - MAX_QUOTED_STATES;
-  return count > 0 ? [phrase("detail-model-more-states", { count, hasMore: hasMoreStates })] : [];
+/** Quotes the first few possible states with the outcomes that each allows, and counts the rest. */
+function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): readonly Phrase[] {
+  const printedStates = states.map(({ state }) => state);
+  const abbreviateState = abbreviateToDifference(printedStates, MAX_VALUE_CHARS);
+  const quotes: Phrase[] = [];
+  for (const { state, allowed } of states.slice(0, MAX_QUOTED_STATES)) {
+    quotes.push(
+      phrase("detail-model-allows", { state: abbreviateState(state), allowed: allowed.map(abbreviate) }),
+    );
+  }
+  const count = states.length - quotes.length;
+  if (count > 0) quotes.push(phrase("detail-model-more-states", { count, hasMore: hasMoreStates }));
+  return quotes;
 }
 
-/** A request that never reached its node cannot have taken effect. */
+/** Returns the latest suspect whose request reached its node. Any other cannot have taken effect. */
 function findSuspectFailure(run: Run, { suspectFailures }: Counterexample): DescribedCall | null {
   const suspect = suspectFailures.find(({ invocation }) => {
     const { request } = exchangeOf(run, invocation.index);
+    // A history without a trace has no requests, so nothing rules the suspect out.
     return request === undefined || run.deliveries.has(request.id);
   });
   return suspect ?? null;
@@ -175,9 +202,11 @@ function describeKill(run: Run, calls: readonly DescribedCall[]): readonly Phras
   if (last === undefined) return [];
   for (const call of earlier) {
     const node = nodeOf(run, call);
-    if (node === undefined || call.outcome.type !== "ok" || call.isReadOnly) continue;
+    const isConfirmedUpdate = call.outcome.type === "ok" && !call.isReadOnly;
+    if (node === undefined || !isConfirmedUpdate) continue;
     const faults = faultSteps(run, endTime(call), endTime(last));
-    if (!faults.some((step) => step.role === "killed" && step.node === node)) continue;
+    const wasKilled = faults.some((step) => step.role === "killed" && step.node === node);
+    if (!wasKilled) continue;
     return [
       phrase("model-killed-after-reply", { node, call: abbreviateCall(call) }),
       phrase("advice-save-before-reply"),
@@ -226,10 +255,6 @@ function explainViolation(run: Run, { message, calls }: ViolatedInvariant): Find
 function sortByCompletion(calls: readonly DescribedCall[], last: DescribedCall): readonly DescribedCall[] {
   const earlier = calls.filter(({ invocation }) => invocation !== last.invocation);
   return [...earlier.sort((a, b) => endIndex(a) - endIndex(b)), last];
-}
-
-function endIndex({ invocation, completion }: DescribedCall): number {
-  return (completion ?? invocation).index;
 }
 
 function abbreviateCall({ text }: DescribedCall): string {

@@ -15,6 +15,13 @@ const MAX_ROW_VALUE_CHARS = 160;
 const MAX_STATE_CHARS = 2000;
 const MAX_STATES = 6;
 
+/**
+ * The events of a history have whole positions, so a row goes between two of them. A node's exit has no event,
+ * and goes after any operation in the same gap.
+ */
+const BETWEEN_EVENTS = 0.5;
+const EXIT_OFFSET = 0.75;
+
 export type Linearization = {
   /** The printed key, or null if the model has no keys. */
   readonly key: string | null;
@@ -92,15 +99,18 @@ export function buildLinearization(
   const rows: OperationRow[] = [];
   let point = 0;
   for (const call of linearization) {
-    point = Math.max(point, call.invocation.index + 0.5);
+    point = Math.max(point, call.invocation.index + BETWEEN_EVENTS);
     const state = abbreviateMiddle(call.stateAfter, MAX_ROW_VALUE_CHARS);
     rows.push({ ...toRow(call, "linearized", point), state, hasChangedState: call.hasChangedState });
   }
+  // The picture spans from its first linearized row to the completion of the blocked operation.
   const start = omittedCount === 0 ? 0 : (rows[0]?.position ?? 0);
   const deadline = blocked.completion?.index ?? point;
-  rows.push(toRow(blocked, "blocked", deadline - 0.5));
+  rows.push(toRow(blocked, "blocked", deadline - BETWEEN_EVENTS));
   for (const call of unplaced) {
-    const position = call.outcome.type === "info" ? call.invocation.index + 0.5 : deadline + 0.5;
+    // An operation of unknown outcome is drawn where it began. The others completed after the blocked one.
+    const precedingEvent = call.outcome.type === "info" ? call.invocation.index : deadline;
+    const position = precedingEvent + BETWEEN_EVENTS;
     if (position >= start) rows.push(toRow(call, "unplaced", position));
   }
   const faults = listFaultRows(run).filter(({ position }) => position >= start && position < deadline);
@@ -126,10 +136,15 @@ function printResult(outcome: DescribedOutcome, maxChars: number): string {
 function listFaultRows(run: Run): readonly FaultRow[] {
   return allFaultSteps(run).map(({ role, phrase: sentence, at, operation }) => ({
     kind: "fault",
-    // A node that exits by itself has no operation in the history.
-    position: operation ?? (run.history.findLast(({ time }) => time <= at)?.index ?? 0) + 0.75,
+    position: operation ?? locateExit(run, at),
     at,
     role,
     sentence: render(sentence),
   }));
+}
+
+/** A node that exits by itself has no operation in the history, so its row is placed by time. */
+function locateExit({ history }: Run, at: Nanoseconds): number {
+  const precedingEvent = history.findLast(({ time }) => time <= at);
+  return (precedingEvent?.index ?? 0) + EXIT_OFFSET;
 }

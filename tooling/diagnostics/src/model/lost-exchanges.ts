@@ -5,7 +5,7 @@
 import { type DescribedCall, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { isService, Journal } from "../evidence/journal.ts";
-import { carries, endTime, wasLossRepaired } from "./carriers.ts";
+import { carries, endTime, lastPositionAt, wasLossRepaired } from "./carriers.ts";
 
 export interface LostExchange {
   readonly request: SendEvent;
@@ -28,7 +28,7 @@ export function listLostExchanges(
   const journal = Journal.of(run);
   const clientReply = journal.replyTo(clientRequest);
   const start = journal.arrivalPosition(clientRequest);
-  const end = clientReply ? journal.sendPosition(clientReply) : journal.positionAt(endTime(call) + 1) - 1;
+  const end = clientReply ? journal.sendPosition(clientReply) : lastPositionAt(journal, endTime(call));
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
 
   const exchanges: LostExchange[] = [];
@@ -36,15 +36,26 @@ export function listLostExchanges(
     if (involvesClient(request)) continue;
     const reply = journal.replyTo(request);
     if (!isLost(reply ?? request)) continue;
-    // A call to a service need not contain the operation's data. A peer also gets heartbeats and gossip.
-    const isForCall =
-      carries(request, call) ||
-      (isService(request.dest) && !hasOtherRequestOpen(run, clientRequest, request));
-    if (!isForCall) continue;
-    if (reply === undefined && wasLossRepaired(run, call, request, until)) continue;
+    if (!wasSentForCall(run, request, call, clientRequest)) continue;
+    const isRequestLost = reply === undefined;
+    if (isRequestLost && wasLossRepaired(run, call, request, until)) continue;
     exchanges.push({ request, reply });
   }
   return exchanges;
+}
+
+/**
+ * A message to a peer must carry the call's data, because peers also get heartbeats and gossip. A request to a
+ * service need not, if the node was serving no other client.
+ */
+function wasSentForCall(
+  run: Run,
+  message: SendEvent,
+  call: DescribedCall,
+  clientRequest: SendEvent,
+): boolean {
+  if (carries(message, call)) return true;
+  return isService(message.dest) && !hasOtherRequestOpen(run, clientRequest, message);
 }
 
 /** Whether the receiver may have changed its state without the sender's knowledge. */
@@ -57,7 +68,8 @@ function hasOtherRequestOpen(run: Run, clientRequest: SendEvent, message: SendEv
   const journal = Journal.of(run);
   const sentAt = journal.sendPosition(message);
   return journal.deliveriesTo(message.src).some(({ message: other, position }) => {
-    if (position > sentAt || other === clientRequest || !isClient(other.src)) return false;
+    const isOtherClientRequest = other !== clientRequest && isClient(other.src);
+    if (!isOtherClientRequest || position > sentAt) return false;
     const reply = journal.replyTo(other);
     return reply !== undefined && journal.sendPosition(reply) > sentAt;
   });

@@ -22,10 +22,10 @@ export const MAX_VALUE_CHARS = 48;
 /** A step has more room than a headline. */
 const MAX_REPLY_CHARS = 100;
 
-/** A story has room for twelve steps. Requests are left out before replies, and replies before faults. */
+/** A story has room for twelve steps, so each kind of context gets only a few of them. */
 const MAX_FAULT_STEPS = 4;
 const MAX_SIDE_EFFECTS = 2;
-/** A lost exchange takes up to two steps. Those that may have had an effect say the most. */
+/** A lost exchange takes up to two steps. One that may have had an effect is the likelier cause. */
 const MAX_LOST_WITH_EFFECT = 2;
 const MAX_OTHER_LOST = 1;
 
@@ -47,7 +47,7 @@ export function abbreviateOutcome(
 }
 
 /**
- * Returns the steps by importance.
+ * Returns the steps in the order of their importance. A story that is too long loses the last ones.
  *
  * @param calls in the order of their completions. The last is the one that got a wrong reply.
  */
@@ -60,8 +60,9 @@ export function listCallSteps(
   const [wrong, previous] = newestFirst;
   if (wrong === undefined) return [];
   const replies = newestFirst.flatMap((call) => describeReply(run, call, call === wrong));
-  const update = failure ?? previous;
-  const showsSideEffects = update !== undefined && duplicate === null;
+  // The messages of the update that the wrong reply most likely missed, unless a duplicate explains more.
+  const suspectUpdate = failure ?? previous;
+  const showsSideEffects = suspectUpdate !== undefined && duplicate === null;
   const shownCalls = failure === null ? newestFirst : [failure, ...newestFirst];
   const lost = shownCalls.flatMap((call) => listLostExchanges(run, call, endTime(wrong)).toReversed());
   const lostWithEffect = lost.filter(mayHaveHiddenEffect).slice(0, MAX_LOST_WITH_EFFECT);
@@ -74,7 +75,7 @@ export function listCallSteps(
     ...replies.slice(1),
     ...quoteLostExchanges(run, lostWithEffect),
     ...newestFirst.map((call) => describeRequest(run, call)),
-    ...(showsSideEffects ? listSideEffects(run, update, endTime(wrong)) : []),
+    ...(showsSideEffects ? listSideEffects(run, suspectUpdate, endTime(wrong)) : []),
     ...quoteLostExchanges(run, otherLost),
   ];
 }
@@ -106,17 +107,21 @@ function describeReply(run: Run, call: DescribedCall, isWrong: boolean): readonl
   return [replyStep(run, call.completion, { phrase: sentence, ...(isWrong && { isWrong }) })];
 }
 
-/** Returns the partition in force when the calls began and the faults during them, their own nodes' first. */
+/**
+ * Returns the faults that matter to the calls, most relevant first: those that hit their nodes, the partition
+ * that was in force when they began, and any others while they ran.
+ */
 function listFaults(run: Run, calls: readonly DescribedCall[], until: Nanoseconds): readonly Step[] {
   const from = calls.reduce((earliest, { invocation }) => Math.min(earliest, invocation.time), until);
   const faults = faultSteps(run, 0, until);
-  const lastOfNetwork = faults.findLast(({ at, node }) => at < from && node === undefined);
-  const inForce = lastOfNetwork?.role === "cut" ? [lastOfNetwork] : [];
+  // A fault without a node is the start or the end of a partition.
+  const lastNetworkChange = faults.findLast(({ at, node }) => at < from && node === undefined);
+  const partitionInForce = lastNetworkChange?.role === "cut" ? [lastNetworkChange] : [];
   const nodes = new Set(calls.map((call) => nodeOf(run, call)));
   const during = faults.filter(({ at }) => at >= from);
-  const own = during.filter(({ node }) => node !== undefined && nodes.has(node));
-  const others = during.filter((step) => !own.includes(step));
-  return [...own, ...inForce, ...others].slice(0, MAX_FAULT_STEPS);
+  const onCalledNodes = during.filter(({ node }) => node !== undefined && nodes.has(node));
+  const elsewhere = during.filter((step) => !onCalledNodes.includes(step));
+  return [...onCalledNodes, ...partitionInForce, ...elsewhere].slice(0, MAX_FAULT_STEPS);
 }
 
 /** Shows the message that arrived twice, and the call that it carries. */

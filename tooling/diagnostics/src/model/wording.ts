@@ -16,23 +16,25 @@ interface DuplicatedStep {
   readonly secondAt: Nanoseconds;
 }
 
-/** The subject is a call: `returned 3`. */
+/** Prints a predicate whose subject is a call, such as `returned 3`. */
 function printOutcome(outcome: DescribedOutcome): string {
   if (outcome.type === "info") return "has an unknown outcome";
   if (outcome.type === "ok") return outcome.output === null ? "succeeded" : `returned ${outcome.output}`;
   return outcome.error === null ? "failed" : `failed with the error ${outcome.error}`;
 }
 
-/** `3`, `success or the error locked` */
+/** Prints a list of nouns, such as `3` or `success or the error locked`. */
 function printAlternatives(outcomes: readonly DescribedOutcome[]): string {
   const nouns = outcomes.map((outcome) => {
     if (outcome.type === "fail") return `the error ${outcome.error}`;
-    return (outcome.type === "ok" ? outcome.output : null) ?? "success";
+    if (outcome.type === "ok" && outcome.output !== null) return outcome.output;
+    return "success";
   });
   const last = nouns.pop() ?? "nothing";
   return nouns.length === 0 ? last : `${nouns.join(", ")} or ${last}`;
 }
 
+/** Prints a short label for the picture, such as `ok` or `error locked`. */
 function printResult(outcome: DescribedOutcome): string {
   if (outcome.type === "info") return "unknown";
   if (outcome.type === "ok") return outcome.output ?? "ok";

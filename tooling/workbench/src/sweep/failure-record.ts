@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runOfEvents } from "@gossip-glomers/checkers";
+import type { Symptom } from "@gossip-glomers/diagnostics";
 import type { CompletedRun } from "../run/run-case.ts";
 import { formatRunSize, measureRun } from "../shrink/shrink.ts";
 import { failureCause } from "./cause.ts";
@@ -12,6 +13,8 @@ export interface FailureRecord {
   readonly workload: string;
   /** The kind of the finding, as returned by `failureCause`. */
   readonly cause: string;
+  /** Tells the failures of one model or invariant apart, which all have the same cause. */
+  readonly symptom?: Symptom;
   readonly headline: string;
   /** For example `2 nodes, 4 operations, 1 fault, 9 messages`. */
   readonly size: string;
@@ -28,10 +31,13 @@ export interface FailureRecord {
 /** Summarises a run that is known to have failed. */
 export function describeFailure({ outcome, options, again }: CompletedRun): FailureRecord {
   const isCrash = outcome.kind === "crashed";
+  // The run counts as a failure, so faults are no excuse for it here.
+  const cause = failureCause(outcome, false) ?? "";
+  const symptom = isCrash ? undefined : outcome.judged.findings.find(({ kind }) => kind === cause)?.symptom;
   return {
     workload: options.workload,
-    // The run counts as a failure, so faults are no excuse for it here.
-    cause: failureCause(outcome, false) ?? "",
+    cause,
+    ...(symptom !== undefined && { symptom }),
     headline: isCrash
       ? `The test crashed: ${outcome.reason}`
       : (outcome.judged.findings[0]?.story.headline ?? ""),

@@ -1,6 +1,7 @@
-/** Groups the failures in a store by cause, and formats them as Markdown. */
+/** Groups the failures in a store by cause and symptom, and formats them as Markdown. */
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
+import type { Symptom } from "@gossip-glomers/diagnostics";
 import { findRuns } from "@gossip-glomers/history/store";
 import { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "@gossip-glomers/report/terminal";
 import { type FailureRecord, readFailureRecord } from "./failure-record.ts";
@@ -10,7 +11,7 @@ interface StoredFailure extends FailureRecord {
 }
 
 /**
- * Returns one section per workload and cause.
+ * Returns one section per workload, cause and symptom.
  *
  * @param root - a store, or a folder that contains several
  * @param directory - folders are shown relative to this one
@@ -20,12 +21,25 @@ export function summarizeFailures(root: string, directory: string): readonly str
   for (const folder of existsSync(root) ? findRuns(root) : []) {
     const record = readFailureRecord(folder);
     if (record === null) continue;
-    const title = `${record.workload}: ${record.cause}`;
+    const title = formatTitle(record);
     const group = groups.get(title) ?? [];
     group.push({ ...record, folder: relative(directory, folder) });
     groups.set(title, group);
   }
   return [...groups].map(([title, failures]) => formatGroup(title, failures));
+}
+
+function formatTitle({ workload, cause, symptom }: FailureRecord): string {
+  const title = `${workload}: ${cause}`;
+  return symptom === undefined ? title : `${title}, ${formatSymptom(symptom)}`;
+}
+
+function formatSymptom(symptom: Symptom): string {
+  if (symptom.type === "property") return symptom.name;
+  const { f, outcome, error } = symptom;
+  if (outcome === "ok") return `${f} succeeded`;
+  if (outcome === "info") return `${f} has an unknown outcome`;
+  return error === null ? `${f} failed` : `${f} failed with ${error}`;
 }
 
 /** Shows one failure in full, and then lists every failing seed. */

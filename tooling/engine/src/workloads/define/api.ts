@@ -208,6 +208,8 @@ export interface Model<M extends Messages, State> {
 export interface Violation<M extends Messages> {
   /** One sentence that says what is wrong. */
   readonly message: string;
+  /** Names the broken property, such as "total". `glomers failures` groups runs by it. */
+  readonly name?: string;
   /** The calls that show it. */
   readonly calls: readonly Call<M>[];
 }

@@ -93,15 +93,18 @@ function findViolations(
   }
   const starts = new Set<unknown>(calls.map(({ start }) => start));
   return violations.map((violation: unknown) => {
-    const { message, calls: cited } = isPlainObject(violation) ? violation : {};
+    const { message, name, calls: cited } = isPlainObject(violation) ? violation : {};
     if (typeof message !== "string" || !Array.isArray(cited)) {
       throw caller.mistake(`reported ${quote(violation)}, but a violation is { message, calls }`);
+    }
+    if (name !== undefined && typeof name !== "string") {
+      throw caller.mistake(`reported a violation whose name is ${quote(name)} instead of a string`);
     }
     const operations = cited.map((call: unknown) => {
       if (isPlainObject(call) && starts.has(call.start)) return { invokedAt: Number(call.start) };
       throw caller.mistake(`cited ${quote(call)}, which is not a call of the history`);
     });
-    return { message, operations };
+    return { message, operations, ...(name !== undefined && { name }) };
   });
 }
 

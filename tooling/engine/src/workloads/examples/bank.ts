@@ -35,15 +35,15 @@ export default defineWorkload({
       const { balances } = read.reply;
       for (const [account, balance] of Object.entries(balances)) {
         if (balance === null) {
-          yield { message: `Account ${account} has no balance.`, calls: [read] };
+          yield { name: "missing-balance", message: `Account ${account} has no balance.`, calls: [read] };
         } else if (balance < 0 && !ALLOWS_OVERDRAFT) {
-          yield { message: `Account ${account} is overdrawn: ${balance}.`, calls: [read] };
+          yield { name: "overdraft", message: `Account ${account} is overdrawn: ${balance}.`, calls: [read] };
         }
       }
       const total = sum(balances);
       if (total === expected) continue;
       const calls = first === undefined ? [read] : [first, read];
-      yield { message: `The balances add up to ${total}, not ${expected}.`, calls };
+      yield { name: "wrong-total", message: `The balances add up to ${total}, not ${expected}.`, calls };
     }
   },
 });
