@@ -47,7 +47,7 @@ export function deferCounterexample(
 
 /**
  * `leadsTo` merges the states that lead to no read. Those include the states in which the blocked read fails,
- * which the report should list. So this repeats the search without the hint, and returns null if that takes long.
+ * which the report should list. So this searches again without the hint. Null if that takes too long.
  */
 function searchWithoutMerging(
   model: AnyModel,

@@ -105,7 +105,7 @@ export type RecordedOperation<Op extends AnyOperation = ModelOperation> = Op & O
 export interface InvariantViolation {
   /** What is wrong, such as "The balances add up to 98 instead of 100". */
   readonly message: string;
-  /** Names the broken property, such as "total". Unlike the message, it is the same for each case of one bug. */
+  /** Names the broken property, such as "total". Unlike the message, it does not vary between cases. */
   readonly name?: string;
   /** The operations that show it. The report draws them, with their messages. */
   readonly operations: readonly Pick<OperationFacts, "invokedAt">[];

@@ -102,7 +102,7 @@ export function findDuplicatedUpdate(
   return findLatest(withUnexpectedValue) ?? findLatest(withInvolvedData) ?? null;
 }
 
-/** Returns the printed strings and numbers that are in the wrong reply, and in no reply that the model allows. */
+/** Returns the printed strings and numbers that the wrong reply has, and no allowed reply has. */
 function findUnexpectedValues({ blocked, states }: DeadEnd): ReadonlySet<string> {
   const allowed = new Set(states.flatMap((state) => state.allowed).flatMap(listPrintedScalars));
   const unexpected = new Set(listPrintedScalars(blocked.outcome).filter((value) => !allowed.has(value)));
