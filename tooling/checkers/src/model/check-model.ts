@@ -34,7 +34,9 @@ export interface KeyResult extends Pick<Partition, "key"> {
   /** Unknown if the budget ran out, or if another key was refuted first. */
   readonly valid: Validity;
   readonly steps: number;
-  /** Where the search ended. Null if the key is valid, or if its search was left for another key's verdict. */
+  /**
+   * Where the search ended. Null if the key is valid, or if its search was left for another key's verdict.
+   */
   readonly deadEnd: DeadEnd | null;
   /** Runs the further searches that only a report needs. Null unless the key is invalid. */
   readonly counterexample: (() => Counterexample) | null;

@@ -62,7 +62,8 @@ export function describeDeadEnd(
   const linearization = steps.slice(omittedCount).map(({ entry, state, previous }) => ({
     ...describeEntry(entry),
     stateAfter: machine.describe(state),
-    // The path's states belong to the search's machine, but every machine gives its initial state the same id.
+    // The path's states belong to the search's machine, but every machine gives its initial state the same
+    // id.
     hasChangedState: state.id !== (previous?.state ?? machine.initial).id,
   }));
   const placed = new Set(steps.map(({ entry }) => entry));
@@ -99,8 +100,8 @@ function listSteps(path: Path | null): readonly Path[] {
 }
 
 /**
- * Replays the linearization, and throws if the model now answers differently. A model that keeps its state in a
- * variable, or draws random numbers, would otherwise get a correct node blamed.
+ * Replays the linearization, and throws if the model now answers differently. A model that keeps its state in
+ * a variable, or draws random numbers, would otherwise get a correct node blamed.
  */
 function assertRepeatable(machine: StateMachine, steps: readonly Path[]): void {
   let current: InternedState = machine.initial;

@@ -65,9 +65,10 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
   /** Whether the operation changes no state, whichever it meets. This only speeds up the search. */
   isReadOnly?(op: Op): boolean;
   /**
-   * Whether later updates could build on the state to give a read-only operation its result, as a log leads to
-   * each read that starts with it. The search treats all states that lead to no read as one, since they must be
-   * overwritten unseen. That is only correct if updates always succeed and return nothing about the state.
+   * Whether later updates could build on the state to give a read-only operation its result, as a log leads
+   * to each read that starts with it. The search treats all states that lead to no read as one, since they
+   * must be overwritten unseen. That is only correct if updates always succeed and return nothing about the
+   * state.
    */
   leadsTo?(state: State, read: Op): boolean;
   /** Whether an operation of unknown outcome can be left out, because no order needs it. */

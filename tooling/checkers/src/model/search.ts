@@ -3,15 +3,15 @@
  *
  * The search extends an order one operation at a time and backtracks, as in Wing and Gong, "Testing and
  * verifying concurrent objects" (1993). It caches the configurations that it has visited, and tries the
- * operation that completes next first, as in Lowe, "Testing for linearizability" (2017). Three reductions hold
- * for every model:
+ * operation that completes next first, as in Lowe, "Testing for linearizability" (2017). Three reductions
+ * hold for every model:
  *
  * 1. A read-only operation is linearized as soon as it is legal. It can be moved to the front of any order.
  * 2. Equal indeterminate operations are used in the order of their invocations. They can swap.
  * 3. A configuration is skipped if a visited one differs only in having more indeterminate operations left.
  *
- * A model's `leadsTo` allows a fourth: states that no read can observe are equal. Otherwise k concurrent appends
- * have k! results.
+ * A model's `leadsTo` allows a fourth: states that no read can observe are equal. Otherwise k concurrent
+ * appends have k! results.
  *
  * The order of the search affects only its speed. It is depth-first, except that `#computePriority` postpones
  * two kinds of paths on which backtracking would spend too long.
@@ -28,8 +28,8 @@ import { printCanonically } from "./values.ts";
 
 /**
  * An indeterminate operation can take effect almost anywhere, so trying them depth-first would try all their
- * permutations before it corrects one early mistake. Each one therefore lowers a path's priority by as much as
- * this many completed operations raise it.
+ * permutations before it corrects one early mistake. Each one therefore lowers a path's priority by as much
+ * as this many completed operations raise it.
  */
 const INDETERMINATE_PENALTY = 16;
 
@@ -67,8 +67,8 @@ export interface Path {
 /**
  * The object's state and the set of linearized operations, which is stored as its complement.
  *
- * Invariants: `invoked` counts the completed operations that were invoked before `pending[0]` completed, and no
- * pending operation is both read-only and legal.
+ * Invariants: `invoked` counts the completed operations that were invoked before `pending[0]` completed, and
+ * no pending operation is both read-only and legal.
  */
 export interface Configuration {
   readonly state: InternedState;
@@ -262,7 +262,9 @@ export class ModelSearch implements ResumableSearch {
     this.#push(priority, { from, isIndeterminate: false, nextMove: 0 });
   }
 
-  /** Counts a visit to a new configuration, and returns its priority. Higher priorities are searched first. */
+  /**
+   * Counts a visit to a new configuration, and returns its priority. Higher priorities are searched first.
+   */
   #computePriority(configuration: Configuration, setHash: number): number {
     const indeterminateCount = configuration.usage?.length ?? 0;
     const key = extendHash(setHash, indeterminateCount);

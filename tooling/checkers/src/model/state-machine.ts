@@ -22,9 +22,13 @@ export interface InternedState {
 
 type AnyTransition = Transition<unknown, unknown>;
 
-/** A state costs one step for this many characters of its fingerprint, so that steps bound time and memory. */
+/**
+ * A state costs one step for this many characters of its fingerprint, so that steps bound time and memory.
+ */
 const CHARS_PER_STEP = 32;
-/** The same rate for a state that is a string, which needs much less memory than objects that print as long. */
+/**
+ * The same rate for a state that is a string, which needs much less memory than objects that print as long.
+ */
 const STRING_CHARS_PER_STEP = 128;
 
 const NO_STATES: readonly InternedState[] = [];

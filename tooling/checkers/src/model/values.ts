@@ -76,8 +76,8 @@ function print(value: unknown, isSorted: boolean): string {
 }
 
 /**
- * Compares a model's value with recorded JSON, much faster than by printing both. An undefined value counts as
- * null, and an undefined field as absent.
+ * Compares a model's value with recorded JSON, much faster than by printing both. An undefined value counts
+ * as null, and an undefined field as absent.
  *
  * @throws {OpaqueValueError} if the model's value is not JSON
  */

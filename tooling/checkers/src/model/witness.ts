@@ -1,9 +1,10 @@
 /**
  * Finds the few operations that make a history unlinearizable.
  *
- * Simply deleting operations is unsound for an arbitrary model: without its write, a correct read looks wrong.
- * So the other operations become optional instead. The search may linearize each of them or leave it out, which
- * only adds orders. If there still is none, the witness is contradictory whichever of the others took effect.
+ * Simply deleting operations is unsound for an arbitrary model: without its write, a correct read looks
+ * wrong. So the other operations become optional instead. The search may linearize each of them or leave it
+ * out, which only adds orders. If there still is none, the witness is contradictory whichever of the others
+ * took effect.
  */
 import { SearchRunner } from "../linearizability/search-runner.ts";
 import { ModelError } from "./model-error.ts";

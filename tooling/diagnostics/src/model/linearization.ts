@@ -1,6 +1,6 @@
 /**
- * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so a
- * stored run can show it without the model.
+ * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so
+ * a stored run can show it without the model.
  */
 import type { DeadEnd, DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
@@ -16,8 +16,8 @@ const MAX_STATE_CHARS = 2000;
 const MAX_STATES = 6;
 
 /**
- * The events of a history have whole positions, so a row goes between two of them. A node's exit has no event,
- * and goes after any operation in the same gap.
+ * The events of a history have whole positions, so a row goes between two of them. A node's exit has no
+ * event, and goes after any operation in the same gap.
  */
 const BETWEEN_EVENTS = 0.5;
 const EXIT_OFFSET = 0.75;
@@ -42,7 +42,9 @@ export type Linearization = {
 export type OperationRow = {
   /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
   readonly kind: "linearized" | "blocked" | "unplaced";
-  /** The row's place among the indices of the history. For a linearized operation, its linearization point. */
+  /**
+   * The row's place among the indices of the history. For a linearized operation, its linearization point.
+   */
   readonly position: number;
   /** The time of the invocation. */
   readonly at: Nanoseconds;

@@ -45,8 +45,8 @@ export function listLostExchanges(
 }
 
 /**
- * A message to a peer must carry the call's data, because peers also get heartbeats and gossip. A request to a
- * service need not, if the node was serving no other client.
+ * A message to a peer must carry the call's data, because peers also get heartbeats and gossip. A request to
+ * a service need not, if the node was serving no other client.
  */
 function wasSentForCall(
   run: Run,

@@ -1,6 +1,6 @@
 /**
- * Tells the bugs of one model or invariant apart, although their findings have the same kind. A symptom leaves
- * out what varies between two runs of one bug: nodes, arguments, results and states.
+ * Tells the bugs of one model or invariant apart, although their findings have the same kind. A symptom
+ * leaves out what varies between two runs of one bug: nodes, arguments, results and states.
  */
 import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";
 import { endIndex } from "./carriers.ts";
@@ -8,7 +8,9 @@ import { endIndex } from "./carriers.ts";
 export type Symptom =
   /** The invariant named the property that is broken. */
   | { readonly type: "property"; readonly name: string }
-  /** An operation with the function `f` had this outcome. `error` is null unless it failed with a known one. */
+  /**
+   * An operation with the function `f` had this outcome. `error` is null unless it failed with a known one.
+   */
   | {
       readonly type: "operation";
       readonly f: string;

@@ -1,4 +1,6 @@
-/** Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed. */
+/**
+ * Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed.
+ */
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { pluralize } from "../wording/english.ts";

@@ -1,10 +1,10 @@
 /**
  * Ends the process if a function of a workload file does not return.
  *
- * Such a function blocks the event loop, and with it all timers and signal handlers. So the engine writes the id
- * of the running call to shared memory, and a worker thread samples it. If one call lasts too long, the worker
- * interrupts the main thread through V8's inspector, without opening a port. The interrupt runs on top of the
- * stuck function, so its stack has the line of the loop.
+ * Such a function blocks the event loop, and with it all timers and signal handlers. So the engine writes the
+ * id of the running call to shared memory, and a worker thread samples it. If one call lasts too long, the
+ * worker interrupts the main thread through V8's inspector, without opening a port. The interrupt runs on top
+ * of the stuck function, so its stack has the line of the loop.
  *
  * A workload that runs in a guest's thread is watched by ../guest/guest-worker.ts instead.
  */
