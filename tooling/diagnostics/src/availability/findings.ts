@@ -5,21 +5,20 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainFirstFailure } from "../replies/failed-operation.ts";
+import { listFailures } from "../stats/expected-failures.ts";
 
 export function explainAvailability(
   run: Run,
   { requiredFraction, missed, invoked }: AvailabilityAnalysis,
 ): readonly Finding[] {
-  const first = run.history.find(
-    ({ type, process }) => process !== "nemesis" && (type === "fail" || type === "info"),
-  );
+  const [first] = listFailures(run);
   const headline = {
     kind: "too-few-succeeded",
     failedCount: missed,
     totalCount: invoked,
     requiredShare: requiredFraction,
   } as const;
-  return buildFindings(run, "unavailable", "error", [
-    buildCase({ headline, ...(first === undefined ? { steps: [] } : explainFirstFailure(run, first)) }),
-  ]);
+  // An operation that never completed counts as missed, but is not a failure in the history.
+  const example = first === undefined ? { steps: [] } : explainFirstFailure(run, first);
+  return buildFindings(run, "unavailable", "error", [buildCase({ headline, ...example })]);
 }

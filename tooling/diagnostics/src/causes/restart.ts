@@ -1,4 +1,10 @@
-/** Explains a write that a node no longer had because it was killed. */
+/**
+ * Recognises a node that lost a write because it kept it only in memory, and was killed.
+ *
+ *     n0 → c1   write_ok
+ *     (n0 is killed, and restarts)
+ *     n0 → c2   read_ok   with the older value
+ */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";

@@ -25,26 +25,17 @@ interface StaleRead {
   readonly service: string;
   /** The value that the service returned. */
   readonly value: BodyValue;
-  /** The newer value that it did not return, the node that had stored it, and how long before. */
+  /** The newer value that it did not return. */
   readonly lost: BodyValue;
+  /** The node that had stored `lost`. */
   readonly by: string;
+  /** How long before the read `lost` had been stored. */
   readonly time: Nanoseconds;
   /** The clients' key that the story is about. A long object is abbreviated to that field. */
   readonly key?: string;
 }
 
-interface FailedUpdate extends Update {
-  /** `cas` or `write`. */
-  readonly type: string;
-  /** The value that a cas expected. */
-  readonly from: BodyValue;
-  /** The value that the service had instead. */
-  readonly found: BodyValue;
-  /** The number that the client sent, which is a delta if `isAdd`. */
-  readonly clientValue: number;
-  readonly isAdd: boolean;
-}
-
+/** `formatBodyValue` takes a second value for contrast: of a long value, it shows the part that differs. */
 export const SERVICE_CLAIMS = {
   "overwrote-value": (p: Update & Overwrite & { isBlind: boolean }): string =>
     p.isBlind
@@ -79,20 +70,6 @@ export const SERVICE_CLAIMS = {
 
   "cas-refused": (p: Update & { from: BodyValue }): string =>
     `${p.service} refused ${p.node}'s cas from ${formatBodyValue(p.from, p.value)} to ${formatBodyValue(p.value, p.from)}.`,
-  "failed-cas-not-retried": (p: {
-    service: string;
-    acknowledgedCount: number;
-    failedCount: number;
-    casCount: number;
-  }): string =>
-    `Nodes confirmed ${p.acknowledgedCount} updates, but ${p.service} refused ${p.failedCount} of their ${p.casCount} cas requests.`,
-  "acknowledged-failed-update": (p: FailedUpdate): string => {
-    const acknowledged = `${p.node} acknowledged ${p.isAdd ? "an add of " : ""}${p.clientValue}`;
-    const value = formatBodyValue(p.value, p.from);
-    if (p.type !== "cas") return `${acknowledged}, but ${p.service} refused its ${p.type} ${value}.`;
-    const cas = `cas from ${formatBodyValue(p.from, p.value)} to ${value}`;
-    return `${acknowledged}, but ${p.service} refused its ${cas}, as the value was ${formatBodyValue(p.found, p.from)}.`;
-  },
 } as const;
 
 /** `4 over n2's 6` */

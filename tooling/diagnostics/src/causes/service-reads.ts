@@ -1,4 +1,10 @@
-/** Recognises why a node that keeps its state in a key-value service answered a read with old data. */
+/**
+ * Recognises why a node that keeps its state in a key-value service answered a read with old data. Either the
+ * service gave it an old value, or the node did not ask.
+ *
+ * The callers have established that the client's read is wrong. These functions only say where the old data
+ * came from.
+ */
 import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isClient, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { isService, Journal } from "../evidence/journal.ts";
@@ -9,6 +15,9 @@ import { bodyValue, phrase } from "../wording/phrase.ts";
 
 /**
  * Recognises a read that the service answered from an old state, as seq-kv and lww-kv may.
+ *
+ *     n1 → seq-kv   write   value 66
+ *     n0 → seq-kv   read                (answered with 65)
  *
  * @param key the clients' key that the story is about, if the service's value holds several
  */
@@ -33,8 +42,11 @@ export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause 
 }
 
 /**
- * Recognises a stale read that the node tried to validate with a cas from that value to the same value. seq-kv
- * may apply such a cas to an old state too, so its success proves nothing.
+ * Recognises a stale read that the node tried to validate with a cas from that value to the same value.
+ * seq-kv may apply such a cas to an old state too, so its success proves nothing.
+ *
+ *     n0 → seq-kv   read                  (answered with 65, although 66 is stored)
+ *     n0 → seq-kv   cas   from 65 to 65   (answered with cas_ok)
  *
  * @param calls the calls among which to look for the cas
  */
@@ -59,7 +71,8 @@ function isSuccessfulNoOpCas(call: ServiceCall, read: ServiceCall): boolean {
 }
 
 /**
- * Recognises a node that uses a service, but answered a client's read without asking it.
+ * Recognises a node that uses a service, but answered a client's read without asking it. It must have
+ * sent nothing but replies to clients between that read's arrival and its reply.
  *
  * @param missed further messages to show, such as the update that the node missed
  */

@@ -14,14 +14,11 @@ export const CAUSE_WORDING = {
   "step-overwrites": (p: Overwrite): string => `${p.node} writes ${formatOverwrite(p)}`,
   "advice-wait-before-storing-again": "Wait for the answer before you store again.",
   "advice-finish-one-change-first": "Finish one change before the next begins.",
-  "advice-store-zero-only-if-missing": "Store 0 only if nothing is there.",
   "advice-read-first-and-cas": "Read first, and use a cas.",
   "advice-adds-to-last-read": "Does it add to what it read last?",
   "advice-cas-would-notice": "A cas would have noticed.",
-  "advice-retry-cas-before-confirming": "Read again and retry until the cas succeeds, and only then confirm.",
   "advice-retry-instead-of-failing":
     "That is normal under contention: read again and retry, instead of passing the error on.",
-  "advice-confirm-after-cas": "Confirm only after the cas has succeeded, and start over if it fails.",
   "advice-load-before-writing": "Does it load all that it had stored before it writes again?",
 
   // Restarts
@@ -29,7 +26,9 @@ export const CAUSE_WORDING = {
 
   // Messages between nodes
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
-  /** `hasSync`: the sender also sends requests of another type, which may belong to an anti-entropy protocol. */
+  /**
+   * `hasSync`: the sender also sends requests of another type, which may belong to an anti-entropy protocol.
+   */
   "advice-resend": (p: { hasSync: boolean }): string => {
     const alternative = p.hasSync ? ", or make sure that a later sync notices the gap" : "";
     return `Send it again until it is acknowledged${alternative}.`;

@@ -1,6 +1,6 @@
 /** The adds of a run, as the nodes saw them. */
 import { deltaOf, exchangeOf, pairCalls, perRun, type Run } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { Journal, type TracePosition } from "../evidence/journal.ts";
 
 /** An add that reached its node, and did not fail. Its outcome may be unknown. */
@@ -8,8 +8,9 @@ export interface Add {
   readonly node: string;
   readonly delta: number;
   readonly request: SendEvent;
+  /** When the request reached the node. */
   readonly arrival: TracePosition;
-  /** Infinity if the node never acknowledged the add. */
+  /** When the node sent its acknowledgement, or Infinity if it never did. */
   readonly acknowledgement: TracePosition;
 }
 
@@ -24,16 +25,24 @@ export const listAdds: (run: Run) => readonly Add[] = perRun((run) => {
     const arrival = journal.arrivalPosition(request);
     if (!Number.isFinite(arrival)) continue;
 
-    let acknowledgement = Number.POSITIVE_INFINITY;
-    if (completion?.type === "ok") {
-      const { reply } = exchangeOf(run, completion.index);
-      acknowledgement =
-        reply === undefined ? journal.positionAt(completion.time) : journal.sendPosition(reply);
-    }
+    const acknowledgement =
+      completion?.type === "ok" ? findReplyPosition(run, completion) : Number.POSITIVE_INFINITY;
     adds.push({ node: request.dest, delta: deltaOf(invocation), request, arrival, acknowledgement });
   }
   return adds.sort((a, b) => a.arrival - b.arrival);
 });
+
+/** If the trace does not link the reply to the operation, the time of the completion stands in for it. */
+function findReplyPosition(run: Run, completion: Operation): TracePosition {
+  const journal = Journal.of(run);
+  const { reply } = exchangeOf(run, completion.index);
+  return reply === undefined ? journal.positionAt(completion.time) : journal.sendPosition(reply);
+}
+
+/** Whether some add has a negative delta, as in the pn-counter workload. A total may then rightly fall. */
+export function hasDecrements(adds: readonly Add[]): boolean {
+  return adds.some(({ delta }) => delta < 0);
+}
 
 export function listAddsAt(run: Run, node: string): readonly Add[] {
   return listAdds(run).filter((add) => add.node === node);

@@ -63,48 +63,8 @@ describe("a single node", () => {
   });
 });
 
-describe("the merge of a gossiping node is recognised", () => {
-  // n0 adds 3 and n1 adds 4, so the right total is 7. `total` is what n0 returns with the mistake.
-  test.each<{ mistake: string; fromN1: readonly ExactRecord[]; total: number; cause: string }>([
-    {
-      mistake: "a resent delta counts again",
-      fromN1: [{ n: 4 }, { n: 4 }],
-      total: 3 + 4 + 4,
-      cause: 'n0 adds the "n" in every "gossip" to its total',
-    },
-    {
-      mistake: "one total for all nodes",
-      fromN1: [{ n: 4 }],
-      total: Math.max(3, 4),
-      cause: "Keep one sum per node.",
-    },
-    {
-      mistake: "an old entry replaces its own",
-      fromN1: [{ n: { n0: 0, n1: 4 } }],
-      total: 0 + 4,
-      cause: "Can an older count arrive after a newer one?",
-    },
-    {
-      mistake: "an old count overtakes a newer one",
-      fromN1: [{ n: 4 }, { n: 2 }],
-      total: 3 + 2,
-      cause: "replaces its count for the sender",
-    },
-    {
-      mistake: "entries are added",
-      fromN1: [{ n: { n0: 3, n1: 4 } }],
-      total: 3 + 3 + 4,
-      cause: "That counts old adds again.",
-    },
-  ])("if $mistake", ({ fromN1, total, cause }) => {
-    const run = new CounterRun();
-    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip" }));
-    run.add("n1", 4);
-    for (const body of fromN1) run.wait(1).send("n1", "n0", { type: "gossip", ...body });
-    expect(run.explainFinalRead("n0", total)).toContain(cause);
-  });
-
-  test("but not blamed if it is right, and a peer's last add was never sent", () => {
+describe("a gossiping node", () => {
+  test("is shown a peer's last add that was never sent", () => {
     const run = new CounterRun();
     run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip", counts: { n0: 3 } }));
     run.add("n1", 4, () => run.send("n1", "n0", { type: "gossip", counts: { n1: 4 } }));
@@ -114,7 +74,7 @@ describe("the merge of a gossiping node is recognised", () => {
     );
   });
 
-  test("and a kill of the node comes first", () => {
+  test("that was killed is shown the sum that it lost", () => {
     const run = new CounterRun();
     run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip", delta: 3 }));
     run.add("n1", 4, () => run.send("n1", "n0", { type: "gossip", delta: 4 }));
@@ -138,17 +98,8 @@ describe("a counter in a service", () => {
     const run = startRun();
     run.add("n1", 4, () => run.refusedCas("n1", { from: 0, to: 4 }));
     expect(run.explainFinalRead("n0", 3)).toMatch(
-      /^n1 acknowledged an add of 4, but lin-kv refused its cas from 0 to 4/,
+      /^n1's clients added 4, but its updates of lin-kv added 0\. lin-kv refused n1's cas from 0 to 4/,
     );
-  });
-
-  test("whose retry stores the first attempt's result is shown that retry", () => {
-    const run = startRun();
-    run.add("n1", 4, () => {
-      run.refusedCas("n1", { from: 0, to: 4 });
-      run.cas("n1", { from: 3, to: 4 });
-    });
-    expect(run.explainFinalRead("n0", 4)).toMatch(/^For an add of 4, n1 changed lin-kv from 3 to 4\./);
   });
 
   test("that stores an add twice is shown both sums", () => {
@@ -156,6 +107,16 @@ describe("a counter in a service", () => {
     run.cas("n0", { from: 3, to: 6 });
     expect(run.explainFinalRead("n0", 6)).toMatch(
       /^n0's clients added 3, but its updates of lin-kv added 6\./,
+    );
+  });
+
+  test("whose restarted node counts from 0 is shown the kill, even if the node has read its old sum", () => {
+    const run = startRun();
+    run.wait(10).nemesis("kill", new Map([["n0", keyword("killed")]]));
+    run.readStore("n0", 3);
+    run.add("n0", 1, () => run.callService("n0", { type: "write", value: 1 }, { type: "write_ok" }));
+    expect(run.explainFinalRead("n0", 1)).toMatch(
+      /^n0 was killed at .* it wrote 1 over its own 3 at lin-kv\./,
     );
   });
 
@@ -185,20 +146,6 @@ describe("a node that stores its deltas in the background", () => {
     expect(run.explainFinalRead("n0", 4)).toMatch(
       /^n1's clients added 5, but its updates of lin-kv added 1\. lin-kv refused n1's cas from 0 to 4\./,
     );
-  });
-
-  test.each([
-    ["missed the last update", false, true],
-    ["has read the last update", true, false],
-  ])("in an object is suspected of a cache only if it %s", (_, hasRead, isSuspected) => {
-    const run = new CounterRun();
-    const read = (value: ExactRecord) => run.callService("n0", { type: "read" }, { type: "read_ok", value });
-    run.add("n0", 3);
-    run.add("n1", 4);
-    read({ sum: 0 });
-    run.callService("n1", { type: "write", value: { sum: 2 } }, { type: "write_ok" });
-    if (hasRead) read({ sum: 2 });
-    expect(run.explainFinalRead("n0", hasRead ? 2 : 0)?.includes("cache")).toBe(isSuspected);
   });
 });
 

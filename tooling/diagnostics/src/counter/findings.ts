@@ -1,4 +1,11 @@
-/** Explains final reads of a counter that the adds cannot make, and warns of what the verdict does not cover. */
+/**
+ * Explains the runs of the g-counter and pn-counter workloads.
+ *
+ * A run is invalid if a final read returns a total that the adds cannot make. Unlike the values of a set,
+ * sums repeat, so no add can be followed through the messages. The cause is sought by design instead: the
+ * nodes keep the counter in a key-value service (stored-counter.ts), or among themselves
+ * (replicated-counter.ts).
+ */
 import { type CounterTotals, groupBy, includes, type Run, totalOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
@@ -15,7 +22,7 @@ import { explainReplicatedCounter } from "./replicated-counter.ts";
 import { explainStoredCounter, isCounterInService } from "./stored-counter.ts";
 import { warnOfDisagreement, warnOfImpossibleReads, warnOfNoFinalRead, warnOfUndecided } from "./warnings.ts";
 
-/** A finding links to this many of the adds whose outcome is unknown. */
+/** Adds of unknown outcome widen the acceptable range, so a finding links to the first few of them. */
 const MAX_INDETERMINATE_ADDS = 8;
 
 export function explainCounter(run: Run, totals: CounterTotals): readonly Finding[] {
@@ -43,6 +50,7 @@ function buildWrongTotalCase(
   if (first === undefined) return undefined;
   const total = `${totalOf(first)}`;
   const nodes = reads.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
+  // The acceptable totals are a sorted list of intervals.
   const min = totals.acceptable?.[0]?.lowest ?? 0;
   const max = totals.acceptable?.at(-1)?.highest ?? 0;
   const { claims = [], advice } = findCause(run, totals, first) ?? {};

@@ -1,54 +1,65 @@
-/** Recognises which adds a wrong total lacks, however the counter is built. */
+/**
+ * Recognises which adds a wrong total lacks. These recognisers look only at the clients' operations and the
+ * test's faults, so they fit any design of a counter.
+ */
 import type { Run } from "@gossip-glomers/checkers";
 import { Journal } from "../evidence/journal.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
+import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
+import { hasDecrements, isAcknowledged, listAdds, listAddsAt, sumDeltas } from "./adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
-/** Recognises the first kill of one of `nodes` that had adds in its memory. */
+/**
+ * Recognises a node that kept its sum only in memory. Returns the first kill of one of `nodes` that had
+ * something to lose.
+ *
+ *     c1 → n0   add   delta 3
+ *     (n0 is killed, and restarts)
+ *     n0 → c1   read_ok   value 0
+ */
 export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | undefined {
   const journal = Journal.of(run);
-  for (const { role, node = "", at } of allFaultSteps(run)) {
-    if (role !== "killed" || !nodes.includes(node)) continue;
+  for (const { role, node, at } of allFaultSteps(run)) {
+    if (role !== "killed" || node === undefined || !nodes.includes(node)) continue;
     const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => journal.timeAt(arrival) < at);
     if (earlierAdds.every(({ delta }) => delta === 0)) continue;
-    return cause(
-      { kind: "killed-after-adds", node, at, sum: sumDeltas(earlierAdds) },
-      phrase("advice-persist-sums"),
-    );
+    const claim: Claim = { kind: "killed-after-adds", node, at, sum: sumDeltas(earlierAdds) };
+    return cause(claim, phrase("advice-persist-sums"));
   }
   return undefined;
 }
 
-/** Recognises a total that is the sum of an obvious subset of the adds. */
+/**
+ * Recognises a total that is exactly the sum of the positive adds, or of the reading node's own adds. After
+ * adds of 3, -2 and 4, for example, a total of 7 suggests an unsigned number.
+ */
 export function explainPartialSum(run: Run, { node, total }: WrongRead): Cause | undefined {
-  const adds = listAdds(run);
-  if (total === sumDeltas(adds.filter(({ delta }) => delta > 0))) {
+  const increments = listAdds(run).filter(({ delta }) => delta > 0);
+  if (total === sumDeltas(increments)) {
     return cause({ kind: "total-of-positive-adds", total }, phrase("advice-negative-deltas"));
   }
   if (total === sumDeltas(listAddsAt(run, node))) return cause({ kind: "total-of-own-adds", node, total });
-  const omitted = listCounterNodes(run).find(
-    (peer) => total === sumDeltas(adds) - sumDeltas(listAddsAt(run, peer)),
-  );
-  return omitted === undefined ? undefined : cause({ kind: "total-omits-node", omitted, total });
+  return undefined;
 }
 
-/** Recognises the precondition of a lost update in memory: the node had two adds in progress. */
+/**
+ * Recognises that two handlers of a single node may have raced for its sum. The race happens in memory, so
+ * the trace can show only its precondition: two adds were in progress at the same time.
+ *
+ *     c1 → n0   add   delta 1
+ *     c2 → n0   add   delta 2
+ *     n0 → c1   add_ok
+ */
 export function explainConcurrentAdds(run: Run, { node, total }: WrongRead): Cause | undefined {
   const adds = listAddsAt(run, node).filter((add) => add.delta !== 0 && isAcknowledged(add));
-  const hasDecrements = adds.some(({ delta }) => delta < 0);
   // Lost increments cannot make the total too high.
-  if (!hasDecrements && total > sumDeltas(adds)) return undefined;
+  if (!hasDecrements(adds) && total > sumDeltas(adds)) return undefined;
   for (const [index, later] of adds.entries()) {
     const earlier = adds[index - 1];
     if (earlier === undefined || earlier.acknowledgement < later.arrival) continue;
-    const claim = {
-      kind: "adds-overlapped",
-      node,
-      messages: [earlier.request.id, later.request.id],
-    } as const;
+    const claim: Claim = { kind: "adds-overlapped", node, messages: [earlier.request.id, later.request.id] };
     return cause(claim, phrase("advice-concurrent-adds"));
   }
   return undefined;

@@ -1,8 +1,9 @@
 /**
  * Explains a wrong total of a counter that the nodes keep in a key-value service.
  *
- * If the service holds the right total, the mistake is in the read: it was stale, or the node did not ask.
- * Otherwise it is in an update, which `wrong-updates.ts` looks for.
+ * The numbers that the service holds in the end tell which half of the program to look at. If they add up to
+ * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
+ * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
  */
 import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import {
@@ -10,38 +11,51 @@ import {
   explainReadWithoutServiceCall,
   explainStaleServiceRead,
 } from "../causes/service-reads.ts";
-import {
-  explainOverwrite,
-  explainOverwriteAfterRestart,
-  explainUnretriedCas,
-} from "../causes/service-updates.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { isAcknowledged, listAdds, listCounterNodes } from "./adds.ts";
+import { listCounterNodes } from "./adds.ts";
+import { explainLostUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
 import { explainUnawaitedRequests } from "./unawaited-requests.ts";
+import { explainUnstoredAdds } from "./unstored-adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
-import { explainWrongUpdates } from "./wrong-updates.ts";
 
-/** Nodes that gossip may also use a service for something else, such as electing a leader. */
+/**
+ * Whether the nodes store numbers in a service, or talk to nothing but a service. Any call would be too weak
+ * a test: nodes that gossip may use a service for something else, such as electing a leader.
+ */
 export function isCounterInService(run: Run): boolean {
   if (listCounterUpdates(run).length > 0) return true;
   return listServiceCalls(run).length > 0 && ![...run.messages.values()].some(isBetweenNodes);
 }
 
+/** @param isAcceptable whether the adds can make a total */
 export function explainStoredCounter(
   run: Run,
   read: WrongRead,
   isAcceptable: (total: number) => boolean,
 ): Cause | undefined {
-  if (listCounterUpdates(run).length === 0) {
-    return explainOpaqueUpdates(run) ?? explainWrongRead(run, read, isAcceptable);
+  // Counts inside objects or strings cannot be added up, so the updates cannot be checked then.
+  const storesPlainNumbers = listCounterUpdates(run).length > 0;
+  if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) {
+    return (
+      explainLostUpdate(run) ?? explainUnstoredAdds(run) ?? explainKilledNode(run, listCounterNodes(run))
+    );
   }
-  if (isAcceptable(sumStoredNumbers(run))) return explainWrongRead(run, read, isAcceptable);
-  return explainWrongUpdates(run) ?? explainRestart(run) ?? explainKilledNode(run, listCounterNodes(run));
+
+  const calls = listCallsBeforeReply(run, read);
+  return (
+    explainStaleRead(run, read, calls) ??
+    explainIgnoredRead(calls, isAcceptable) ??
+    explainUnawaitedRequests(run, read) ??
+    // A cache can be blamed only if the service is known to hold the right total.
+    (storesPlainNumbers ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
+    explainPartialSum(run, read)
+  );
 }
 
 /** The total that the service holds in the end, over all keys. */
@@ -55,69 +69,37 @@ function sumStoredNumbers(run: Run): number {
   return [...numberByKey.values()].reduce((sum, number) => sum + number, 0);
 }
 
-/** Counts inside objects or strings cannot be added up, but the order of reads and writes still shows. */
-function explainOpaqueUpdates(run: Run): Cause | undefined {
-  const lostUpdate = listServiceCalls(run).find(overwritesUnseenValue);
-  return (
-    explainRestart(run) ??
-    (lostUpdate === undefined ? undefined : explainOverwrite(lostUpdate)) ??
-    explainUnretriedCas(run, listAdds(run).filter(isAcknowledged).length)
-  );
+/** Lists the calls of the node that the client asked, as far as they had returned by the end of the read. */
+function listCallsBeforeReply(run: Run, { operation }: WrongRead): readonly ServiceCall[] {
+  const node = exchangeOf(run, operation.index).request?.dest;
+  return listServiceCalls(run).filter((call) => call.node === node && call.receivedAt <= operation.time);
 }
 
-function overwritesUnseenValue({ type, node, previousUpdate, lastRead }: ServiceCall): boolean {
-  if (type !== "write" || previousUpdate === undefined) return false;
-  return previousUpdate.node !== node && lastRead?.previousUpdate !== previousUpdate;
-}
-
-function explainRestart(run: Run): Cause | undefined {
-  for (const call of listServiceCalls(run)) {
-    const restart = explainOverwriteAfterRestart(run, call);
-    if (restart !== undefined) return restart;
-  }
-  return undefined;
-}
-
-function explainWrongRead(
-  run: Run,
-  read: WrongRead,
-  isAcceptable: (total: number) => boolean,
-): Cause | undefined {
+/** Looks for a stale read among the calls that the node made after the client's read had arrived. */
+function explainStaleRead(run: Run, read: WrongRead, calls: readonly ServiceCall[]): Cause | undefined {
   const { request } = exchangeOf(run, read.operation.index);
-  const earlierCalls = listServiceCalls(run).filter(
-    (call) => call.node === request?.dest && call.receivedAt <= read.operation.time,
-  );
-  const requestedAt = (request && run.deliveries.get(request.id)) ?? 0;
-  const callsForRead = earlierCalls.filter((call) => call.request.at >= requestedAt);
+  const arrivedAt = (request && run.deliveries.get(request.id)) ?? 0;
+  const callsForRead = calls.filter((call) => call.request.at >= arrivedAt);
   for (const call of callsForRead) {
     const staleRead = explainNoOpCas(call, callsForRead) ?? explainStaleServiceRead(call);
     if (staleRead !== undefined) return staleRead;
   }
-
-  const lastRead = earlierCalls.findLast(({ type }) => type === "read");
-  if (typeof lastRead?.value === "number" && isAcceptable(lastRead.value)) {
-    const { node, service, value: total, reply } = lastRead;
-    return cause(
-      { kind: "service-returned-right-total", node, service, total, messages: [reply.id] },
-      phrase("advice-use-what-was-read"),
-    );
-  }
-  // If the updates cannot be added up, the service itself may hold the wrong total.
-  const mayBeCached = listCounterUpdates(run).length > 0 || hasMissedUpdate(run, read.node);
-  return (
-    explainUnawaitedRequests(run, read) ??
-    (mayBeCached ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
-    explainPartialSum(run, read)
-  );
+  return undefined;
 }
 
-/** Whether another node made the last update of some key, and `node` never read that key afterwards. */
-function hasMissedUpdate(run: Run, node: string): boolean {
-  const missedKeys = new Set<string>();
-  for (const call of listServiceCalls(run)) {
-    if (!call.isOk) continue;
-    if (call.node === node) missedKeys.delete(getStorageKey(call));
-    else if (call.type !== "read") missedKeys.add(getStorageKey(call));
-  }
-  return missedKeys.size > 0;
+/**
+ * Recognises a node that got the right total from the service, and answered with another.
+ *
+ *     seq-kv → n0   read_ok   value 22
+ *     n0 → c1       read_ok   value 12
+ */
+function explainIgnoredRead(
+  calls: readonly ServiceCall[],
+  isAcceptable: (total: number) => boolean,
+): Cause | undefined {
+  const lastRead = calls.findLast(({ type }) => type === "read");
+  if (typeof lastRead?.value !== "number" || !isAcceptable(lastRead.value)) return undefined;
+  const { node, service, value: total, reply } = lastRead;
+  const claim: Claim = { kind: "service-returned-right-total", node, service, total, messages: [reply.id] };
+  return cause(claim, phrase("advice-use-what-was-read"));
 }

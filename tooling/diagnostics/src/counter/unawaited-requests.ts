@@ -1,7 +1,17 @@
-/** Recognises a node that asks others for their counts when a client reads, but answers without waiting. */
+/**
+ * Recognises a node that asks others for their counts when a client reads, but answers without waiting.
+ *
+ *     c1 → n0   read
+ *     n0 → n1   sync
+ *     n0 → c1   read_ok   value 26
+ *     n1 → n0   sync_ok   count 38
+ *
+ * Periodic gossip can fall into a read by chance, so the node must do this for most of its reads. The replies
+ * must also have content, because a read need not wait for a bare acknowledgement.
+ */
 import { exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Operation, type SendEvent } from "@gossip-glomers/history";
-import { isService, Journal } from "../evidence/journal.ts";
+import { isService, Journal, type TracePosition } from "../evidence/journal.ts";
 import type { Cause } from "../finding/cause.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import type { Claim } from "../wording/claim.ts";
@@ -9,9 +19,10 @@ import { phrase } from "../wording/phrase.ts";
 import { explainPartialSum } from "./missing-adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
-/** Periodic gossip can coincide with a read, but not with this many, and with most of them. */
+/** One or two reads are most of a short run's, but may still coincide with gossip. */
 const MIN_READS = 3;
 
+/** Each cited request becomes a step, and a story has room for few. */
 const MAX_CITED_REQUESTS = 3;
 
 export function explainUnawaitedRequests(run: Run, read: WrongRead): Cause | undefined {
@@ -27,7 +38,8 @@ export function explainUnawaitedRequests(run: Run, read: WrongRead): Cause | und
     (op) => op.f === "read" && op.type === "ok" && run.operationEvents.get(op.index)?.node === node,
   );
   const hastyReads = reads.filter((op) => listUnawaitedRequests(run, node, op).some(hasSameType));
-  if (hastyReads.length < MIN_READS || hastyReads.length <= reads.length / 2) return undefined;
+  const isHabit = hastyReads.length >= MIN_READS && hastyReads.length > reads.length / 2;
+  if (!isHabit) return undefined;
 
   const cited = unawaited.filter(hasSameType).slice(0, MAX_CITED_REQUESTS);
   const claim: Claim = {
@@ -41,23 +53,35 @@ export function explainUnawaitedRequests(run: Run, read: WrongRead): Cause | und
   return { claims: [...partialSum, claim], advice: phrase("advice-wait-for-replies") };
 }
 
-/** The messages that `node` sent while it handled a read, and to which it had no reply when it answered. */
+/** The queries that `node` sent while it handled a read, and to which it had no reply when it answered. */
 function listUnawaitedRequests(run: Run, node: string, read: Operation): readonly SendEvent[] {
   const { request, reply } = exchangeOf(run, read.index);
   if (request?.dest !== node || reply?.src !== node) return [];
   const journal = Journal.of(run);
   const answeredAt = journal.sendPosition(reply);
-  return journal.sentBetween(node, journal.arrivalPosition(request), answeredAt).filter((call) => {
-    if (isClient(call.dest) || call.dest === node || journal.requestOf(call) !== undefined) return false;
-    if (isService(call.dest) && typeOf(call) !== "read") return false;
-    const result = journal.replyTo(call);
-    // If a message was lost, the node may have waited until a timeout.
-    if (run.drops.has(call.id) || run.drops.has(result?.id ?? -1)) return false;
-    return result === undefined || journal.arrivalPosition(result) > answeredAt;
-  });
+  return journal
+    .sentBetween(node, journal.arrivalPosition(request), answeredAt)
+    .filter((message) => mayBeQuery(journal, message) && isPendingAt(run, message, answeredAt));
 }
 
-/** Whether replies to this type of request have content. A read need not wait for a bare acknowledgement. */
+/** Whether a message is a request to a peer, or a read of a service. */
+function mayBeQuery(journal: Journal, message: SendEvent): boolean {
+  const { src, dest } = message;
+  const isReply = journal.requestOf(message) !== undefined;
+  if (isReply || isClient(dest) || dest === src) return false;
+  return !isService(dest) || typeOf(message) === "read";
+}
+
+function isPendingAt(run: Run, query: SendEvent, position: TracePosition): boolean {
+  const journal = Journal.of(run);
+  const reply = journal.replyTo(query);
+  // If a message was lost, the node may have waited until a timeout.
+  if (run.drops.has(query.id)) return false;
+  if (reply === undefined) return true;
+  return !run.drops.has(reply.id) && journal.arrivalPosition(reply) > position;
+}
+
+/** Whether some reply to this type of request has a field of its own. */
 function fetchesData(run: Run, node: string, type: string): boolean {
   const journal = Journal.of(run);
   return journal.sentBy(node).some((request) => {

@@ -1,4 +1,7 @@
-/** Warnings about a counter whose final reads are not wrong. */
+/**
+ * Warnings about a counter whose final reads are not wrong. Maelstrom's checker looks only at those, and
+ * accepts any total that the adds of unknown outcome allow, so a broken counter can pass it.
+ */
 import { type CounterTotals, deltaOf, pairCalls, type Run, totalOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -20,6 +23,7 @@ export function warnOfUndecided(run: Run, { acceptable, indeterminate }: Counter
   ]);
 }
 
+/** Without a successful final read there is nothing to reject, so the run is valid. */
 export function warnOfNoFinalRead(run: Run, { finalReads }: CounterTotals): readonly Finding[] {
   if (finalReads.length > 0) return [];
   const hasRead = run.history.some(({ f }) => f === "read");
@@ -47,7 +51,10 @@ export function warnOfDisagreement(run: Run, { finalReads, acceptable }: Counter
   ]);
 }
 
-/** Finds earlier reads above the sum of all increments so far, or below that of all decrements. */
+/**
+ * Warns of earlier reads that no delay can explain: above the sum of all increments that had begun, or below
+ * that of all decrements. After adds of 3 and -1, for example, any total from -1 to 3 passes.
+ */
 export function warnOfImpossibleReads(run: Run): readonly Finding[] {
   const failedCalls = pairCalls(run.history).filter(({ completion }) => completion?.type === "fail");
   const failedInvocations = new Set(failedCalls.map(({ invocation }) => invocation));
@@ -60,7 +67,8 @@ export function warnOfImpossibleReads(run: Run): readonly Finding[] {
       min += Math.min(deltaOf(operation), 0);
       max += Math.max(deltaOf(operation), 0);
     }
-    if (f !== "read" || type !== "ok" || final === true) continue;
+    const isEarlierRead = f === "read" && type === "ok" && final !== true;
+    if (!isEarlierRead) continue;
     const total = totalOf(operation);
     if (min <= total && total <= max) continue;
     cases.push({

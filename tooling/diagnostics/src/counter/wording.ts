@@ -30,19 +30,10 @@ export const COUNTER_WORDING = {
   "advice-send-every-add-to-all": (p: { wasMessageLost: boolean }): string =>
     `Does it tell all nodes of each add, even the last${p.wasMessageLost ? ", and again if a message is lost" : ""}?`,
   "advice-wait-for-replies": "Wait for the replies first.",
-  "advice-resend-and-count-once": "Resend until it is acknowledged, and count it only once.",
-  "advice-count-each-add-once": "Does an add count again when it is resent, or as part of a total?",
-  "advice-do-not-add-totals": "That counts old adds again. Keep the newer count instead.",
-  "advice-keep-sums-per-node": "A single total cannot combine concurrent adds. Keep one sum per node.",
-  "advice-older-entry-replaces-newer": "Can an older count arrive after a newer one? Keep the newer.",
-  "advice-count-decrements-separately":
-    "A maximum ignores decrements. Count increments and decrements separately.",
 
   // Key-value services
   "advice-use-what-was-read": "Does the node always use the value that it reads?",
-  "advice-retry-after-refusal": "After a refusal, read again and retry.",
   "advice-keep-delta-until-stored": "Does it keep a delta until the cas that stores it has succeeded?",
-  "advice-recompute-after-refusal": "After a refusal, work out the new value again.",
   "advice-add-stored-twice": "Does it store an add again before it knows the outcome of the first attempt?",
 
   // Warnings

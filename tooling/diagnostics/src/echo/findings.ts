@@ -74,6 +74,7 @@ function readEcho(run: Run, { completion }: CompletedCall): Operand {
   return json === undefined ? historyValue(echoOf(completion.value)) : printExactJson(json);
 }
 
+/** Returns the fields that link a case to its operation and messages. */
 function locateCall(
   run: Run,
   { invocation, completion }: CompletedCall,

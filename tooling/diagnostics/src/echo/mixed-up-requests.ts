@@ -1,4 +1,13 @@
-/** Recognises an echo that has the text of another request. */
+/**
+ * Recognises an echo that has the text of another request.
+ *
+ *     c4 → n0   echo      "Please echo 81"
+ *     c2 → n0   echo      "Please echo 28"
+ *     n0 → c2   echo_ok   "Please echo 81"
+ *
+ * The other request must have reached the same node before the reply. If the node was handling both at the
+ * same time, they probably share a variable. Otherwise it keeps something from one request to the next.
+ */
 import {
   echoOf,
   exchangeOf,
@@ -35,11 +44,13 @@ export function explainMixedUpRequests(run: Run, completion: Operation): Cause |
   const sources = withSameText.filter(
     (other) => other.dest === node && journal.arrivalPosition(other) < replyPosition,
   );
-  // A node that handles one request at a time has answered the earlier ones, and not yet read the later ones.
+  // A node that handles one request at a time has answered all earlier ones, and has read no later one. So it
+  // is concurrent if it echoes an unanswered request, or a later one.
   const provesConcurrency = (other: SendEvent): boolean => {
     const otherReply = journal.replyTo(other);
     const isUnanswered = otherReply === undefined || journal.sendPosition(otherReply) > replyPosition;
-    return isUnanswered || journal.arrivalPosition(other) > journal.arrivalPosition(request);
+    const isLater = journal.arrivalPosition(other) > journal.arrivalPosition(request);
+    return isUnanswered || isLater;
   };
 
   const concurrent = sources.findLast(provesConcurrency);

@@ -1,4 +1,9 @@
-/** Determines from the trace why a client's operation ended in a timeout or an exception. */
+/**
+ * Determines from the trace why a client's operation ended in a timeout or an exception.
+ *
+ * The history has only the exception's text, which is for people. The messages say more: an operation with no
+ * reply timed out, and one with a reply got either an error or a body that breaks the schema.
+ */
 
 import { bodyField, exchangeOf, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, Keyword, type Operation, type SendEvent } from "@gossip-glomers/history";
@@ -16,6 +21,7 @@ export function classifyFailure(run: Run, op: Operation): Failure | null {
   if (op.error instanceof Keyword && op.error.name === "net-timeout") return "timeout";
   if (op.exception === undefined) return null;
   const { request, reply } = findLastExchange(run, op);
+  // A history of the real Maelstrom may not link an operation to its request.
   if (request === undefined) return classifyMaelstromException(op.exception.message);
   if (reply === undefined) return "timeout";
   if (typeOf(reply) === "error") return "error-reply";
@@ -44,8 +50,8 @@ export function findLastExchange(run: Run, op: Operation): Exchange {
   const arrival = journal
     .deliveriesTo(request.src)
     .find(
-      ({ message, position: at }) =>
-        bodyField(message, "in_reply_to") === msgId && journal.timeAt(at) < op.time,
+      ({ message, position }) =>
+        bodyField(message, "in_reply_to") === msgId && journal.timeAt(position) < op.time,
     );
   return { request, reply: arrival?.message };
 }
@@ -59,26 +65,40 @@ function hasFailed({ type }: Operation): boolean {
   return type === "fail" || type === "info";
 }
 
-/** For each operation that failed after several RPCs, the last of them. */
+/**
+ * Maps the index of each operation that failed after several RPCs to the last of them. A client has one RPC
+ * open at a time, so one pass that tracks each client's latest exchange finds them all.
+ */
 const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
   const latestByClient = new Map<string, Exchange>();
   const followUps = new Map<number, Exchange>();
   for (const event of run.events) {
-    if (event.kind === "send" && isClient(event.src) && bodyField(event, "in_reply_to") === undefined) {
+    if (event.kind === "send" && isClientRequest(event)) {
       latestByClient.set(event.src, { request: event, reply: undefined });
     } else if (event.kind === "recv") {
-      const message = run.messages.get(event.id);
-      const { request, reply } = latestByClient.get(message?.dest ?? "") ?? {};
-      if (message === undefined || request === undefined || reply !== undefined) continue;
-      if (bodyField(message, "in_reply_to") !== bodyField(request, "msg_id")) continue;
-      latestByClient.set(message.dest, { request, reply: message });
-    } else if (event.kind === "op" && hasFailed(event.op) && event.reply !== undefined) {
-      const latest = latestByClient.get(event.client ?? "");
+      recordReply(latestByClient, run.messages.get(event.id));
+    } else if (event.kind === "op" && hasFailed(event.op)) {
+      // `request` and `reply` are those of the operation's first RPC. Without a reply, none followed.
+      if (event.client === undefined || event.reply === undefined) continue;
+      const latest = latestByClient.get(event.client);
       if (latest !== undefined && latest.request?.id !== event.request) followUps.set(event.op.index, latest);
     }
   }
   return followUps;
 });
+
+function isClientRequest(message: SendEvent): boolean {
+  return isClient(message.src) && bodyField(message, "in_reply_to") === undefined;
+}
+
+/** Completes a client's latest exchange, if the delivered message is the first reply to it. */
+function recordReply(latestByClient: Map<string, Exchange>, message: SendEvent | undefined): void {
+  if (message === undefined) return;
+  const { request, reply } = latestByClient.get(message.dest) ?? {};
+  if (request === undefined || reply !== undefined) return;
+  if (bodyField(message, "in_reply_to") !== bodyField(request, "msg_id")) return;
+  latestByClient.set(message.dest, { request, reply: message });
+}
 
 /** Names the node that replied, which may differ from the one that was asked. A bare history has no nodes. */
 export function findReplier(run: Run, op: Operation): string {
@@ -96,6 +116,7 @@ export interface ErrorReply {
   readonly isAbridged: boolean;
 }
 
+/** The error's text shares a headline with its code and name. */
 const MAX_ERROR_WORDS = 7;
 
 /** Returns the error that the node replied with, or null if the trace shows none. */
@@ -108,9 +129,8 @@ export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
   const identity = { code: String(code), name: registered === "unknown" ? null : registered };
 
   const text = bodyField(reply, "text");
-  if (typeof text !== "string" || text.trim() === "" || text === registered) {
-    return { ...identity, text: null, isAbridged: false };
-  }
+  const addsInformation = typeof text === "string" && text.trim() !== "" && text !== registered;
+  if (!addsInformation) return { ...identity, text: null, isAbridged: false };
   const quotation = abbreviateError(text, MAX_ERROR_WORDS);
   return { ...identity, text: quotation, isAbridged: quotation !== text.trim().replace(/\s+/g, " ") };
 }

@@ -1,4 +1,9 @@
-/** Explains the operations that ended in an exception. Maelstrom only counts them. */
+/**
+ * Explains the operations that ended in an exception. Maelstrom only counts them.
+ *
+ * A client throws if it gets no reply in time, an error that its workload does not expect, or a malformed
+ * reply. The last is one of the first questions, and is left to ../triage/malformed-reply.ts.
+ */
 
 import type { ExceptionsAnalysis, Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
@@ -22,6 +27,7 @@ import {
   isTimeout,
 } from "./client-failure.ts";
 
+/** The exception's text is the whole cause, so it may take up most of a story's words. */
 const MAX_QUOTED_WORDS = 20;
 
 export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
@@ -42,16 +48,17 @@ function explainException(run: Run, op: Operation): FindingCase {
   const { steps, ...explanation } = isTimeout(run, op)
     ? explainTimeout(run, op, node)
     : explainError(run, op, node);
-  const marks = steps.some(({ isGuilty }) => isGuilty)
-    ? { isWrong: true }
-    : { isWrong: true, isGuilty: true };
+  const hasRootCause = steps.some(({ isGuilty }) => isGuilty);
+  const marks = hasRootCause ? { isWrong: true } : { isWrong: true, isGuilty: true };
+  // By default a finding names the node that was asked, but another may have replied.
+  const blame = findLastExchange(run, op).reply === undefined ? {} : { node };
   return buildCase({
     ...explanation,
     steps: [requestStep(run, op), replyStep(run, op, marks), ...steps],
     at: op.time,
     operations: [op.index],
     messages: operationMessageIds(run, op.index),
-    ...(findLastExchange(run, op).reply === undefined ? {} : { node }),
+    ...blame,
   });
 }
 
@@ -62,6 +69,7 @@ function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
   const { claims, advice = describeConsequence(op), steps } = loop ?? explainFailedOperation(run, op);
   return {
     headline: { kind: "request-timed-out", node, type: op.f, time },
+    // The headline already says that there was no reply.
     claims: claims.filter(({ kind }) => kind !== "sent-no-reply"),
     advice,
     steps,
@@ -95,6 +103,7 @@ function explainError(run: Run, op: Operation, node: string): ClaimedCase {
   };
 }
 
+/** Says what the failure means for the check. It stands in for advice if no cause is known. */
 function describeConsequence({ f }: Operation): Phrase {
   return f === "read" ? phrase("advice-read-cannot-be-checked") : phrase("advice-outcome-unknown", { f });
 }

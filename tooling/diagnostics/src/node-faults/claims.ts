@@ -12,8 +12,6 @@ export const FAULT_CLAIMS = {
   "stdout-has-empty-line": (p: { node: string }): string => `${p.node} printed an empty line to stdout.`,
   "newlines-interleaved": (p: { node: string }): string =>
     `${p.node} printed two messages on one line, and then an empty line.`,
-  "messages-interleaved": (p: { node: string }): string =>
-    `${p.node} printed two messages mixed into one line.`,
   "messages-share-line": (p: { node: string }): string =>
     `${p.node} printed more than one message on a line.`,
   "message-not-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,

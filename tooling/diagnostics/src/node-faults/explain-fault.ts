@@ -1,4 +1,9 @@
-/** Explains one fault of a node: what it did, how Maelstrom reacts, and what to do instead. */
+/**
+ * Explains one fault of a node: what it did, how Maelstrom reacts, and what to do instead.
+ *
+ * A fault is a violation of the protocol that the host has recorded, such as a line of stdout that is not a
+ * message. So nothing needs to be inferred here, except the likely reason for such a line.
+ */
 import { bodyField, findInterleavedLine, type Run } from "@gossip-glomers/checkers";
 import { isClient, isExactRecord, type NodeFaultEvent, readExactJson } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
@@ -12,8 +17,8 @@ import { phrase } from "../wording/phrase.ts";
 import { explainLateReply } from "./late-reply.ts";
 
 const MUTED = phrase("advice-maelstrom-mutes-node");
-const PRINT_IN_ONE_CALL = phrase("advice-print-in-one-call");
 
+// Limits on quotations, which keep a story within its word limit. The details have the whole line.
 const MAX_LINE_WORDS = 8;
 const MAX_ADDRESS_WORDS = 3;
 const MAX_JSON_ERROR_WORDS = 24;
@@ -68,13 +73,21 @@ export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
   }
 }
 
+/**
+ * Tells apart four reasons for a line that is not JSON:
+ *
+ *     an empty line after `{…}{…}`     two threads each printed a message, and then a newline
+ *     another empty line               a newline too many
+ *     `got a broadcast`                a log line on the wrong stream
+ *     `{'src': 'n0', …}`               a message that was not printed as JSON
+ */
 function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reason: string): ClaimedCase {
   const { node } = event;
   const previous = findInterleavedLine(run, event)?.fault;
   if (previous?.fault === "trailing-text") {
     // This line is empty. The two messages that it belongs to are on the previous one.
     const headline = { kind: "newlines-interleaved", node } as const;
-    return { ...showLine(run, event, previous.line), headline, advice: PRINT_IN_ONE_CALL };
+    return { ...showLine(run, event, previous.line), headline, advice: phrase("advice-print-in-one-call") };
   }
 
   const evidence = showLine(run, event, line);
@@ -90,10 +103,6 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
       advice: [MUTED, phrase("advice-log-to-stderr")],
     };
   }
-  if (hasTwoEnvelopes(line)) {
-    const advice = [MUTED, PRINT_IN_ONE_CALL];
-    return { ...evidence, headline: { kind: "messages-interleaved", node }, advice };
-  }
   return {
     ...evidence,
     headline: { kind: "message-not-json", node },
@@ -107,10 +116,7 @@ function startsLikeMessage(line: string): boolean {
   return /^\s*[{\ufeff]/.test(line);
 }
 
-function hasTwoEnvelopes(line: string): boolean {
-  return line.split('"dest"').length > 2 && line.split('"body"').length > 2;
-}
-
+/** Whether the unknown address is the line's `src`, and not its `dest`. */
 function isSource(address: string, line: string): boolean {
   const message = readExactJson(line);
   return isExactRecord(message) && message.src === address && message.dest !== address;

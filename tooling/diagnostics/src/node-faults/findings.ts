@@ -21,6 +21,7 @@ export function explainNodeFaults(
   const unrecordedCounts = new Map<string, number>();
   for (const event of faults) {
     const { node, fault } = event;
+    // ../concurrency explains these.
     if (CONCURRENCY_FAULTS.has(fault.fault)) continue;
     if (fault.fault === "repeated") unrecordedCounts.set(`${node} ${fault.of}`, fault.count);
     else getOrAdd(groups, `${node} ${fault.fault}`, (): NodeFaultEvent[] => []).push(event);

@@ -1,4 +1,12 @@
-/** Explains a reply that no client was waiting for: the client had timed out, or had never sent the request. */
+/**
+ * Explains a reply that no client was waiting for. Either it was too slow, or it went to the wrong client:
+ *
+ *     c1 → n0   add                        c0 → n0   init
+ *     (c1 times out, and leaves)           c1 → n0   echo
+ *     n0 → c1   add_ok                     n0 → c0   echo_ok
+ *
+ * The host records both as a `late-reply` fault, because the receiver no longer exists.
+ */
 import {
   type ClientRequest,
   clientRequests,
@@ -10,7 +18,7 @@ import {
 } from "@gossip-glomers/checkers";
 import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
-import { findCasContention, findUnansweredCall } from "../replies/failed-operation.ts";
+import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { findRetryLoop } from "../triage/retry-loop.ts";
@@ -67,13 +75,14 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   if (until < Number.POSITIVE_INFINITY) {
     claims.push({ kind: "client-timed-out", client: request.src, timeout: until - request.at });
   }
-  claims.push(...((delay ?? findCasContention(run, request, at))?.claims ?? []));
+  claims.push(...(delay?.claims ?? []));
   return {
     headline: { kind: "reply-late", node, type: typeOf(request), latency, messages: [request.id] },
     claims,
     advice: REPLY_IN_TIME,
     steps: [
       messageStep(run, request),
+      // What delayed the node is no mistake. The mistake is to reply anyway.
       ...(delay?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
       buildReplyStep(event, phrase("step-answers-late", { node, latency })),
     ],

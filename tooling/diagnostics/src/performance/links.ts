@@ -1,3 +1,4 @@
+/** Counts messages by link, which is a pair of a sender and a receiver. */
 import type { SendEvent } from "@gossip-glomers/history";
 
 /** How many messages went from one node to another. */

@@ -1,4 +1,16 @@
-/** Explains why a broadcast sends too many messages between nodes. */
+/**
+ * Explains why a broadcast sends too many messages between nodes. The first of these that applies is
+ * reported:
+ *
+ *     empty requests          n0 sends `values []` on every tick of its timer
+ *     early retries           n0 repeats a request before its reply can have arrived
+ *     repeated values         n0 sends n1 the value 5 in message after message
+ *     redundant forwarding    each node passes 5 on, although its peers have it already
+ *     too little batching     none of the above, so the only way to save is more values per message
+ *
+ * Every gossip protocol has a little of each. So a kind of waste is named only from a tenth of the traffic
+ * on, where removing it makes a difference to the limit.
+ */
 
 import { groupBy, type Run } from "@gossip-glomers/checkers";
 import {
@@ -61,7 +73,7 @@ function describeCostPerValue(messages: readonly SendEvent[], valueCount: number
   return phrase("messages-per-value", { costs });
 }
 
-/** Checks the usual causes, from the most wasteful to the least. */
+/** Checks the causes after empty requests, from the most wasteful to the least. */
 function explainWaste(
   run: Run,
   routes: ValueRoutes,

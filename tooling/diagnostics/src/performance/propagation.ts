@@ -1,4 +1,12 @@
-/** Explains the latency of a broadcast: how one value reached all nodes, and what delayed it. */
+/**
+ * Explains the latency of a broadcast: how one value reached all nodes, and what delayed it.
+ *
+ *     Value 7 took 812 ms to reach all nodes: n24 received it after 8 hops.
+ *
+ * A latency is a quantile over all values, which shows no mechanism. So one value with that latency is
+ * followed from node to node. A delay has three possible sources: a long path, lost messages, and a node that
+ * waits.
+ */
 
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
@@ -13,7 +21,7 @@ export interface SampleValue {
   readonly value: number;
 }
 
-/** The typical value is chosen from this range of latency quantiles. */
+/** The values in this range of latency quantiles are all close to the median, so any of them is typical. */
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /** Picks the typical, the fastest and the slowest of the values that reached all nodes. */
@@ -42,6 +50,7 @@ export function pickSampleValues(routes: ValueRoutes, nodeCount: number): readon
     { name: "fastest", value: fastest.value },
     { name: "slowest", value: slowest.value },
   ];
+  // With fewer than three values, the samples would repeat each other.
   return delivered.length < samples.length ? samples.slice(0, 1) : samples;
 }
 
@@ -63,7 +72,7 @@ export interface Propagation {
 /** Through a hub, every node is at most two hops away. So only longer paths are worth a mention. */
 const MIN_HOPS_TO_REPORT = 3;
 
-/** A node's wait is reported only if it makes up this fraction of the value's latency. */
+/** A wait below this fraction of the value's latency is not what made it slow, and is left out. */
 const MIN_WAIT_FRACTION = 0.15;
 
 /** Returns null if no node received the value. */

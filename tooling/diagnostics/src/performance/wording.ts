@@ -23,7 +23,7 @@ interface CostParams {
 
 type Share = Readonly<Record<"count" | "total", number>>;
 
-/** By count. A digit right after a node's name would be hard to read. */
+/** Indexed by the number of times. A digit right after a node's name would be hard to read. */
 const REPETITIONS = ["", "", " twice", " three times", " four times"];
 
 export const PERFORMANCE_WORDING = {

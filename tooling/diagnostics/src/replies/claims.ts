@@ -41,15 +41,6 @@ export const REPLY_CLAIMS = {
     `The first to fail is ${withArticle(p.type)}${p.node === undefined ? "" : ` at ${p.node}`}.`,
   "call-unanswered": (p: UnansweredCall): string =>
     `${p.node} had first sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
-  "cas-kept-failing": (p: {
-    service: string;
-    node: string;
-    count: number;
-    isKeyMissing: boolean;
-  }): string => {
-    const reason = p.isKeyMissing ? "there was no such key" : "it did not have what they expected";
-    return `Meanwhile ${p.service} refused ${p.count} cas of ${p.node}, as ${reason}.`;
-  },
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
   "was-paused": (p: { node: string; at: Nanoseconds }): string =>
     `The test had paused ${p.node} at ${formatTime(p.at)}.`,
@@ -83,8 +74,6 @@ export const REPLY_CLAIMS = {
   "in-reply-to-wrong": (p: NodeRequest & { excerpt: string }): string =>
     `${formatAnswered(p)} with the wrong in_reply_to, ${p.excerpt}.`,
   "request-has-msg-id": (p: { msgId: number }): string => `It must be ${p.msgId}, the msg_id of the request.`,
-  "reply-refers-to-itself": (p: { msgId: number }): string =>
-    `${p.msgId} is the msg_id of the answer itself.`,
 
   // Error codes
   "error-code-missing": (p: { node: string }): string => `${p.node} answered with an error that has no code.`,

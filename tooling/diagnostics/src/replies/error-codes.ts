@@ -14,6 +14,7 @@ import type { Claim } from "../wording/claim.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 
+/** The codes that Maelstrom's protocol defines. */
 const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
 
 /** Maelstrom reserves the codes from 0 up to this one. Nodes may use all others as they like. */
@@ -40,7 +41,8 @@ function hasValidCode(reply: SendEvent): boolean {
   const code = bodyField(reply, "code");
   // A float such as 11.0 is an object in a trace, so it fails this test, as it does in Maelstrom.
   if (typeof code !== "number" && typeof code !== "bigint") return false;
-  return MAELSTROM_CODES.has(Number(code)) || code < 0 || code > MAX_RESERVED_CODE;
+  const isReserved = code >= 0 && code <= MAX_RESERVED_CODE;
+  return !isReserved || MAELSTROM_CODES.has(Number(code));
 }
 
 function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {

@@ -21,12 +21,6 @@ It must be 1, the msg_id of the request. The client drops such an answer and kee
   ]);
 });
 
-test("recognises a reply that refers to its own msg_id", () => {
-  expect(explain("n0", "c1", { ...echoOk(4), msg_id: 4 })[0]).toContain(
-    "4 is the msg_id of the answer itself.",
-  );
-});
-
 test.each<[what: string, reply: ScriptedMessage, headline: string]>([
   ["another number", ["n0", "c1", echoOk(7)], "n0 answered an echo request with the wrong in_reply_to, 7."],
   ["no number", ["n0", "c1", { type: "echo_ok" }], "n0 answered an echo request without in_reply_to."],

@@ -1,4 +1,7 @@
-/** Says what is wrong with each reply that unmatched-replies.ts finds. */
+/**
+ * Says what is wrong with each reply that unmatched-replies.ts finds: its `src` or `dest`, or else its
+ * `in_reply_to`.
+ */
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import { printExactJson } from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
@@ -61,15 +64,12 @@ function describeWrongAddress({ request, reply }: UnmatchedReply): Mismatch {
 }
 
 function describeWrongInReplyTo(unmatched: UnmatchedReply): Mismatch {
-  const { request, reply, msgId } = unmatched;
-  const headline = classifyInReplyTo(unmatched);
-  const expected: Claim = { kind: "request-has-msg-id", msgId, messages: [request.id] };
-  const ownMsgId = bodyField(reply, "msg_id");
-  if (typeof ownMsgId !== "number" || bodyField(reply, "in_reply_to") !== ownMsgId)
-    return { headline, claims: [expected], advice: phrase("advice-client-drops-reply") };
-
-  const selfReference: Claim = { kind: "reply-refers-to-itself", msgId: ownMsgId, messages: [reply.id] };
-  return { headline, claims: [expected, selfReference], advice: phrase("advice-msg-id-overwritten") };
+  const { request, msgId } = unmatched;
+  return {
+    headline: classifyInReplyTo(unmatched),
+    claims: [{ kind: "request-has-msg-id", msgId, messages: [request.id] }],
+    advice: phrase("advice-client-drops-reply"),
+  };
 }
 
 function classifyInReplyTo({ request, reply, msgId }: UnmatchedReply): Claim {

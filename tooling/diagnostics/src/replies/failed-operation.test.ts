@@ -66,22 +66,6 @@ test("blames no call that returned, or that may belong to another request", () =
   expect(explainTimeout(another)).toBe(none);
 });
 
-test("reports repeated cas failures, and whether the key was missing", () => {
-  const failCas = (code: number) => (script: Script) => {
-    for (let step = 0; step < 10; step++) {
-      const cas = { type: "cas", key: "sum", from: 0, to: 1, create_if_not_exists: true, msg_id: step };
-      script.message(20 + 4 * step, "n1", "lww-kv", cas);
-      script.message(22 + 4 * step, "lww-kv", "n1", { type: "error", code, in_reply_to: step });
-    }
-  };
-  expect(explainTimeout(failCas(20))).toBe(
-    "Meanwhile lww-kv refused 10 cas of n1, as there was no such key.",
-  );
-  expect(explainTimeout(failCas(22))).toBe(
-    "Meanwhile lww-kv refused 10 cas of n1, as it did not have what they expected.",
-  );
-});
-
 test("reports a node that was down", () => {
   const exits = (script: Script) => {
     script.fault(5, "n1", { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] });

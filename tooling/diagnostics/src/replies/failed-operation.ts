@@ -1,6 +1,17 @@
 /**
- * Explains why an operation did not succeed: the node replied with an error, was down or paused, waited for a
- * call that never returned, or was kept busy by a failing cas.
+ * Explains why an operation did not succeed. The first of these that applies is the reason:
+ *
+ * 1. The node replied with an error.
+ * 2. It was down, or paused.
+ * 3. It replied, but a later request of the same operation timed out.
+ * 4. It waited for a call that never returned:
+ *
+ *        c1 → n1   txn
+ *        n1 → n0   forward   (lost in a partition)
+ *
+ * 5. It gave no reply, or no reason.
+ *
+ * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
@@ -12,7 +23,6 @@ import {
 } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import {
   classifyFailure,
   findErrorReply,
@@ -20,7 +30,7 @@ import {
   isTimeout,
 } from "../exceptions/client-failure.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
-import { type Cause, cause } from "../finding/cause.ts";
+import type { Cause } from "../finding/cause.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
@@ -42,9 +52,6 @@ export interface UnansweredCall {
 
 /** The nemesis records a kill when it is complete. The node is down up to this much earlier. */
 export const MAX_KILL_DELAY_NS: Nanoseconds = 5e8;
-
-/** Fewer failed attempts need not take long. */
-const MIN_FAILED_CAS_COUNT = 10;
 
 /** Explains the first of several operations that failed. The caller adds a headline about all of them. */
 export function explainFirstFailure(run: Run, completion: Operation): Omit<ClaimedCase, "headline"> {
@@ -68,29 +75,11 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
   const steps = [requestStep(run, completion), replyStep(run, completion, { isWrong: true })];
 
   const outcome = describeErrorOutcome(run, completion);
-  if (outcome !== null) {
-    const advice = listServiceCalls(run).some(failedToCreateKey)
-      ? phrase("advice-lww-kv-never-creates")
-      : undefined;
-    return { ...cause({ kind: "replied-with-failure", node: reply?.src ?? node, outcome }, advice), steps };
-  }
+  if (outcome !== null)
+    return { claims: [{ kind: "replied-with-failure", node: reply?.src ?? node, outcome }], steps };
 
-  const drop = request && run.drops.get(request.id);
-  if (drop?.reason === "down") {
-    const kill = faultSteps(run, 0, drop.at + MAX_KILL_DELAY_NS).findLast(
-      (step) => step.role === "killed" && step.node === node,
-    );
-    const killSteps = kill === undefined ? [] : [{ ...kill, isGuilty: true }];
-    return { claims: [{ kind: "was-down", node }], steps: [...killSteps, ...steps] };
-  }
-
-  const lastFault = faultSteps(run, 0, completion.time).findLast((step) => step.node === node);
-  if (lastFault?.phrase.id === "step-paused") {
-    return {
-      claims: [{ kind: "was-paused", node, at: lastFault.at }],
-      steps: [{ ...lastFault, isGuilty: true }, ...steps],
-    };
-  }
+  const stop = explainDownNode(run, node, request) ?? explainPausedNode(run, node, completion.time);
+  if (stop !== undefined) return { claims: stop.claims, steps: [...stop.steps, ...steps] };
 
   const followUp = findFailedFollowUp(run, completion);
   if (followUp?.request !== undefined && followUp.reply === undefined) {
@@ -100,48 +89,29 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
 
   const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);
   if (call !== null) return { claims: call.claims, steps: [...steps, ...call.steps] };
-  if (completion.type !== "info" && !isTimeout(run, completion))
-    return { ...cause({ kind: "failed-without-reason", node }), steps };
-  const contention = request && findCasContention(run, request, completion.time);
-  return { ...(contention ?? cause({ kind: "sent-no-reply", node })), steps };
+
+  const hasNoReply = completion.type === "info" || isTimeout(run, completion);
+  return { claims: [{ kind: hasNoReply ? "sent-no-reply" : "failed-without-reason", node }], steps };
 }
 
-function failedToCreateKey(call: ServiceCall): boolean {
-  return bodyField(call.request, "create_if_not_exists") === true && isKeyMissing(call);
+function explainDownNode(run: Run, node: string, request: SendEvent | undefined): CauseWithSteps | undefined {
+  const drop = request && run.drops.get(request.id);
+  if (drop?.reason !== "down") return undefined;
+  const faults = faultSteps(run, 0, drop.at + MAX_KILL_DELAY_NS);
+  const kill = faults.findLast((step) => step.role === "killed" && step.node === node);
+  return {
+    claims: [{ kind: "was-down", node }],
+    steps: kill === undefined ? [] : [{ ...kill, isGuilty: true }],
+  };
 }
 
-function isKeyMissing({ reply }: ServiceCall): boolean {
-  return bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
-}
-
-/** Finds many failed cas attempts of a node while a request was open. They may be for other clients. */
-export function findCasContention(run: Run, request: SendEvent, until: Nanoseconds): Cause | undefined {
-  const node = request.dest;
-  const since = run.deliveries.get(request.id) ?? Number.POSITIVE_INFINITY;
-  const allFailed = listServiceCalls(run)
-    .filter((call) => call.node === node && call.type === "cas" && !call.isOk)
-    .filter((call) => call.request.at >= since && call.reply.at <= until);
-  const service = allFailed[0]?.service;
-  if (service === undefined) return undefined;
-  const failed = allFailed.filter((call) => call.service === service);
-  if (failed.length < MIN_FAILED_CAS_COUNT) return undefined;
-  const isMissing = failed.every(isKeyMissing);
-  return cause(
-    {
-      kind: "cas-kept-failing",
-      node,
-      service,
-      count: failed.length,
-      isKeyMissing: isMissing,
-      messages: [request.id],
-    },
-    isMissing ? phrase("advice-write-key-first") : adviseOnStaleCas(service),
-  );
-}
-
-function adviseOnStaleCas(service: string): Phrase {
-  if (service === "lin-kv") return phrase("advice-read-before-each-try");
-  return phrase("advice-cas-needs-newest-value", { service });
+function explainPausedNode(run: Run, node: string, failedAt: Nanoseconds): CauseWithSteps | undefined {
+  const lastFault = faultSteps(run, 0, failedAt).findLast((step) => step.node === node);
+  if (lastFault?.phrase.id !== "step-paused") return undefined;
+  return {
+    claims: [{ kind: "was-paused", node, at: lastFault.at }],
+    steps: [{ ...lastFault, isGuilty: true }],
+  };
 }
 
 /**
@@ -177,9 +147,11 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
     .sentBetween(node, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
     .filter(({ at, dest }) => at <= until && !isClient(dest) && dest !== node)
     .find((message) => isUnansweredAt(run, message, until));
-  if (call === undefined) return null;
+  return call === undefined ? null : describeUnansweredCall(run, call);
+}
 
-  const reply = journal.replyTo(call);
+function describeUnansweredCall(run: Run, call: SendEvent): UnansweredCall {
+  const reply = Journal.of(run).replyTo(call);
   const callDrop = run.drops.get(call.id);
   const replyDrop = reply && run.drops.get(reply.id);
   let outcome: CallOutcome = "no-reply";
@@ -188,7 +160,7 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
   const messages = reply !== undefined && replyDrop !== undefined ? [call, reply] : [call];
   const claim: ClaimOf<"call-unanswered"> = {
     kind: "call-unanswered",
-    node,
+    node: call.src,
     callee: call.dest,
     type: typeOf(call),
     outcome,

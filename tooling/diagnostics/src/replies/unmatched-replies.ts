@@ -3,6 +3,10 @@
  * names another request, or `src` or `dest` is wrong. Maelstrom drops such a reply silently (MAELSTROM.md
  * 7.1), so in its results a node that writes `"in_reply_to": "1"` looks like a slow one.
  *
+ *     c1 → n0   echo      msg_id 1
+ *     n0 → c1   echo_ok   in_reply_to "1"
+ *
+ * A message counts only if a request has no proper reply, and the message was sent while its client waited.
  * The search uses only messages, so it also works on a journal of the real Maelstrom.
  */
 import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
@@ -84,23 +88,47 @@ function listClientRequests(messages: readonly SendEvent[]): readonly ClientRequ
 
 function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending: ClientRequest): boolean {
   const { request, msgId } = pending;
-  const inReplyTo = bodyField(message, "in_reply_to");
-  // Clients send no replies, so the node wrote this one and did not swap src and dest.
-  if (message.src === request.src) return message.dest === request.dest && inReplyTo === msgId;
-  if (message.src !== request.dest) return false;
-
-  const hasReplyType = typeOf(message) === "error" || typeOf(message) === `${typeOf(request)}_ok`;
-  if (message.dest === request.src) {
-    if (inReplyTo === undefined) return hasReplyType;
-    const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
-    const isMerelyLate = isForEarlierRequest && index.isFirst(message);
-    return !isMerelyLate;
+  if (message.src === request.src) {
+    // Clients send no replies, so the node wrote this one and did not swap src and dest.
+    return message.dest === request.dest && bodyField(message, "in_reply_to") === msgId;
   }
+  if (message.src !== request.dest) return false;
+  if (message.dest === request.src) return hasWrongInReplyTo(index, message, pending);
+  return hasWrongReceiver(run, index, message, pending);
+}
 
-  // The cheap tests come first. In a message storm, the search below would otherwise take minutes.
-  if (inReplyTo !== msgId || !hasReplyType || echoesAnotherRequest(message, request)) return false;
+/** Judges a message from the right node to the right client, which the client could not match. */
+function hasWrongInReplyTo(
+  index: ReplyIndex,
+  message: SendEvent,
+  { request, msgId }: ClientRequest,
+): boolean {
+  const inReplyTo = bodyField(message, "in_reply_to");
+  if (inReplyTo === undefined) return hasReplyType(message, request);
+  // A client counts its msg_ids from 1. The first reply to one of its earlier requests is right, but late.
+  const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
+  const isMerelyLate = isForEarlierRequest && index.isFirst(message);
+  return !isMerelyLate;
+}
+
+/**
+ * Judges a message from the right node to another receiver. It must fit the request, and not that receiver.
+ */
+function hasWrongReceiver(
+  run: Run,
+  index: ReplyIndex,
+  message: SendEvent,
+  { request, msgId }: ClientRequest,
+): boolean {
+  if (bodyField(message, "in_reply_to") !== msgId || !hasReplyType(message, request)) return false;
+  if (echoesAnotherRequest(message, request)) return false;
+  // This search comes last. In a message storm it would otherwise take minutes.
   const isExpectedByReceiver = index.isFirst(message) && hadReceiverAsked(run, message, msgId);
   return !isExpectedByReceiver;
+}
+
+function hasReplyType(message: SendEvent, request: SendEvent): boolean {
+  return typeOf(message) === "error" || typeOf(message) === `${typeOf(request)}_ok`;
 }
 
 /** Among clients that wait with the same msg_id, only an echo shows for which one a reply was meant. */
@@ -114,5 +142,6 @@ function hadReceiverAsked(run: Run, reply: SendEvent, msgId: number): boolean {
   const request = Journal.of(run)
     .sentBy(reply.dest)
     .findLast((message) => message.id < reply.id && bodyField(message, "msg_id") === msgId);
+  // A reply may have a msg_id too, but asks for nothing.
   return request !== undefined && typeOf(request) !== typeOf(reply);
 }

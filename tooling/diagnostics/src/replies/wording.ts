@@ -11,7 +11,6 @@ export const REPLY_WORDING = {
   "advice-name-is-node-id":
     "A node's name is the node_id of init. Replies to its messages will go to the wrong node.",
   "advice-swap-src-and-dest": "The src of an answer is the dest of its request, and the other way round.",
-  "advice-msg-id-overwritten": "Does it set msg_id before it copies the request's msg_id to in_reply_to?",
   "detail-message": (p: { messageId: number; json: string }): string => `message ${p.messageId}: ${p.json}`,
   /** `to` is null if the reply went to the client that had asked. */
   "step-unmatched-reply": (p: { node: string; to: string | null; inReplyTo: BodyValue | null }): string => {
@@ -29,12 +28,4 @@ export const REPLY_WORDING = {
   "outcome-error-text": (p: { text: string }): string => `answered ${quoteExcerpt(p.text, 8)}`,
   "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
     `answered with the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
-
-  // Calls to a service that keep failing
-  "advice-lww-kv-never-creates": "lww-kv ignores create_if_not_exists: write the key first, or use lin-kv.",
-  "advice-write-key-first":
-    "Write the key first: lww-kv ignores create_if_not_exists, and the others need it.",
-  "advice-read-before-each-try": "Read the value again before each try.",
-  "advice-cas-needs-newest-value": (p: { service: string }): string =>
-    `A cas needs the newest value, and ${p.service} may answer reads with an old one. lin-kv never does.`,
 } as const;

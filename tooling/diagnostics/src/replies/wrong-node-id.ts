@@ -1,6 +1,9 @@
 /**
  * Warns of a node that does not use the `node_id` that `init` gave it.
  *
+ *     c1 → n1   init      node_id "n1"
+ *     n0 → c1   init_ok                  (written by n1)
+ *
  * Clients accept a reply from any `src`, because one node may reply for another. Only `init` is always
  * answered by its receiver, so only there does a different `src` prove the mistake.
  */

@@ -1,8 +1,8 @@
 /**
  * Adds findings to the verdict on a run.
  *
- * In results.edn they stand apart under `:findings`, after Maelstrom's own parts, and are absent when there is
- * nothing to say: then the file is Maelstrom's to the letter.
+ * In results.edn they stand apart under `:findings`, after Maelstrom's own parts, and are absent when there
+ * is nothing to say: then the file is Maelstrom's to the letter.
  */
 
 import {
@@ -23,9 +23,9 @@ import { explainCommits } from "../kafka/commits.ts";
 import { explainReplies } from "../replies/findings.ts";
 import { explainOutage } from "../stats/outage.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
+import { explainStorm } from "../triage/explain-storm.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainRepeatedErrors } from "../triage/repeated-error.ts";
-import { explainStorm } from "../triage/storm.ts";
 import { triage } from "../triage/triage.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -86,7 +86,9 @@ function attempt(run: Run, explain: () => readonly Finding[]): readonly Finding[
   }
 }
 
-/** For an uncheckable history the checker's `:error` is only a name. results.edn has the sentences instead. */
+/**
+ * For an uncheckable history the checker's `:error` is only a name. results.edn has the sentences instead.
+ */
 function withReadableError(run: Run, verdict: RunVerdict): RunVerdict {
   const workload = verdict.parts.get("workload");
   if (workload?.analysis?.kind !== "uncheckable") return verdict;

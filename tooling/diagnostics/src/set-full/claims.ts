@@ -45,13 +45,6 @@ interface ReceivedValue {
   readonly value: number;
 }
 
-interface ReplacedSet extends ReceivedValue {
-  /** The peer whose list replaced the node's own. */
-  readonly by: string;
-  /** Whether the read also has values that clients added after that list arrived. */
-  readonly hasNewerValues: boolean;
-}
-
 interface ValueOnLink {
   readonly from: string;
   readonly to: string;
@@ -77,8 +70,6 @@ export const SET_CLAIMS = {
     `Some last reads lack ${p.value}, although it ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
   "later-read-lacks-value": (p: { value: string; addedAt: Nanoseconds; readEndedAt: Nanoseconds }): string =>
     `${p.value} was given at ${formatTime(p.addedAt)}, and the read that ended at ${formatTime(p.readEndedAt)} lacks it.`,
-  "number-returned-as-string": (p: { node: string; value: number }): string =>
-    `${p.node} answers the string "${p.value}" where a client gave the number ${p.value}.`,
   "collection-returned-as-value": (p: { node: string; value: HistoryValue }, renderer: Renderer): string =>
     `${p.node} shows ${formatCollection(p.value, renderer)} as if it were one value.`,
   "unexpected-value": (p: UnexpectedValue, renderer: Renderer): string => {
@@ -100,15 +91,9 @@ export const SET_CAUSE_CLAIMS = {
   "all-reads-empty": (p: { count: number }): string => `All ${p.count} reads of the run are empty.`,
   "returns-only-own-values": (p: { node: string }): string =>
     `${p.node}'s last read contains only values from its own clients.`,
-  "set-replaced-by-list": (p: ReplacedSet): string => {
-    const newer = p.hasNewerValues ? ", plus newer values from clients" : "";
-    return `${formatReceipt(p)}. Then ${p.by}'s list came without it, and ${p.node} answered a read with just that list${newer}.`;
-  },
 
   // The network dropped the value.
   "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),
-  "stopped-sending-to-peer": (p: { from: string; to: string }): string =>
-    `After that, ${p.from} sent messages to other nodes but none to ${p.to}.`,
   "msg-id-reused": (p: { node: string; msgId: number }): string =>
     `${p.node} reused that msg_id, ${p.msgId}, for another request.`,
 
@@ -129,10 +114,6 @@ export const SET_CAUSE_CLAIMS = {
     lackingNodes: readonly string[];
   }): string =>
     `${p.value} reached ${listNodes(p.holders)}, but none of them told ${listNodes(p.lackingNodes)}.`,
-  "field-always-empty": (p: { type: string; field: string; json: string; count: number }): string =>
-    `All ${p.count} "${p.type}" messages between nodes have "${p.field}": ${p.json}.`,
-  "all-nodes-stopped-sending": (p: { at: Nanoseconds }): string =>
-    `No node sent another node anything after ${formatTime(p.at)}.`,
   "node-logged": (p: { node: string; text: string }): string => `${p.node} logged: ${p.text}.`,
   "silent-without-input": (p: { node: string; duration: Nanoseconds }): string =>
     `${p.node} had the value, but sent nothing during ${formatRoughDuration(p.duration)} without input.`,
@@ -199,6 +180,7 @@ function formatReceipt({ node, from, value }: ReceivedValue): string {
   return from === null ? `${node} was given ${value}` : `${from} told ${node} of ${value}`;
 }
 
+// A collection is quoted in a headline, which must fit one line.
 const MAX_COLLECTION_CHARS = 30;
 const MAX_LIST_ITEMS = 3;
 const MAX_LIST_ITEM_CHARS = 12;

@@ -1,8 +1,8 @@
 /**
  * Explains the runs of the broadcast and g-set workloads, which the set-full checker judges.
  *
- * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts), and
- * a value that should not be in a read (unexpected-values.ts).
+ * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts),
+ * and a value that should not be in a read (unexpected-values.ts).
  */
 import { type ElementOutcome, identityOf, type Run, type SetHistory } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
@@ -15,7 +15,7 @@ import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
 import { explainUnexpectedValues } from "./unexpected-values.ts";
 
-/** Further missing values of a finding are only counted. */
+/** Tracing a value takes time, and one bug can lose thousands. Further values are only counted. */
 const MAX_EXPLAINED_VALUES = 100;
 
 /** A read that begins sooner after the last add may lack a value that is still on its way. */
@@ -45,8 +45,8 @@ export function explainSet(
 }
 
 /**
- * Finds the elements that some node lacks in the end, but that set-full calls stable. It asks only whether the
- * read that began last has an element, and chance decides which node answers that read.
+ * Finds the elements that some node lacks in the end, but that set-full calls stable. It asks only whether
+ * the read that began last has an element, and chance decides which node answers that read.
  */
 function findStaleElements(outcomes: readonly ElementOutcome[], reads: NodeReads): readonly ElementOutcome[] {
   let lastAddAt: Nanoseconds = 0;
@@ -54,9 +54,10 @@ function findStaleElements(outcomes: readonly ElementOutcome[], reads: NodeReads
     lastAddAt = Math.max(lastAddAt, (timeline.add.completion ?? timeline.add.invocation).time);
   }
   return outcomes.filter(({ outcome, timeline }) => {
+    if (outcome !== "stable") return false;
     const lastAbsentAt = timeline.lastAbsent?.invocation.time ?? 0;
-    if (outcome !== "stable" || lastAbsentAt <= lastAddAt + MIN_SETTLING_TIME_NS) return false;
-    return reads.findLastReadsWithout(timeline).length > 0;
+    const wasAbsentAfterSettling = lastAbsentAt > lastAddAt + MIN_SETTLING_TIME_NS;
+    return wasAbsentAfterSettling && reads.findLastReadsWithout(timeline).length > 0;
   });
 }
 
@@ -71,6 +72,7 @@ function explainMissingValues(
   const staleTimelines = stale.slice(0, MAX_EXPLAINED_VALUES).map(({ timeline }) => timeline);
   const explain = createMissingValueExplainer(run, reads, [...lostTimelines, ...staleTimelines]);
 
+  // Each case is a function, so that only those are explained that a report shows.
   const lostCases = lostTimelines.map((timeline) => () => explain(timeline));
   const staleCases = staleTimelines.map((timeline, index) => () => {
     const explained = explain(timeline);

@@ -35,6 +35,7 @@ export function createMissingValueExplainer(
   };
 }
 
+/** The reads that show that an element is missing: normally, the last one of each lacking node. */
 function findReadsWithout(reads: NodeReads, timeline: ElementTimeline): readonly SetRead[] {
   const lastReads = reads.findLastReadsWithout(timeline);
   if (lastReads.length > 0 || timeline.lastAbsent === null) return lastReads;
@@ -74,7 +75,8 @@ function explainFromTrace(
     at: (known ?? add.invocation).time,
   });
 
-  // A diagram marks the nodes that have the value. Unless all of them can be marked, none is.
+  // A step's `gives` makes the diagram mark a node as having the value. An unmarked node looks as if it
+  // lacked the value, so either all nodes that received it are marked, or none.
   const steps = sortSteps(built.steps);
   if (showsAllArrivals(missing, steps)) return { ...built, steps };
   return { ...built, steps: steps.map(({ gives: _, ...step }) => step) };
@@ -86,12 +88,14 @@ function classifyAbsence(missing: MissingValue): Absence {
   if (forgetful.length === lackingNodes.length) return "forgotten";
   if (forgetful.length > 0) return "partly-forgotten";
 
-  const wasDelivered =
-    lackingNodes.includes(origin) ||
-    spread.messages.some(({ id, dest }) => lackingNodes.includes(dest) && flow.run.deliveries.has(id));
-  return !wasDelivered && areAllCarriersKnown(missing, lackingNodes) ? "never-received" : "never-read";
+  const delivered = spread.messages.filter(({ id }) => flow.run.deliveries.has(id));
+  const receivers = [origin, ...delivered.map(({ dest }) => dest)];
+  if (receivers.some((node) => lackingNodes.includes(node))) return "never-read";
+  // "Never received" is the stronger statement, and needs proof that no other message can have had the value.
+  return areAllCarriersKnown(missing, lackingNodes) ? "never-received" : "never-read";
 }
 
+/** Whether the steps show how the value got to every node that received it. */
 function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolean {
   const { flow, origin, arrivals } = missing;
   const shownIds = new Set(steps.map(({ message }) => message));

@@ -1,9 +1,11 @@
-/** The nodes' side of a story about a missing value: the route that it took, and where it was dropped. */
+/**
+ * The nodes' side of a story about a missing value: the route that it took, and where it was dropped. The
+ * clients' side is in operation-steps.ts.
+ */
 import { typeOf } from "@gossip-glomers/checkers";
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes, type TracePosition } from "../evidence/journal.ts";
+import { isBetweenNodes } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
-import type { ValueFlow } from "../evidence/value-flow.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep } from "../steps/steps.ts";
@@ -11,37 +13,53 @@ import type { Step } from "../story.ts";
 import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
-import { findFirstReadWithout, findProcessedPosition, type MissingValue } from "./missing-value.ts";
+import {
+  findFirstReadWithout,
+  findLastReadWith,
+  findProcessedPosition,
+  type MissingValue,
+  type TracedRead,
+} from "./missing-value.ts";
 
 /** In a larger cluster, a story shows only the route to the node that dropped the value. */
 const MAX_NODES_FOR_ALL_ROUTES = 7;
 
 /** Returns the most important steps first, because a story has room for only a few. */
 export function missingValueSteps(missing: MissingValue, cause: MissingValueCause): readonly Step[] {
-  const { flow, arrivals, request } = missing;
-  const { site, claims, rootCause, steps: ownSteps = [] } = cause;
-  const steps = [...ownSteps];
-
-  for (const id of claims.flatMap(({ messages = [] }) => messages)) {
-    const message = flow.run.messages.get(id);
-    // The client's request has a step already.
-    if (message === undefined || message === request) continue;
-    steps.push(carrierStep(missing, message, { quotesBody: site.kind === "node" }));
-  }
-
-  const hasRootCause = rootCause !== undefined || ownSteps.some(({ isGuilty }) => isGuilty);
-  if (site.kind === "node")
-    steps.push(...readWithoutValueSteps(missing, site.node, { isRootCause: !hasRootCause }));
-  if (site.kind === "sender" && !hasRootCause) steps.push(...omissionSteps(missing, site.from, site.to));
-
-  steps.push(...routeSteps(missing, site.kind === "node" ? site.node : site.from));
+  const { site, rootCause } = cause;
+  const steps = [
+    ...(cause.steps ?? []),
+    ...citedMessageSteps(missing, cause),
+    ...dropSiteSteps(missing, cause),
+    ...routeSteps(missing, site.kind === "node" ? site.node : site.from),
+  ];
   if (site.kind === "network" || site.kind === "unknown") steps.push(...recoverySteps(missing, site.to));
-  if (flow.nodes.length <= MAX_NODES_FOR_ALL_ROUTES) {
-    for (const message of arrivals.values()) steps.push(carrierStep(missing, message));
+  if (missing.flow.nodes.length <= MAX_NODES_FOR_ALL_ROUTES) {
+    for (const message of missing.arrivals.values()) steps.push(carrierStep(missing, message));
   }
 
   if (rootCause === undefined) return steps;
   return steps.map((step) => (step.message === rootCause.id ? { ...step, isGuilty: true } : step));
+}
+
+function citedMessageSteps(missing: MissingValue, { claims, site }: MissingValueCause): readonly Step[] {
+  const steps: Step[] = [];
+  for (const id of claims.flatMap(({ messages = [] }) => messages)) {
+    const message = missing.flow.run.messages.get(id);
+    // The client's request has a step already.
+    if (message === undefined || message === missing.request) continue;
+    steps.push(carrierStep(missing, message, { quotesBody: site.kind === "node" }));
+  }
+  return steps;
+}
+
+/** Shows the first read or message that lacks the value. It is the root cause unless the cause names one. */
+function dropSiteSteps(missing: MissingValue, cause: MissingValueCause): readonly Step[] {
+  const { site, rootCause, steps = [] } = cause;
+  const hasRootCause = rootCause !== undefined || steps.some(({ isGuilty }) => isGuilty);
+  if (site.kind === "node") return readWithoutValueSteps(missing, site.node, { isRootCause: !hasRootCause });
+  if (site.kind === "sender" && !hasRootCause) return omissionSteps(missing, site.from, site.to);
+  return [];
 }
 
 /**
@@ -84,6 +102,7 @@ function describePossibleCarrier(message: SendEvent, value: number): Phrase {
   });
 }
 
+/** Finds the smallest list or object in a body that contains the number, to keep its quotation short. */
 function findInnermostContainer(container: ExactJson, value: number): ExactJson {
   const children = isExactList(container) || isExactRecord(container) ? Object.values(container) : [];
   const inner = children.find((body) => typeof body === "object" && mentions({ body }, value));
@@ -118,47 +137,63 @@ function readWithoutValueSteps(
     takes: [node],
     isWrong: true,
   });
-  return [isRootCause ? { ...step, isGuilty: true } : step];
+  if (!isRootCause) return [step];
+  const suspect = findGossipBeforeLoss(missing, node, read);
+  const suspectSteps = suspect === undefined ? [] : [quotedStep(missing.flow.run, suspect)];
+  return [{ ...step, isGuilty: true }, ...suspectSteps];
 }
 
-/** Shows the first message on a link that lacks the value although the sender had it, or that none was sent. */
+/**
+ * Finds the last gossip without the value that a node received between a read with the value and a read
+ * without it. If the node replaces its set instead of merging, the reader sees that from this message.
+ */
+function findGossipBeforeLoss(
+  missing: MissingValue,
+  node: string,
+  readWithout: TracedRead,
+): SendEvent | undefined {
+  const { flow, spread } = missing;
+  const readWith = findLastReadWith(missing, node);
+  if (readWith === undefined) return undefined;
+  return flow
+    .receiptsAt(node)
+    .filter(({ position }) => readWith.requestPosition < position && position < readWithout.replyPosition)
+    .findLast(({ message, values }) => flow.hasCarrierType(message) && !values.includes(spread.value))
+    ?.message;
+}
+
+/**
+ * Shows the first message on a link that lacks the value although the sender had it, or that none was sent.
+ */
 function omissionSteps(missing: MissingValue, from: string, to: string): readonly Step[] {
   const { flow, spread, value } = missing;
   const since = findProcessedPosition(missing, from);
   const next = flow
     .transmissionsFrom(from)
     .find(({ message, position }) => message.dest === to && position > since);
-
-  if (next === undefined) {
-    // The node that lacks the value need not be a neighbour, so it says more to name those that were sent it.
-    const receivers = new Set(spread.messages.filter(({ src }) => src === from).map(({ dest }) => dest));
-    const sendsOnlyTo = phrase("step-sends-only-to", { from, nodes: [...receivers] });
-    return [
-      { role: "silence", phrase: sendsOnlyTo, at: flow.journal.timeAt(since), node: from, isGuilty: true },
-    ];
+  if (next !== undefined) {
+    const sendsWithout = phrase("step-sends-without", { from, to, type: typeOf(next.message), value });
+    return [messageStep(flow.run, next.message, { phrase: sendsWithout, gives: [], isGuilty: true })];
   }
 
-  const sendsWithout = phrase("step-sends-without", { from, to, type: typeOf(next.message), value });
-  const omission = messageStep(flow.run, next.message, { phrase: sendsWithout, gives: [], isGuilty: true });
-  const pull = findPull(flow, next.message, since);
-  return pull === undefined ? [omission] : [omission, carrierStep(missing, pull)];
-}
-
-/**
- * The peer's message that may have prompted a transmission. If nodes pull values, it can show the mistake, such
- * as a cursor that is already past the value.
- */
-function findPull(flow: ValueFlow, transmission: SendEvent, since: TracePosition): SendEvent | undefined {
+  // The node that lacks the value need not be a neighbour, so it says more to name those that were sent it.
+  const receivers = new Set(spread.messages.filter(({ src }) => src === from).map(({ dest }) => dest));
+  const sendsOnlyTo = phrase("step-sends-only-to", { from, nodes: [...receivers] });
   const { journal } = flow;
-  const request = journal.requestOf(transmission);
-  if (request !== undefined) return request;
-  const until = journal.sendPosition(transmission);
-  const fromPeer = journal
-    .deliveriesTo(transmission.src)
-    .filter(
-      ({ message, position }) => message.src === transmission.dest && since < position && position < until,
-    );
-  return fromPeer.findLast(({ message }) => !flow.hasCarrierType(message))?.message;
+  const silence: Step = {
+    role: "silence",
+    phrase: sendsOnlyTo,
+    at: journal.timeAt(since),
+    node: from,
+    isGuilty: true,
+  };
+  if (receivers.size > 0) return [silence];
+
+  // The node may have meant to send the value. A JavaScript `Set`, for example, shows as `{}` in its gossip.
+  const attempt = journal
+    .sentBetween(from, since, Number.POSITIVE_INFINITY)
+    .find((message) => message.dest === to && journal.requestOf(message) === undefined);
+  return attempt === undefined ? [silence] : [silence, quotedStep(flow.run, attempt)];
 }
 
 /** Shows that a retry would have worked: the network healed, and the node received other messages. */
@@ -172,10 +207,9 @@ function recoverySteps({ flow, spread, value, readsAt }: MissingValue, node: str
   const lastReadPosition = readsAt(node).at(-1)?.requestPosition ?? 0;
   const next = journal
     .deliveriesTo(node)
-    .find(
-      ({ message, position }) =>
-        isBetweenNodes(message) && journal.timeAt(position) > since && position < lastReadPosition,
-    );
+    .filter(({ position }) => journal.timeAt(position) > since && position < lastReadPosition)
+    .find(({ message }) => isBetweenNodes(message));
+  // The step says that the value did not come, which is known only if all carriers are.
   if (next !== undefined && spread.listsAllCarriersTo([node])) {
     const receivesOthers = phrase("step-receives-other-values", { to: node, value });
     steps.push({ role: "silence", phrase: receivesOthers, at: journal.timeAt(next.position), node });

@@ -1,4 +1,6 @@
-/** Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input. */
+/**
+ * Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input.
+ */
 import { exchangeOf, getOrAdd, type SetRead } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Journal, TracePosition } from "../evidence/journal.ts";
@@ -22,6 +24,7 @@ export interface SetTrace {
   readsAt(node: string): readonly TracedRead[];
 }
 
+/** One missing value. The README defines the terms *spread*, *carrier* and *position*. */
 export interface MissingValue extends SetTrace {
   /** The value, and the messages between nodes that carried it. */
   readonly spread: Spread;
@@ -66,7 +69,12 @@ function traceReads({ run, journal }: ValueFlow, reads: readonly SetRead[]): rea
   return traced;
 }
 
-/** Returns undefined if the trace does not tell which nodes were involved. */
+/**
+ * Returns undefined if the trace does not tell which nodes were involved.
+ *
+ * @param addIndex the index of the add in the history
+ * @param readsWithout the last reads that lack the value
+ */
 export function traceMissingValue(
   trace: SetTrace,
   written: WrittenValue,
@@ -94,6 +102,7 @@ export function traceMissingValue(
   };
 }
 
+/** Maps each node but the origin to the first message that brought it the value before `until`. */
 function findFirstArrivals(
   journal: Journal,
   { messages }: Spread,

@@ -1,4 +1,7 @@
-/** Warns of values that should not be in a read, such as duplicates. Maelstrom's checker ignores them. */
+/**
+ * Warns of values that should not be in a read: no client added them, or only later, or the add failed, or
+ * the read has them twice. Maelstrom's checker looks only for missing values, and so accepts all of these.
+ */
 import {
   type Call,
   exchangeOf,
@@ -87,6 +90,7 @@ function findUnexpectedValues({ reads, elements }: SetHistory): readonly Unexpec
   return unexpected;
 }
 
+/** Returns undefined if the read may contain the value. `add` is the operation that added it, if any. */
 function classifyValue(read: SetRead, add: Call | undefined): UnexpectedValueKind | undefined {
   if (add === undefined) return "value-nobody-sent";
   if (read.completion.index < add.invocation.index) return "read-before-sent";
@@ -100,13 +104,14 @@ function explainValue(
 ): FindingCase {
   const { completion } = read;
   const { reply } = exchangeOf(run, completion.index);
-  const isInvented = kind === "value-nobody-sent" || kind === "read-before-sent";
   const node = run.operationEvents.get(completion.index)?.node ?? null;
+  const isInvented = kind === "value-nobody-sent" || kind === "read-before-sent";
   const indexes =
     isInvented && reply !== undefined ? explainIndexesAsValues(run, read, reply, value) : undefined;
   const padding = value === 0 && node !== null ? explainPaddedList(run, node, reads) : undefined;
   const cause = indexes ?? padding;
 
+  // If the node stored a list's indexes, the message with that list is the root cause instead of the read.
   const steps = [replyStep(run, completion, { isWrong: true, isGuilty: indexes === undefined })];
   steps.push(...claimSteps(run, cause?.claims ?? []));
   // The zeros of the padding have nothing to do with the client that added 0.

@@ -51,8 +51,6 @@ export const SET_WORDING = {
   },
   "step-read-without": (p: { node: string; value: number }): string =>
     `${p.node} answers a read without ${p.value}`,
-  "step-read-with-string": (p: { node: string; value: number }): string =>
-    `${p.node} answers a read with "${p.value}", a string`,
 
   // Steps between nodes
   "step-carries-value-in-body": (p: { from: string; to: string; body: BodyExcerpt }): string =>
@@ -72,13 +70,10 @@ export const SET_WORDING = {
     `${p.node} receives nothing and sends nothing for ${formatRoughDuration(p.duration)}`,
 
   // Advice on storing values
-  "advice-object-keys-are-strings":
-    "The keys of a JSON object are always strings: convert them back to numbers.",
   "advice-add-each-value": "Add each value in it.",
   "advice-loop-over-indexes": "Does a loop store the list's indexes instead of its elements?",
   "advice-keeps-received-values":
     "Does it keep what other nodes send it? Check that it decodes their messages.",
-  "advice-merge-lists": "Does that list replace its own? Merge the two instead.",
   "advice-store-and-return":
     "Does the handler decode the number and store it, and does a read return what is stored?",
   "advice-list-created-with-length": "Is the list created at its full length, and then appended to?",
@@ -93,16 +88,12 @@ export const SET_WORDING = {
   "advice-send-to-all-neighbours": "Does each send to all its neighbours?",
   "advice-ignores-values-from-peers":
     "Does it ignore values from other nodes, or assume that every neighbour has them already?",
-  "advice-send-set-as-list": "An empty object is what some sets and maps become in JSON: send a list.",
   "advice-remove-only-acknowledged":
     "Does that acknowledgement clear the whole queue? Remove only what was sent.",
   "advice-gives-up-retrying": (p: { count: number }): string =>
     `Does it give up after ${p.count} tries? Retry until it is acknowledged.`,
   "advice-unique-msg-ids": "Does that replace the pending retry? Give each request its own msg_id.",
-  "advice-peer-considered-down": (p: { to: string }): string =>
-    `Is ${p.to} considered down for good, or does a call hang?`,
   "advice-use-real-timer": "Does it check the clock only then? Use a real timer.",
-  "advice-timer-fires-once": "Does a timer fire only once, or does a loop end?",
   "advice-error-stops-sending": "Does that stop it from sending?",
 
   "advice-maelstrom-misses-stale-reads":

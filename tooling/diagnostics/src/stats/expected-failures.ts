@@ -1,9 +1,15 @@
-/** Recognises failures that a correct node has, too: regular errors, and those that the test's faults cause. */
+/**
+ * Recognises failures that a correct node has, too: regular errors, and those that the test's faults cause.
+ *
+ * In a short run, every cas may find another value, or every read may go to a node that is down. Maelstrom
+ * calls such a run invalid. Triage uses these predicates to keep that finding from hiding a real anomaly.
+ */
 import { bodyField, exchangeOf, type Run } from "@gossip-glomers/checkers";
-import type { Operation, SendEvent } from "@gossip-glomers/history";
+import type { Nanoseconds, Operation, SendEvent } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
+import type { Step } from "../story.ts";
 
 /** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
 const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
@@ -27,23 +33,28 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
   return request !== undefined && run.drops.get(request.id)?.reason === "down";
 }
 
+/** Whether an operation got a regular error, or failed while the test had killed a node. */
 export function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;
-  // A kill is an operation of the nemesis. An exit has the same role, but no operation.
-  const faults = allFaultSteps(run).filter(({ operation }) => operation !== undefined);
-  const kills = faults.filter(({ role }) => role === "killed");
+  const kills = allFaultSteps(run).filter(isKillByTest);
   if (kills.length === 0) return false;
   if (foundNodeDown(run, failure)) return true;
 
   // Any node counts, because the one that was asked may depend on it.
   const invokedAt = findInvocation(run, failure).time;
-  return kills.some((kill) => {
-    const restart = faults.find(
-      ({ role, node, at }) => role === "restarted" && node === kill.node && at >= kill.at,
-    );
-    return kill.at <= failure.time && (restart === undefined || restart.at >= invokedAt);
-  });
+  return kills.some((kill) => kill.at <= failure.time && findRestartTime(run, kill) >= invokedAt);
+}
+
+/** A kill is an operation of the nemesis. A node's own exit has the same role, but no operation. */
+export function isKillByTest({ role, operation }: Step): boolean {
+  return role === "killed" && operation !== undefined;
+}
+
+/** Returns Infinity if the node stayed down. */
+function findRestartTime(run: Run, kill: Step): Nanoseconds {
+  const restarts = allFaultSteps(run).filter(({ role, node }) => role === "restarted" && node === kill.node);
+  return restarts.find(({ at }) => at >= kill.at)?.at ?? Number.POSITIVE_INFINITY;
 }
 
 /** Whether the test lost a message that the node sent while the operation was open, or the reply to one. */

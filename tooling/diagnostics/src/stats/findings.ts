@@ -1,11 +1,14 @@
-/** Explains a type of operation that never succeeded, which makes a run invalid on Maelstrom. */
+/**
+ * Explains a type of operation that never succeeded, which makes a run invalid on Maelstrom. All its attempts
+ * usually fail alike, so the story shows the first.
+ */
 import type { Run, StatsAnalysis, Tally } from "@gossip-glomers/checkers";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainFirstFailure } from "../replies/failed-operation.ts";
 import { phrase } from "../wording/phrase.ts";
-import { foundNodeDown, listFailures } from "./expected-failures.ts";
+import { foundNodeDown, isKillByTest, listFailures } from "./expected-failures.ts";
 
 export function explainStats(
   run: Run,
@@ -26,8 +29,7 @@ function explainNeverOk(
 ): readonly Finding[] {
   if (first === undefined) return [];
   const failure = explainFirstFailure(run, first);
-  // A kill is an operation of the nemesis. An exit has the same role, but no operation.
-  const wasKilled = failure.steps.some(({ role, operation }) => role === "killed" && operation !== undefined);
+  const wasKilled = failure.steps.some(isKillByTest);
   const attempts = listFailures(run).filter(({ f }) => f === name);
   const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
   const claims = [...(failure.claims ?? [])];

@@ -1,7 +1,12 @@
 /**
  * Warns of a cluster that stopped serving for good, although no fault was injected.
  *
- * Errors are always consistent, so no checker objects as long as each type of operation succeeded once.
+ *     1 s    n0 → c1   write_ok
+ *     2 s    n0 → c1   error   "Not a leader"
+ *     15 s   n1 → c2   error   "Not a leader"     (as was every reply in between)
+ *
+ * Errors are always consistent, so no checker objects as long as each type of operation succeeded once. Under
+ * faults a correct cluster may reject requests too, so any fault rules the warning out.
  */
 
 import { bodyField, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
@@ -19,11 +24,11 @@ import { hasResultCode } from "./expected-failures.ts";
 const MIN_OUTAGE_NS: Nanoseconds = 5e9;
 const MIN_REJECTIONS = 20;
 
+/** The start of an error's text is enough to find it in the code. */
 const MAX_ERROR_WORDS = 7;
 
 export function explainOutage(run: Run): readonly Finding[] {
-  if (run.drops.size > 0 || run.faults.length > 0) return [];
-  if (run.history.some(({ process }) => process === "nemesis")) return [];
+  if (hasAnyFault(run)) return [];
   const replies = clientRequests(run)
     .flatMap(({ reply }) => reply ?? [])
     .sort((a, b) => a.id - b.id);
@@ -38,6 +43,7 @@ export function explainOutage(run: Run): readonly Finding[] {
   if (rejections.length < MIN_REJECTIONS || duration < MIN_OUTAGE_NS) return [];
 
   const traffic = [...run.messages.values()].filter((message) => !involvesClient(message));
+  // Nodes that once talked and no longer do have stopped trying to elect a leader.
   const fellSilent = traffic.length > 0 && traffic.every(({ id }) => id < first.id);
   const claims: Claim[] = [{ kind: "last-rejection", text: quoteError(last), messages: [last.id] }];
   if (fellSilent) claims.push({ kind: "no-traffic-during-outage", messages: [first.id] });
@@ -53,6 +59,11 @@ export function explainOutage(run: Run): readonly Finding[] {
   ]);
 }
 
+function hasAnyFault({ drops, faults, history }: Run): boolean {
+  return drops.size > 0 || faults.length > 0 || history.some(({ process }) => process === "nemesis");
+}
+
+/** An error such as "the key does not exist" is a result, which only a working cluster can give. */
 function isRejection(reply: SendEvent): boolean {
   return typeOf(reply) === "error" && !hasResultCode(reply);
 }

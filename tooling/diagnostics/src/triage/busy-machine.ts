@@ -1,8 +1,13 @@
 /**
  * A first question: was the machine too slow to tell?
  *
- * The evidence is the workbench's own timers. If they fired late by much of a client's timeout, then a node
- * may have had no turn either, or its punctual reply may have been read too late.
+ *     c1 → n0   read
+ *     (the workbench's own timers fire 4 s late)
+ *     (c1 times out after 5 s)
+ *
+ * The evidence is the workbench's own timers, since nothing that a node does can be trusted to show it. If
+ * they fired late by much of a client's timeout, then a node may have had no turn either, or its punctual
+ * reply may have been read too late. `lateness` is the longest such delay of a run.
  */
 
 import { findLateRequest, type Run } from "@gossip-glomers/checkers";
@@ -14,7 +19,7 @@ import type { Finding } from "../finding.ts";
 import { type PhraseId, phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 
-/** A stall can explain a wait if it makes up this fraction of it. */
+/** After a shorter stall the node still had most of the wait, far more than a reply takes. */
 const MIN_STALL_FRACTION = 0.5;
 
 /** Claims that show what a node did instead of replying. It would do the same on an idle machine. */
@@ -34,6 +39,7 @@ export function rulesOutBusyMachine({ story }: Pick<Finding, "story">): boolean 
   return [headline, ...because].some(({ id }) => NODE_MISTAKES.has(id));
 }
 
+/** Whether a stall of the machine can explain why a client waited for so long. */
 export function mayBeDueToStall(wait: Nanoseconds, lateness: Nanoseconds): boolean {
   return lateness > 0 && lateness >= wait * MIN_STALL_FRACTION;
 }
@@ -70,10 +76,13 @@ export function explainBusyMachine(
 }
 
 function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolean {
-  if (!isTimeout(run, op) || !mayBeDueToStall(op.time - findInvocation(run, op).time, lateness)) return false;
-  const { node, request = -1 } = run.operationEvents.get(op.index) ?? {};
-  const hasExited = run.faults.some(
-    (event) => event.node === node && event.fault.fault === "exited" && event.at <= op.time,
-  );
-  return !hasExited && !run.drops.has(request);
+  if (!isTimeout(run, op)) return false;
+  const wait = op.time - findInvocation(run, op).time;
+  if (!mayBeDueToStall(wait, lateness)) return false;
+
+  // A request that was dropped, or whose node had exited, times out on an idle machine too.
+  const { node, request } = run.operationEvents.get(op.index) ?? {};
+  const wasDropped = request !== undefined && run.drops.has(request);
+  const exits = run.faults.filter((event) => event.node === node && event.fault.fault === "exited");
+  return !wasDropped && exits.every(({ at }) => at > op.time);
 }

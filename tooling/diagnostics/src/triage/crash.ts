@@ -1,8 +1,17 @@
-/** A first question: did the node crash? Shows the error, where it was raised, and the message in hand. */
+/**
+ * A first question: did the node crash? The host records that a process exited. This file adds three things
+ * from its last output and its messages:
+ *
+ *     n0 crashed: "panic: assignment to entry in nil map".     the error (stack-trace.ts)
+ *     The innermost frame in its own code is main.go:38.       where it was raised
+ *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
+ *
+ * Most libraries exit on a message that has no handler. That gets a headline of its own, and
+ * unexpected-message.ts says why the message came.
+ */
 
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
+import { type Run, typeOf } from "@gossip-glomers/checkers";
 import {
-  isClient,
   isExactRecord,
   type Nanoseconds,
   type NodeFault,
@@ -10,9 +19,8 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
-import { fingerprintMessage } from "../evidence/message-body.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
-import { type Cause, cause } from "../finding/cause.ts";
+import { cause } from "../finding/cause.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
@@ -21,12 +29,18 @@ import { firstWords, quoteExcerpt, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
 import { findLoggedError, type LoggedError } from "./stack-trace.ts";
+import { explainUnexpectedMessage } from "./unexpected-message.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
 /** Stdout holds messages, which seldom say why a node exited. */
 const MAX_STDOUT_LINES = 3;
+
+/** If stderr has no error that can be parsed, its last lines are the best evidence. */
 const MAX_QUOTED_STDERR_LINES = 5;
+
+// A headline must fit a line or two. The one with a last line also names the exit status, so it has less
+// room.
 const MAX_ERROR_WORDS = 11;
 const MAX_LAST_LINE_WORDS = 9;
 
@@ -42,25 +56,26 @@ const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
 export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds): ClaimedCase {
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
   const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
-  const isUnhandled = fatal !== null && NO_HANDLER.test(fatal.quotedIn ?? "");
-  const reason = (isUnhandled ? explainUnexpectedMessage(run, fatal.message) : null) ?? {
-    claims: [describeFatalMessage(run, node, fatal, at)],
-    advice: adviseOnError(error, fatal) ?? phrase("advice-exit-means-no-verdict"),
-  };
-  const citedIds = new Set(reason.claims.flatMap(({ messages = [] }) => messages));
+  const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
+
+  const whySent = unhandled === null ? undefined : explainUnexpectedMessage(run, unhandled.message);
+  const circumstances = cause(
+    describeFatalMessage(run, node, fatal, at),
+    adviseOnGoPanic(error, fatal) ?? phrase("advice-exit-means-no-verdict"),
+  );
+  const { claims, advice } = whySent ?? circumstances;
+  const exitStep: Step = { role: "killed", phrase: phrase("step-exits", { node }), at, node, isGuilty: true };
   return {
-    headline: isUnhandled ? describeMissingHandler(node, fatal.message) : describeExit(node, exit, error),
-    claims: [...describeFrame(node, error), ...reason.claims],
-    advice: reason.advice,
-    steps: [
-      ...[...citedIds].flatMap((id) => run.messages.get(id) ?? []).map((cited) => showMessage(run, cited)),
-      { role: "killed", phrase: phrase("step-exits", { node }), at, node, isGuilty: true },
-    ],
+    headline:
+      unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
+    claims: [...describeFrame(node, error), ...claims],
+    advice,
+    steps: [...showCitedMessages(run, claims), exitStep],
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
       ...quoteOutput("stderr", exit.stderr),
     ],
-    quotes: quoteEvidence(exit, error, isUnhandled ? fatal : null),
+    quotes: quoteEvidence(exit, error, unhandled),
     messages: fatal === null ? [] : [fatal.message.id],
   };
 }
@@ -69,8 +84,8 @@ export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds)
 function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
   const logs = run.logs.get(node) ?? [];
   const recent = logs.filter(({ at }) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
-  const hasTail = recent.length > exit.stderr.length && recent.at(-1)?.line === exit.stderr.at(-1);
-  return hasTail ? recent.map(({ line }) => line) : exit.stderr;
+  const extendsTail = recent.length > exit.stderr.length && recent.at(-1)?.line === exit.stderr.at(-1);
+  return extendsTail ? recent.map(({ line }) => line) : exit.stderr;
 }
 
 function collectLastWords(
@@ -120,6 +135,7 @@ export function describeFrame(node: string, error: LoggedError | null): readonly
   return [{ kind: "raised-at", node, file, line: error.frame.line }];
 }
 
+/** Says how the fatal message relates to the exit, without claiming that it caused it. */
 function describeFatalMessage(
   run: Run,
   node: string,
@@ -137,60 +153,33 @@ function describeFatalMessage(
   return { kind: "received-before-exit", ...params, laterCount };
 }
 
-/** Says why a peer sent a message for which the node has no handler, if the trace shows that. */
-function explainUnexpectedMessage(run: Run, message: SendEvent): Cause | null {
-  const { id, src: peer, dest: node } = message;
-  const type = typeOf(message);
-  if (isClient(peer)) return null;
-  if (type === "") {
-    return cause({ kind: "sent-without-type", node: peer, messages: [id] }, phrase("advice-export-fields"));
-  }
-  if (!type.endsWith("_ok") && bodyField(message, "in_reply_to") === undefined) return null;
+const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;
+const GO_FLOAT_ASSERTED_AS_INT = /interface \{\} is float64, not u?int/;
+const GO_NIL_ASSERTED_AS_COLLECTION = /interface \{\} is nil, not (\[\]|map)/;
 
-  const journal = Journal.of(run);
-  const earlierCopy = journal
-    .sentOnLink(peer, node)
-    .find(
-      (reply) =>
-        journal.arrivalPosition(reply) < journal.arrivalPosition(message) &&
-        fingerprintMessage(reply) === fingerprintMessage(message),
-    );
-  if (earlierCopy !== undefined) {
-    const messages = [earlierCopy.id, id];
-    return cause(
-      { kind: "reply-received-twice", peer, messages },
-      phrase("advice-ignore-unexpected-replies"),
-    );
-  }
-
-  const request = journal
-    .sentOnLink(node, peer)
-    .findLast(
-      (sent) =>
-        `${typeOf(sent)}_ok` === type && journal.arrivalPosition(sent) < journal.sendPosition(message),
-    );
-  if (request === undefined || bodyField(request, "msg_id") !== undefined) return null;
-  return cause(
-    { kind: "reply-to-one-way-message", peer, type: typeOf(request), messages: [request.id, id] },
-    phrase("advice-expect-reply-or-send-none", { replyType: type }),
-  );
-}
-
-/** Go's panics that nearly always have one cause in a node. */
-function adviseOnError(error: LoggedError | null, fatal: FatalMessage | null): Phrase | null {
+/** Advises on the panics that nearly always have one cause in a node. */
+function adviseOnGoPanic(error: LoggedError | null, fatal: FatalMessage | null): Phrase | null {
   const text = error?.message ?? "";
-  if (text.startsWith("fatal error: concurrent map")) return phrase("advice-guard-map");
-  if (/interface \{\} is float64, not u?int/.test(text)) return phrase("advice-json-numbers-are-floats");
+  if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
+  if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
+  // A misspelled field is nil too, so the message must really have a null.
   const body = fatal?.message.body;
   const hasNull = isExactRecord(body) && Object.values(body).includes(null);
-  if (hasNull && /interface \{\} is nil, not (\[\]|map)/.test(text)) return phrase("advice-nil-becomes-null");
+  if (hasNull && GO_NIL_ASSERTED_AS_COLLECTION.test(text)) return phrase("advice-nil-becomes-null");
   return null;
 }
 
-function showMessage(run: Run, message: SendEvent): Step {
-  return typeOf(message) === "" ? messageStep(run, message) : quotedStep(run, message);
+function showCitedMessages(run: Run, claims: readonly Claim[]): readonly Step[] {
+  const steps: Step[] = [];
+  for (const id of new Set(claims.flatMap(({ messages = [] }) => messages))) {
+    const message = run.messages.get(id);
+    if (message === undefined) continue;
+    steps.push(typeOf(message) === "" ? messageStep(run, message) : quotedStep(run, message));
+  }
+  return steps;
 }
 
+/** Quotes the error with its frame, or else the complaint about a message, or else the end of stderr. */
 function quoteEvidence(exit: Exit, error: LoggedError | null, unhandled: FatalMessage | null): Phrase[] {
   if (error !== null) return quoteOutput("stderr", error.excerpt);
   if (unhandled === null || unhandled.quotedIn === null) {

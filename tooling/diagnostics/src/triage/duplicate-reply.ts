@@ -1,8 +1,12 @@
 /**
  * A first question: did a node reply twice to one request?
  *
- * The client takes the first reply and drops the second, so the history never shows it. The usual cause is
- * a handler that sends an error and then carries on, and so changes state that the client believes unchanged.
+ *     c1 → n0   cas      msg_id 4
+ *     n0 → c1   error    in_reply_to 4
+ *     n0 → c1   cas_ok   in_reply_to 4
+ *
+ * The client takes the first reply and drops the second, so the history never shows it. The usual cause is a
+ * handler that sends an error and then carries on, and so changes state that the client believes unchanged.
  */
 
 import {
@@ -22,7 +26,8 @@ import type { Finding } from "../finding.ts";
 import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { phrase } from "../wording/phrase.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";
 
@@ -46,6 +51,7 @@ export function explainDuplicateReplies(run: Run): readonly Finding[] {
 
 export const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((run) => {
   const duplicates = findDeliveredDuplicates(run);
+  // A second reply to a client that has left is recorded as a `late-reply` fault.
   for (const fault of run.faults) {
     const request = findLateRequest(run, fault)?.request;
     const first = request === undefined ? undefined : Journal.of(run).replyTo(request);
@@ -86,18 +92,16 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
   return duplicates.filter((duplicate) => !mayBeMisaddressed(run, duplicate));
 }
 
-/** A reply with the wrong msg_id or receiver only looks like a second reply. Its own request then has none. */
+/**
+ * A reply with the wrong msg_id or receiver only looks like a second reply. Its own request then has none.
+ */
 function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boolean {
   if (findUnmatchedReplies(run).some(({ reply }) => reply === second)) return true;
+  // Each client numbers its own requests, so the reply may be for another client that waited in vain.
   const msgId = bodyField(request, "msg_id");
-  return findTimedOutRequests(run).some(
-    (other) =>
-      other.request !== request &&
-      other.node === request.dest &&
-      other.at <= second.at &&
-      bodyField(other.request, "msg_id") === msgId &&
-      second.at <= other.until,
-  );
+  return findTimedOutRequests(run)
+    .filter(({ node, at, until }) => node === request.dest && at <= second.at && second.at <= until)
+    .some((other) => other.request !== request && bodyField(other.request, "msg_id") === msgId);
 }
 
 const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(hasTimedOut));
@@ -105,29 +109,39 @@ const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(has
 function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
   const { request, first, second } = duplicate;
   const node = request.dest;
-  const messages = [request.id, first.id];
-  const marks = { isWrong: true, isGuilty: true };
-  const sentence = phrase("step-replies-again", { node });
-  let secondStep: Step = { role: "answer", phrase: sentence, at: second.at, node, ...marks };
-  const details = [quoteReply(first)];
-  if (second.kind === "send") {
-    messages.push(second.id);
-    secondStep = { ...secondStep, message: second.id };
-    details.push(quoteReply(second));
-  } else if ("line" in second.fault) {
-    details.push(phrase("detail-output", { stream: "stdout", line: second.fault.line }));
+  const messages = second.kind === "send" ? [request.id, first.id, second.id] : [request.id, first.id];
+  const claims: Claim[] = [];
+  const advice = [phrase("advice-client-keeps-first-reply")];
+  if (typeOf(first) === "error" && isContradictory(duplicate)) {
+    claims.push({ kind: "succeeded-after-error", node, messages });
+    advice.push(phrase("advice-return-after-error"));
   }
-  const carriedOn = typeOf(first) === "error" && isContradictory(duplicate);
   return buildCase({
     headline: { kind: "replied-twice", node, type: typeOf(request), client: request.src, messages },
-    claims: carriedOn ? [{ kind: "succeeded-after-error", node, messages }] : [],
-    advice: [
-      phrase("advice-client-keeps-first-reply"),
-      ...(carriedOn ? [phrase("advice-return-after-error")] : []),
-    ],
-    steps: [messageStep(run, request), messageStep(run, first), secondStep],
-    details,
+    claims,
+    advice,
+    steps: [messageStep(run, request), messageStep(run, first), secondReplyStep(node, second)],
+    details: [quoteReply(first), ...quoteSecondReply(second)],
     at: first.at,
     node,
   });
+}
+
+function secondReplyStep(node: string, second: DuplicateReply["second"]): Step {
+  const repliesAgain = phrase("step-replies-again", { node });
+  const step: Step = {
+    role: "answer",
+    phrase: repliesAgain,
+    at: second.at,
+    node,
+    isWrong: true,
+    isGuilty: true,
+  };
+  return second.kind === "send" ? { ...step, message: second.id } : step;
+}
+
+function quoteSecondReply(second: DuplicateReply["second"]): readonly Phrase[] {
+  if (second.kind === "send") return [quoteReply(second)];
+  const { fault } = second;
+  return "line" in fault ? [phrase("detail-output", { stream: "stdout", line: fault.line })] : [];
 }

@@ -1,8 +1,15 @@
 /**
- * A first question: do nodes trigger each other's messages without end?
+ * Recognises nodes that trigger each other's messages without end, which storm.ts reports. There are two
+ * forms:
+ *
+ *     a chain of replies                         a circulating value
+ *     n0 → n1   gossip_ok   in_reply_to 7        n0 → n1   broadcast   message 5
+ *     n1 → n0   gossip_ok   in_reply_to 8        n1 → n0   broadcast   message 5
+ *     n0 → n1   gossip_ok   in_reply_to 9        n0 → n1   broadcast   message 5
  *
  * With latency, such a loop sends one message per hop, and so stays below any limit on the rate. It is
- * recognised by its structure instead: each message is the reaction to an equal one, up to the end of the run.
+ * recognised by its structure instead: each message is the reaction to an equal one, up to the end of the
+ * run.
  */
 
 import { bodyField, clientRequests, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
@@ -19,8 +26,13 @@ const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 /** Every run is examined, so only this many of its last messages are compared. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
-/** A reaction follows its trigger within this fraction of the time since the previous copy. */
+/**
+ * A copy counts as a reaction if it follows a receipt within this fraction of the mean time between copies. A
+ * timer's copies fall into so short a window only now and then.
+ */
 const MAX_REACTION_FRACTION = 0.25;
+
+/** This share of the copies must be reactions. It is below 1, because a busy node reacts late at times. */
 const MIN_REACTION_SHARE = 0.8;
 
 /** Returns the last messages between nodes, if they were sent shortly before the end of the run. */
@@ -33,43 +45,58 @@ export function sampleFinalTraffic(run: Run, traffic: readonly SendEvent[]): rea
 
 /** Returns equal messages, oldest first, each of which replies to the one before. Null if there are few. */
 export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly SendEvent[] | null {
-  const last = sample.findLast((message) => typeof bodyField(message, "in_reply_to") === "number");
+  const last = sample.findLast(isReply);
+  // A reply without a msg_id of its own cannot be replied to.
   if (last === undefined || bodyField(last, "msg_id") === undefined) return null;
-  const journal = Journal.of(run);
   const isCopy = (message: SendEvent) =>
-    typeof bodyField(message, "in_reply_to") === "number" &&
-    typeOf(message) === typeOf(last) &&
-    fingerprintFields(message) === fingerprintFields(last);
+    typeOf(message) === typeOf(last) && fingerprintFields(message) === fingerprintFields(last);
+
   const chain: SendEvent[] = [];
-  for (let reply: SendEvent | undefined = last; reply && isCopy(reply); reply = journal.requestOf(reply)) {
-    chain.push(reply);
+  let message: SendEvent | undefined = last;
+  while (message !== undefined && isReply(message) && isCopy(message)) {
+    chain.push(message);
+    message = Journal.of(run).requestOf(message);
   }
   return chain.length < MIN_REPEATS ? null : chain.reverse();
+}
+
+function isReply(message: SendEvent): boolean {
+  return typeof bodyField(message, "in_reply_to") === "number";
 }
 
 /** Returns a message with a client's value that the nodes forward whenever they receive it, or null. */
 export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): SendEvent | null {
   const requests = sample.filter((message) => bodyField(message, "in_reply_to") === undefined);
-  const groups = [...groupBy(requests, fingerprintPayload).values()].filter(goesBothWays);
-  const [candidate] = groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
+  const groupsOfCopies = [...groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
+  const [candidate] = groupsOfCopies.toSorted((a, b) => b.length - a.length)[0] ?? [];
   if (candidate === undefined) return null;
-  const fields = fingerprintFields(candidate);
-  if (fields === "{}") return null;
+
+  // Heartbeats repeat too, so the message must have the fields of a client's request.
+  const originCount = countRequestsWithSameFields(run, candidate);
+  if (originCount === 0) return null;
 
   // Many clients may send equal requests, such as adds of 1, and each is rightly forwarded.
-  const origins = clientRequests(run).filter(({ request }) => fingerprintFields(request) === fields);
-  if (origins.length === 0) return null;
-  const links = new Map(requests.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
   const payload = fingerprintPayload(candidate);
   const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
   const copies = Journal.of(run).sentOnLink(candidate.src, candidate.dest).filter(isCopy);
-  if (copies.length < MIN_REPEATS * origins.length) return null;
-  return [...links.values()].every(({ src, dest }) => reactsToCopies(run, src, dest, isCopy))
-    ? candidate
-    : null;
+  if (copies.length < MIN_REPEATS * originCount) return null;
+
+  const links = new Map(requests.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
+  const isDrivenByReceipts = [...links.values()].every(({ src, dest }) =>
+    reactsToCopies(run, src, dest, isCopy),
+  );
+  return isDrivenByReceipts ? candidate : null;
 }
 
-function goesBothWays(copies: readonly SendEvent[]): boolean {
+/** Counts the clients' requests that have a message's fields. A message without fields matches none. */
+function countRequestsWithSameFields(run: Run, message: SendEvent): number {
+  const fields = fingerprintFields(message);
+  if (fields === "{}") return 0;
+  return clientRequests(run).filter(({ request }) => fingerprintFields(request) === fields).length;
+}
+
+/** In a loop, every node that sends a copy also receives one. */
+function doAllSendersReceive(copies: readonly SendEvent[]): boolean {
   const receivers = new Set(copies.map(({ dest }) => dest));
   return copies.every(({ src }) => receivers.has(src));
 }
@@ -78,24 +105,31 @@ function goesBothWays(copies: readonly SendEvent[]): boolean {
  * Whether nearly all copies on a link left right after the sender had received one. A timer that resends
  * values keeps its own pace instead. Links with few copies prove nothing, and pass.
  */
-function reactsToCopies(run: Run, src: string, dest: string, isCopy: (m: SendEvent) => boolean): boolean {
+function reactsToCopies(
+  run: Run,
+  src: string,
+  dest: string,
+  isCopy: (message: SendEvent) => boolean,
+): boolean {
   const journal = Journal.of(run);
   const copies = journal.sentOnLink(src, dest).filter(isCopy);
   const first = copies[0];
   const last = copies.at(-1);
   if (first === undefined || last === undefined || copies.length < MIN_REPEATS) return true;
-  const maxDelay = ((last.at - first.at) / copies.length) * MAX_REACTION_FRACTION;
-  const receipts = journal.deliveriesTo(src).filter(({ message }) => isCopy(message));
+  const meanInterval = (last.at - first.at) / copies.length;
+  const maxDelay = meanInterval * MAX_REACTION_FRACTION;
 
-  // Each receipt can trigger one copy on the link.
-  let reactions = 0;
-  let next = 0;
-  for (const copy of copies) {
-    while (journal.timeAt(receipts[next]?.position ?? Number.POSITIVE_INFINITY) < copy.at - maxDelay) next++;
-    const receipt = receipts[next];
-    if (receipt === undefined || receipt.position > journal.sendPosition(copy)) continue;
-    reactions++;
-    next++;
+  // Both lists are in order, so one pass pairs each receipt with at most one copy.
+  let reactionCount = 0;
+  let nextCopy = 0;
+  for (const { message, position } of journal.deliveriesTo(src)) {
+    if (!isCopy(message)) continue;
+    let copy = copies[nextCopy];
+    while (copy !== undefined && journal.sendPosition(copy) < position) copy = copies[++nextCopy];
+    if (copy === undefined) break;
+    if (copy.at - journal.timeAt(position) > maxDelay) continue;
+    reactionCount++;
+    nextCopy++;
   }
-  return reactions >= copies.length * MIN_REACTION_SHARE;
+  return reactionCount >= copies.length * MIN_REACTION_SHARE;
 }

@@ -1,4 +1,10 @@
-/** Explains a node that exceeded the limit on its output, with one overlong line or with too many lines. */
+/**
+ * Explains a node that exceeded the host's limit on its output, with one overlong line or with too many
+ * lines.
+ *
+ * If the output went to stdout, it also explains the timeouts of the requests that were open then: each reply
+ * was either the overlong line itself, or queued behind it.
+ */
 
 import { clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
@@ -17,12 +23,10 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
     steps: [],
     details: [phrase("detail-output", { stream, line })],
   };
-  // Requests that were pending at the node when it exceeded the limit, and then timed out. If the output went
-  // to stdout, it explains those timeouts: each reply was either the overlong line itself, or queued behind
-  // it.
-  const unanswered = clientRequests(run).filter(
-    (request) => request.node === node && request.at <= at && request.until >= at && hasTimedOut(request),
+  const open = clientRequests(run).filter(
+    (request) => request.node === node && request.at <= at && at <= request.until,
   );
+  const unanswered = open.filter(hasTimedOut);
   const request = unanswered[0]?.request;
   if (request === undefined || stream !== "stdout") return explanation;
   const sentence = phrase("step-prints-too-much", { node });

@@ -25,7 +25,8 @@ function panic(error: string, { frame = "main.main.func1()", file = "/me/main.go
 test("the message that the last log line quotes is the fatal one, even if others arrived later", () => {
   const run = new RunBuilder();
   const request = run.send("n0", "n1", { type: "share", message: 1 });
-  // The request has no msg_id. Go reads a missing number as 0, so n1 replies to a message 0 that n0 never sent.
+  // The request has no msg_id. Go reads a missing number as 0, so n1 replies to a message 0 that n0 never
+  // sent.
   const reply = run.send("n1", "n0", { type: "share_ok", in_reply_to: 0 });
   run.send("n2", "n0", { type: "share", message: 2 });
   exit(run, [
@@ -110,7 +111,7 @@ test("a silent node is not a second finding if another node exited with the same
   expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited"]);
 });
 
-test("a reply after which the node called the service again is not blamed", () => {
+test("if the error names no message, the last one that arrived is shown", () => {
   const run = new RunBuilder();
   run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 1 });
   run.send("lin-kv", "n0", { type: "error", code: 20, in_reply_to: 1 });

@@ -1,8 +1,13 @@
 /**
  * Finds the message that a node was handling when it crashed.
  *
- * A node may have received many messages that it had not finished with, so the last one is a poor guess. The
- * node's own last words are better evidence: they may quote the message, or name its type or its handler.
+ * A node may have received many messages that it had not finished with. Its own last words are the best
+ * evidence, so these are tried in order:
+ *
+ * 1. They quote the message:    No handler for {"id":14,"src":"n0",…}
+ * 2. They quote its type:       No handler for request type 'broadcast_ok'
+ * 3. They name its handler:     main.(*server).handlePoll(…)
+ * 4. Otherwise it is taken to be the last message that arrived.
  */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
@@ -26,6 +31,9 @@ export interface LastWords {
   readonly at: Nanoseconds;
 }
 
+/** The start of a message as the node received it, in JSON or as a Python dictionary. */
+const QUOTED_ENVELOPE = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/;
+
 /** Returns null if the node had received no message. */
 export function findFatalMessage(run: Run, node: string, lastWords: LastWords): FatalMessage | null {
   const journal = Journal.of(run);
@@ -33,33 +41,42 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
     .deliveriesTo(node)
     .filter(({ position }) => journal.timeAt(position) <= lastWords.at)
     .map(({ message }) => message);
-  const isOpen = (message: SendEvent) =>
-    bodyField(message, "msg_id") !== undefined &&
-    bodyField(message, "in_reply_to") === undefined &&
-    journal.replyTo(message) === undefined;
+  const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
+    message,
+    awaitsReply: isOpenRequest(journal, message),
+    quotedIn,
+  });
 
   for (const line of lastWords.lines) {
-    const message = findQuotedMessage(received, line);
-    if (message !== undefined) return { message, awaitsReply: isOpen(message), quotedIn: line };
+    const quoted = findQuotedMessage(received, line);
+    if (quoted !== undefined) return blame(quoted, line);
   }
 
-  const unhandled = listUnhandled(journal, node, received);
   const [error = ""] = lastWords.lines;
-  const named = unhandled.findLast((message) => quotesType(error, message));
-  if (named !== undefined) return { message: named, awaitsReply: isOpen(named), quotedIn: error };
+  const ofQuotedType = listUnhandled(journal, node, received).findLast((message) =>
+    quotesType(error, message),
+  );
+  if (ofQuotedType !== undefined) return blame(ofQuotedType, error);
 
   const frameWords = splitIdentifiers(lastWords.frame);
-  const message =
-    received.findLast((request) => isNamedIn(frameWords, request) && isOpen(request)) ??
-    skipHandledReply(journal, guessByOrder(journal, unhandled), unhandled) ??
-    received.at(-1);
-  return message === undefined ? null : { message, awaitsReply: isOpen(message), quotedIn: null };
+  const inHandler = received.findLast(
+    (message) => isNamedIn(frameWords, message) && isOpenRequest(journal, message),
+  );
+  const message = inHandler ?? received.at(-1);
+  return message === undefined ? null : blame(message, null);
+}
+
+function isOpenRequest(journal: Journal, message: SendEvent): boolean {
+  const isRequest =
+    bodyField(message, "msg_id") !== undefined && bodyField(message, "in_reply_to") === undefined;
+  return isRequest && journal.replyTo(message) === undefined;
 }
 
 /** A delivered message has the id that the trace gives it. */
 function findQuotedMessage(received: readonly SendEvent[], line: string): SendEvent | undefined {
-  const [, id, src] = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/.exec(line) ?? [];
-  return id === undefined ? undefined : received.find((m) => m.id === Number(id) && m.src === src);
+  const [, id, src] = QUOTED_ENVELOPE.exec(line) ?? [];
+  if (id === undefined) return undefined;
+  return received.find((message) => message.id === Number(id) && message.src === src);
 }
 
 function quotesType(line: string, message: SendEvent): boolean {
@@ -67,7 +84,10 @@ function quotesType(line: string, message: SendEvent): boolean {
   return type !== "" && ['"', "'", "`"].some((mark) => line.includes(mark + type + mark));
 }
 
-/** `main.(*server).handlePoll(…)` → ` main server handle poll `. Paths name the project, and are left out. */
+/**
+ * `main.(*server).handlePoll(…)` → ` main server handle poll `. The outer spaces let `includes` match whole
+ * words. Paths are left out, because a folder is often named after a type of message, such as `broadcast`.
+ */
 function splitIdentifiers(frame: string): string {
   const withoutPaths = frame.replace(/\S*[\\/]\w+/g, "");
   const words = withoutPaths.replace(/([a-z])([A-Z])/g, "$1 $2").match(/[a-z]+/gi) ?? [];
@@ -87,34 +107,4 @@ function listUnhandled(journal: Journal, node: string, received: readonly SendEv
       .map((reply) => journal.requestOf(reply)),
   );
   return received.slice(received.findLastIndex((message) => repliedTo.has(message)) + 1);
-}
-
-/**
- * A sequential node dies of the first message that it has not handled. One-way messages leave no sign of
- * being handled, so of those the last one before the next request is the likeliest. If the node still
- * sent something after that request had arrived, it was not stuck there, and the last of all is likelier.
- */
-function guessByOrder(journal: Journal, unhandled: readonly SendEvent[]): SendEvent | undefined {
-  const firstRequest = unhandled.findIndex((message) => bodyField(message, "msg_id") !== undefined);
-  const request = unhandled[firstRequest];
-  if (request === undefined) return unhandled.at(-1);
-  if (firstRequest === 0) return request;
-  const lastSent = journal.sentBy(request.dest).at(-1);
-  const hasMovedOn =
-    lastSent !== undefined && journal.sendPosition(lastSent) > journal.arrivalPosition(request);
-  return hasMovedOn ? unhandled.at(-1) : unhandled[firstRequest - 1];
-}
-
-/** A node has got past a reply if it called the same peer again. Then the latest reply is the better guess. */
-function skipHandledReply(
-  journal: Journal,
-  guess: SendEvent | undefined,
-  unhandled: readonly SendEvent[],
-): SendEvent | undefined {
-  if (guess === undefined || journal.requestOf(guess) === undefined) return guess;
-  const laterReply = unhandled.findLast((message) => {
-    const call = journal.requestOf(message);
-    return call?.dest === guess.src && journal.sendPosition(call) > journal.arrivalPosition(guess);
-  });
-  return laterReply ?? guess;
 }

@@ -1,7 +1,11 @@
 /**
  * A first question: is a reply malformed? Quotes it beside the expected shape.
  *
+ *     reply:      {"type": "poll_ok", "msgs": {"k": [1, 2, 3]}}
+ *     expected:   {"type": "poll_ok", "msgs": {key: [[offset, value], …]}}
+ *
  * Maelstrom treats such a reply as no reply, and says nothing about it as long as other operations succeed.
+ * The client has already rejected the reply. schema-violation.ts finds out why, and this file words that.
  */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
@@ -24,7 +28,9 @@ import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { sketchReply } from "./reply-shapes.ts";
 import { findSchemaViolation, type InvalidReply } from "./schema-violation.ts";
 
+/** A node may use any text as a field's name, but it must fit into a headline. */
 const MAX_FIELD_NAME_WORDS = 2;
+
 const UNUSABLE = phrase("advice-maelstrom-cannot-use-reply");
 
 /** @param operations the operations that ended with a malformed reply */
@@ -60,6 +66,7 @@ function explainFromTrace(
     claims: describeExtraField(reply, invalid),
     advice: [
       ...adviseOnViolation(invalid),
+      // Only a user's own workload brings its replies along, and Maelstrom does not know that workload.
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
     steps: [messageStep(run, request, marks), messageStep(run, reply, { isWrong: true, isGuilty: true })],
@@ -97,20 +104,33 @@ function describeExtraField(
 }
 
 function adviseOnViolation({ violation, shape }: InvalidReply): readonly Phrase[] {
-  if (violation.problem === "wrong-type") return [phrase("advice-reply-type")];
-  if (!("value" in violation)) return [phrase("advice-reply-has-schema-fields")];
-  const { sketch = "integer", entry } = shape[violation.field] ?? {};
-  if (violation.problem === "wrong-entry" && entry !== undefined) {
-    return [phrase("advice-entry-shape", { text: entry })];
+  switch (violation.problem) {
+    case "wrong-type":
+      return [phrase("advice-reply-type")];
+    case "missing-field":
+    case "extra-field":
+      return [phrase("advice-reply-has-schema-fields")];
+    default: {
+      // The fields without a shape are `msg_id` and `in_reply_to`.
+      const { sketch = "integer", entry } = shape[violation.field] ?? {};
+      const isAboutEntry = violation.problem === "wrong-entry" && entry !== undefined;
+      return isAboutEntry
+        ? [phrase("advice-entry-shape", { text: entry })]
+        : adviseOnValue(violation.value, sketch);
+    }
   }
-  if (typeof violation.value === "bigint" && /^(integer|number)/.test(sketch)) {
-    return [phrase("advice-integer-too-large")];
-  }
-  if (/^[[{]/.test(sketch) && isEncodedJson(violation.value)) return [phrase("advice-encoded-twice")];
+}
+
+/** @param sketch the form that the value should have, as in reply-shapes.ts */
+function adviseOnValue(value: ExactJson, sketch: string): readonly Phrase[] {
+  const expectsNumber = /^(integer|number)/.test(sketch);
+  const expectsList = sketch.startsWith("[");
+  const expectsCollection = expectsList || sketch.startsWith("{");
+  if (expectsNumber && typeof value === "bigint") return [phrase("advice-integer-too-large")];
+  if (expectsCollection && isEncodedJson(value)) return [phrase("advice-encoded-twice")];
+
   const advice = [phrase("advice-field-shape", { text: sketch })];
-  if (sketch.startsWith("[") && isExactRecord(violation.value)) {
-    advice.push(phrase("advice-convert-set-to-array"));
-  }
+  if (expectsList && isExactRecord(value)) advice.push(phrase("advice-convert-set-to-array"));
   return advice;
 }
 

@@ -1,4 +1,12 @@
-/** All nodes run the same program, so the same finding on several nodes is one bug. */
+/**
+ * Merges the same finding on several nodes. All nodes run the same program, so it is one bug.
+ *
+ *     n0 crashed: "index out of range [3]".
+ *     n1 crashed: "index out of range [5]".     becomes a further case of the first
+ *
+ * Two findings are the same if they have one kind, and their headlines differ only in the node and in
+ * numbers.
+ */
 
 import type { Finding } from "../finding.ts";
 import type { StoryCase } from "../story.ts";
@@ -8,6 +16,7 @@ export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding
   const merged = new Map<string | Finding, Finding>();
   for (const finding of findings) {
     const { kind, node, story } = finding;
+    // A finding without a node is its own key, so it is never merged.
     const key = node === undefined ? finding : `${kind} ${generalise(story.phrases.headline, node)}`;
     const earlier = merged.get(key);
     merged.set(key, earlier === undefined ? finding : merge(earlier, finding));
@@ -23,6 +32,7 @@ function generalise(headline: Phrase, node: string): string {
   });
 }
 
+/** The first finding keeps its story, and the second becomes one of that story's further cases. */
 function merge(first: Finding, second: Finding): Finding {
   const { story, node = "" } = second;
   const { alsoAt = [] } = first.story;

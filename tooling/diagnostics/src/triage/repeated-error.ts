@@ -1,8 +1,12 @@
 /**
  * Warns of a programming error that a node logs again and again, without exiting.
  *
+ *     Traceback (most recent call last):
+ *       File "node.py", line 121, in gossip
+ *     NameError: name 'peers' is not defined
+ *
  * An exception in a task or a thread ends only that task. The run may even be valid, so nothing else would
- * make the author read the node's stderr.
+ * make the author read the node's stderr. The error must have a frame in the author's code.
  */
 
 import { groupBy, type Run } from "@gossip-glomers/checkers";
@@ -15,8 +19,13 @@ import { phrase } from "../wording/phrase.ts";
 import { describeFrame } from "./crash.ts";
 import { type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 
+/** An error that occurs once or twice may come from the start or the end of the run. */
 const MIN_OCCURRENCES = 3;
+
+/** Further errors of a node often follow from the first ones. */
 const MAX_ERRORS_PER_NODE = 3;
+
+/** The error is quoted in a headline. */
 const MAX_ERROR_WORDS = 10;
 
 /**
@@ -30,14 +39,24 @@ const PROGRAMMING_ERRORS: readonly RegExp[] = [
 ];
 
 export function explainRepeatedErrors(run: Run): readonly Finding[] {
-  return [...run.logs].flatMap(([node, logs]) => {
-    const errors = listLoggedErrors(logs.map(({ line }) => line)).filter(isProgrammingError);
-    if (errors.length < MIN_OCCURRENCES) return [];
-    return [...groupBy(errors, ({ message }) => withoutNumbers(message)).values()]
-      .filter((occurrences) => occurrences.length >= MIN_OCCURRENCES)
-      .slice(0, MAX_ERRORS_PER_NODE)
-      .flatMap(([first]) => (first === undefined ? [] : explainError(run, node, logs, first)));
-  });
+  const findings: Finding[] = [];
+  for (const [node, logs] of run.logs) {
+    for (const error of listRepeatedErrors(logs).slice(0, MAX_ERRORS_PER_NODE)) {
+      findings.push(...explainError(run, node, logs, error));
+    }
+  }
+  return findings;
+}
+
+/** Returns the first occurrence of each programming error that is repeated. */
+function listRepeatedErrors(logs: readonly LogEvent[]): readonly LoggedError[] {
+  const errors = listLoggedErrors(logs.map(({ line }) => line)).filter(isProgrammingError);
+  const repeated: LoggedError[] = [];
+  for (const occurrences of groupBy(errors, ({ message }) => withoutNumbers(message)).values()) {
+    const [first] = occurrences;
+    if (first !== undefined && occurrences.length >= MIN_OCCURRENCES) repeated.push(first);
+  }
+  return repeated;
 }
 
 function isProgrammingError({ message, excerpt }: LoggedError): boolean {

@@ -1,12 +1,18 @@
 /**
- * A first question: did a node retry a service call that could never succeed?
+ * Recognises a node that retries a service call which can never succeed. That is one reason for a missing
+ * reply.
+ *
+ *     a cas without a fresh read                      a wait for a key that no node writes
+ *     n0 → seq-kv   cas   from 1   (error 22)         n0 → lin-kv   read   (error 20)
+ *     n0 → seq-kv   cas   from 1   (error 22)         n0 → lin-kv   read   (error 20)
  *
  * Under contention a cas fails now and then, and a fresh read makes the next one likely to succeed. The loops
- * here have no such way out: nothing changes between one attempt and the next.
+ * here have no such way out: the node's last calls on a key are all of one type, and fail with one code.
  */
 
 import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { hasFailedPrecondition } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
@@ -18,8 +24,6 @@ import { bodyValue, phrase } from "../wording/phrase.ts";
 /** Fewer failures in a row are ordinary retries. */
 const MIN_FAILURES = 10;
 
-const PRECONDITION_FAILED = 22;
-
 export interface RetryLoop extends Cause {
   /** The last attempt, and the service's reply to it. */
   readonly steps: readonly Step[];
@@ -29,10 +33,9 @@ export interface RetryLoop extends Cause {
 export function findRetryLoop(run: Run, request: SendEvent, until: Nanoseconds): RetryLoop | null {
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(request);
-  const calls = listServiceCalls(run).filter(
-    (call) =>
-      call.node === request.dest && journal.sendPosition(call.request) > start && call.reply.at <= until,
-  );
+  const calls = listServiceCalls(run)
+    .filter(({ node }) => node === request.dest)
+    .filter((call) => journal.sendPosition(call.request) > start && call.reply.at <= until);
   for (const callsOnKey of groupBy(calls, ({ service, key }) => `${service} ${key}`).values()) {
     const streak = findFinalStreak(callsOnKey);
     const [first] = streak;
@@ -57,28 +60,30 @@ function findFinalStreak(calls: readonly ServiceCall[]): readonly ServiceCall[] 
 }
 
 function explainStreak(first: ServiceCall, last: ServiceCall, count: number): Cause | null {
-  const { node, service, type, previousUpdate } = last;
-  const code = bodyField(last.reply, "code");
+  const { node, service, type, reply } = last;
   const storeKey = bodyValue(bodyField(last.request, "key"));
-  const streak = { node, service, storeKey, count, messages: [first.reply.id, last.reply.id] };
+  const streak = { node, service, storeKey, count, messages: [first.reply.id, reply.id] };
 
-  if (type === "read" && code === KEY_DOES_NOT_EXIST) {
-    const claims: Claim[] = [{ kind: "read-missing-key-repeatedly", ...streak }];
-    if (previousUpdate !== undefined) return { claims };
-    claims.push({ kind: "key-never-written", messages: [last.reply.id] });
-    return { claims, advice: phrase("advice-handle-missing-key") };
+  if (type === "read" && bodyField(reply, "code") === KEY_DOES_NOT_EXIST) {
+    const loop: Claim = { kind: "read-missing-key-repeatedly", ...streak };
+    // If the key has been written, the service's reads are stale, and writing it first would not help.
+    if (last.previousUpdate !== undefined) return { claims: [loop] };
+    const neverWritten: Claim = { kind: "key-never-written", messages: [reply.id] };
+    return { claims: [loop, neverWritten], advice: phrase("advice-handle-missing-key") };
   }
-  if (type !== "cas" || code !== PRECONDITION_FAILED) return null;
-  const claims: Claim[] = [{ kind: "cas-retried-without-read", ...streak }];
+  if (!hasFailedPrecondition(last)) return null;
+  return {
+    claims: [{ kind: "cas-retried-without-read", ...streak }, ...describeMismatch(last)],
+    advice: phrase("advice-retry-cas-with-current-value"),
+  };
+}
+
+/** Contrasts the value that a failed cas expected with the one that its key had, if that is known. */
+function describeMismatch({ service, request, reply, previousUpdate }: ServiceCall): readonly Claim[] {
   // lww-kv has replicas, so its latest update need not be the value that it compared.
-  if (previousUpdate !== undefined && service !== "lww-kv") {
-    const update = previousUpdate.request;
-    claims.push({
-      kind: "cas-expected-other-value",
-      expected: bodyValue(bodyField(last.request, "from")),
-      actual: bodyValue(bodyField(update, previousUpdate.type === "cas" ? "to" : "value")),
-      messages: [update.id, last.reply.id],
-    });
-  }
-  return { claims, advice: phrase("advice-retry-cas-with-current-value") };
+  if (previousUpdate === undefined || service === "lww-kv") return [];
+  const update = previousUpdate.request;
+  const expected = bodyValue(bodyField(request, "from"));
+  const actual = bodyValue(bodyField(update, previousUpdate.type === "cas" ? "to" : "value"));
+  return [{ kind: "cas-expected-other-value", expected, actual, messages: [update.id, reply.id] }];
 }

@@ -1,4 +1,12 @@
-/** Checks a reply from the trace against its workload's schema, and says what is wrong as data. */
+/**
+ * Checks a reply from the trace against its workload's schema, and says what is wrong as data.
+ *
+ *     {"type": "read_ok", "value": [1]}   in broadcast
+ *     → the field "messages" is missing, and "value" is extra
+ *
+ * The validators of the protocol package decide whether a reply is valid. They return only the path of their
+ * first violation, which this file classifies.
+ */
 
 import {
   bodyField,
@@ -36,6 +44,7 @@ export interface InvalidReply {
 /** Returns null if the reply is valid, or if the trace does not show which schema applies. */
 export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEvent): InvalidReply | null {
   const type = typeOf(request);
+  // A user's own workload brings its schemas along.
   if (run.replies !== undefined) {
     const expected = run.replies.get(type);
     return expected === undefined ? null : checkReply(expected, type, reply);
@@ -79,7 +88,9 @@ function isExtraField(shape: ReplyShape, field: string): boolean {
   return !ENVELOPE_FIELDS.has(field) && !Object.hasOwn(shape, field);
 }
 
-/** Returns null if the reply is valid. A validator reports only its first violation, so this looks further. */
+/**
+ * Returns null if the reply is valid. A validator reports only its first violation, so this looks further.
+ */
 function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): InvalidReply | null {
   const invalid = findFirstViolation(expected, type, reply);
   if (invalid === null) return null;

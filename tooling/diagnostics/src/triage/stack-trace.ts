@@ -3,6 +3,8 @@
  *
  * The runtimes of Go, Rust, Python, Java and JavaScript each print a fixed format. Frames in the standard
  * library and in dependencies are skipped, because the mistake is almost never there.
+ *
+ * To add a language, write a `Parser`, list it in `PARSERS`, and teach `beginsTrace` its first line.
  */
 
 export interface LoggedError {
@@ -31,6 +33,7 @@ interface ParsedError {
   readonly frame: ParsedFrame | null;
 }
 
+/** Gets the lines of stderr without the empty ones. Returns null if they have no error in its format. */
 type Parser = (lines: readonly string[]) => ParsedError | null;
 
 const PARSERS: readonly Parser[] = [parseGoPanic, parseRustPanic, parsePythonTraceback, parseAtFrames];
@@ -42,7 +45,8 @@ const CONTEXT_LINES = 3;
 export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   const lines = stderr.filter((line) => line.trim() !== "");
   const candidates = PARSERS.flatMap((parse) => parse(lines) ?? []);
-  const error = candidates.toSorted((a, b) => a.index - b.index).at(-1) ?? parseErrorLine(lines);
+  const lastCandidate = candidates.toSorted((a, b) => a.index - b.index).at(-1);
+  const error = lastCandidate ?? parseErrorLine(lines);
   if (error === null) return null;
   const { index, message, frame } = error;
   if (frame === null) {
@@ -54,22 +58,28 @@ export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   return { message, frame: { file: frame.file, line: frame.line }, excerpt };
 }
 
-/** No stack trace is read beyond this many lines. */
+/** Ordinary logs follow a stack trace, up to the next one. This limit keeps them from being parsed. */
 const MAX_TRACE_LINES = 200;
 
 /** Returns every error in the output that has a frame in the author's code, in order. */
 export function listLoggedErrors(stderr: readonly string[]): readonly LoggedError[] {
-  const starts = stderr.flatMap((line, index) => (beginsTrace(line, stderr[index + 1] ?? "") ? [index] : []));
-  return starts.flatMap((start, index) => {
+  const starts = [...stderr.keys()].filter((index) =>
+    beginsTrace(stderr[index] ?? "", stderr[index + 1] ?? ""),
+  );
+  const errors: LoggedError[] = [];
+  for (const [index, start] of starts.entries()) {
     const end = Math.min(starts[index + 1] ?? stderr.length, start + MAX_TRACE_LINES);
     const error = findLoggedError(stderr.slice(start, end));
-    return error?.frame ? [error] : [];
-  });
+    if (error !== null && error.frame !== null) errors.push(error);
+  }
+  return errors;
 }
 
 function beginsTrace(line: string, nextLine: string): boolean {
   if (line.startsWith("Traceback ") || GO_PANIC.test(line) || RUST_PANIC.test(line)) return true;
-  return ANY_AT_FRAME.test(nextLine) && /^\S/.test(line) && !line.startsWith("Caused by: ");
+  // On the JVM and in JavaScript, a trace begins with any unindented line that a frame follows.
+  const isHeader = /^\S/.test(line) && ANY_AT_FRAME.test(nextLine);
+  return isHeader && !line.startsWith("Caused by: ");
 }
 
 const GO_PANIC = /^(panic|fatal error): /;
@@ -93,7 +103,14 @@ export function isOwnGoFrame(functionLine: string, file: string): boolean {
   return !GO_STANDARD_PACKAGES.has(rootPackage);
 }
 
-/** Go prints two lines per frame, innermost first: the function, and then its file. */
+/**
+ * Go prints two lines per frame, innermost first: the function, and then its file.
+ *
+ *     panic: assignment to entry in nil map
+ *     goroutine 7 [running]:
+ *     main.(*server).handleSend(…)
+ *         /home/me/kafka/main.go:55 +0x1f
+ */
 function parseGoPanic(lines: readonly string[]): ParsedError | null {
   const index = lines.findLastIndex((line) => GO_PANIC.test(line));
   const message = lines[index];
@@ -111,12 +128,19 @@ const RUST_PANIC = /^thread '.*?' (?:\(\d+\) )?panicked at (?:'(.*)', )?(.+?):(\
 const RUST_BACKTRACE_LOCATION = /^\s+at (.+\.rs):(\d+)/;
 const RUST_LIBRARY = /^\/rustc\/|^library\/|[\\/]\.(cargo|rustup)[\\/]|[\\/]registry[\\/]src[\\/]/;
 
-/** Takes the first panic: later ones usually come from the lock that it poisoned or the channel it closed. */
+/**
+ * Takes the first panic: later ones usually come from the lock that it poisoned or the channel it closed. If
+ * it is inside a library, the backtrace is searched, which Rust prints only with RUST_BACKTRACE.
+ *
+ *     thread 'main' panicked at src/main.rs:42:9:
+ *     called `Option::unwrap()` on a `None` value
+ */
 function parseRustPanic(lines: readonly string[]): ParsedError | null {
   const start = lines.findIndex((line) => RUST_PANIC.test(line));
   const [header, inlineMessage, file = "", line] = RUST_PANIC.exec(lines[start] ?? "") ?? [];
   if (header === undefined) return null;
-  const index = inlineMessage === undefined && start + 1 < lines.length ? start + 1 : start;
+  const isMessageOnNextLine = inlineMessage === undefined && start + 1 < lines.length;
+  const index = isMessageOnNextLine ? start + 1 : start;
   const message = inlineMessage ?? lines[index] ?? header;
   if (!RUST_LIBRARY.test(file))
     return { index, message, frame: { file, line: Number(line), indexes: [start] } };
@@ -131,7 +155,14 @@ function parseRustPanic(lines: readonly string[]): ParsedError | null {
 const PYTHON_FRAME = /^ {2}File "(.+)", line (\d+)/;
 const PYTHON_LIBRARY = /[\\/]lib(64)?[\\/]python\d|[\\/]Lib[\\/]|(site|dist)-packages|^<frozen /;
 
-/** Python prints the innermost frame last, and the error on the first unindented line after it. */
+/**
+ * Python prints the innermost frame last, and the error on the first unindented line after it.
+ *
+ *     Traceback (most recent call last):
+ *       File "node.py", line 9, in handle
+ *         log = logs[key]
+ *     KeyError: 4
+ */
 function parsePythonTraceback(lines: readonly string[]): ParsedError | null {
   const innermost = lines.findLastIndex((line) => PYTHON_FRAME.test(line));
   const index = lines.findIndex((line, lineIndex) => lineIndex > innermost && !line.startsWith(" "));
@@ -151,30 +182,43 @@ function parsePythonTraceback(lines: readonly string[]): ParsedError | null {
   return original?.frame ? original : { index, message, frame: null };
 }
 
+/** `at app.Node.handle(Node.java:31)` */
 const JVM_FRAME = /^\s+at \S+\((\S+):(\d+)\)/;
 const JVM_LIBRARY =
   /\sat (\S+\/)?(java|javax|jdk|sun|kotlin|kotlinx|scala|clojure|com\.(sun|fasterxml|google|eclipsesource)|org\.(json|apache))\./;
+/** `at handle (/me/node.js:31:14)` or `at async /me/node.js:31:14`. Node.js may append ` {`. */
 const JS_FRAME = /\s\sat (?:async )?(?:[^(]*\()?([^()]+):(\d+):\d+\)?(?: \{)?$/;
 const JS_LIBRARY =
   /^(node:|internal\/|ext:)|[\\/]node_modules[\\/]|[\\/]packages[\\/](protocol|kv-client)[\\/]/;
 
 /** Also matches frames without a line number, such as `at JSON.parse (<anonymous>)`. */
 const ANY_AT_FRAME = /(^\s|\s\s)at \S/;
+
+/** `... 12 more`, which stands for frames that are left out. */
+const OMITTED_FRAMES = /^\s+\.\.\. \d+ /;
+
 const JVM_PREAMBLE = /^(Exception in thread ".*?"|Caused by:) /;
 
 /**
  * The JVM and JavaScript print the error, and then one `at` line per frame, innermost first. In a chain of
  * causes the root cause comes last. If it has no frame of the author's, the error that wraps it may.
+ *
+ *     TypeError: Cannot read properties of undefined (reading 'push')
+ *         at handleSend (/home/me/node.js:31:14)
  */
 function parseAtFrames(lines: readonly string[]): ParsedError | null {
   const innermost = lines.findLastIndex((line) => JVM_FRAME.test(line) || JS_FRAME.test(line));
   const index = findHeader(lines, innermost);
   const header = lines[index];
-  if (header === undefined || lines.some((line) => RUST_PANIC.test(line))) return null;
-  let frame = findOwnAtFrame(lines, index);
-  for (let cause = index; frame === null && lines[cause]?.startsWith("Caused by: "); ) {
-    cause = findHeader(lines, cause - 1);
-    frame = findOwnAtFrame(lines, cause);
+  if (header === undefined) return null;
+  // Rust's backtraces have `at` lines, too.
+  if (lines.some((line) => RUST_PANIC.test(line))) return null;
+
+  let current = index;
+  let frame = findOwnAtFrame(lines, current);
+  while (frame === null && lines[current]?.startsWith("Caused by: ")) {
+    current = findHeader(lines, current - 1);
+    frame = findOwnAtFrame(lines, current);
   }
   return { index, message: header.replace(JVM_PREAMBLE, "").trim(), frame };
 }
@@ -182,7 +226,7 @@ function parseAtFrames(lines: readonly string[]): ParsedError | null {
 /** Returns the index of the line above the frames that end at `lastFrame`, or -1. */
 function findHeader(lines: readonly string[], lastFrame: number): number {
   return lines.findLastIndex(
-    (line, index) => index <= lastFrame && !ANY_AT_FRAME.test(line) && !/^\s+\.\.\. \d+ /.test(line),
+    (line, index) => index <= lastFrame && !ANY_AT_FRAME.test(line) && !OMITTED_FRAMES.test(line),
   );
 }
 
@@ -196,7 +240,9 @@ function findOwnAtFrame(lines: readonly string[], header: number): ParsedFrame |
   return null;
 }
 
-/** An error without a stack trace that we can read: `KeyError: 3`, Ruby's `… (NameError)`, a lost coroutine. */
+/**
+ * An error without a stack trace that we can read: `KeyError: 3`, Ruby's `… (NameError)`, a lost coroutine.
+ */
 const ERROR_LINE = /^(Uncaught )?[\w.:]*(Error|Exception)\b|\((\w|::)*Error\)$|was never awaited$/;
 
 function parseErrorLine(lines: readonly string[]): ParsedError | null {

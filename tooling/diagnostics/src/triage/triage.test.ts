@@ -185,13 +185,14 @@ describe("a storm", () => {
     }
   }
 
-  test("of retries names the missing acknowledgement, and does not hide a wrong answer", () => {
+  test("of retries does not hide a wrong answer", () => {
     const run = new RunBuilder();
     resend(run, 1);
     const findings = run.diagnose(checkUniqueIds);
     expect(listKinds(findings)).toEqual(["error duplicate-id", "warning flood"]);
     expect(findings[1]?.story.because).toBe(
-      "n0 sent n1 the same message 300 times in 299 ms. Does n1 acknowledge it?",
+      "n0 sent n1 the same message 300 times in 299 ms. 300 copies left before any reply had arrived. " +
+        "Has the timeout of each try already expired, or been cancelled?",
     );
   });
 

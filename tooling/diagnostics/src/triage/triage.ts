@@ -8,9 +8,11 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import type { Finding } from "../finding.ts";
-import { followsFrom, isExpectedAbsence, mayFollowFrom, reportsNoSuccess } from "./consequences.ts";
+import { isExpectedAbsence, reportsNoSuccess } from "./absences.ts";
+import { followsFrom } from "./consequences.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
 import { QUESTIONS, questionAnsweredBy } from "./questions.ts";
+import { mayFollowFrom } from "./suspects.ts";
 
 /** An error that a client did not expect is still more basic than an anomaly. */
 const CLIENT_ERROR_RANK = QUESTIONS.length;
@@ -22,19 +24,25 @@ export function triage(run: Run, findings: readonly Finding[]): readonly Finding
   const anomalies = causes.filter(
     (finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK,
   );
-  const firstAnomalyAt = Math.min(...anomalies.map(({ at = Number.POSITIVE_INFINITY }) => at));
-  const hasWrongAnswer = !anomalies.every(reportsNoSuccess);
-  const isAfterthought = (finding: Finding): boolean => {
-    // An anomaly cannot follow from a reply that was late only afterwards.
-    if (finding.kind === "late-reply") return (finding.at ?? 0) > firstAnomalyAt;
-    // A wrong answer is certainly a bug, while regular errors and the test's own kills are not.
-    return hasWrongAnswer && isExpectedAbsence(run, finding);
-  };
-  // Errors are the reason for the verdict, so they come first. Within a severity, afterthoughts come last.
+  const shouldComeLast = (finding: Finding) => isLessTellingThan(run, finding, anomalies);
+
+  // Errors are the reason for the verdict, so they come first.
   const merged = mergeAcrossNodes(causes);
   const errors = merged.filter(({ severity }) => severity === "error");
   const warnings = merged.filter(({ severity }) => severity === "warning");
-  return [...moveToEnd(errors, isAfterthought), ...moveToEnd(warnings, isAfterthought)];
+  return [...moveToEnd(errors, shouldComeLast), ...moveToEnd(warnings, shouldComeLast)];
+}
+
+/** Whether a finding should come after the anomalies, although its question comes before them. */
+function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
+  if (finding.kind === "late-reply") {
+    // An anomaly cannot follow from a reply that was late only afterwards.
+    const repliedAt = finding.at ?? 0;
+    return anomalies.some(({ at }) => at !== undefined && at < repliedAt);
+  }
+  // A wrong answer is certainly a bug, while regular errors and the test's own kills are not.
+  const hasWrongAnswer = !anomalies.every(reportsNoSuccess);
+  return hasWrongAnswer && isExpectedAbsence(run, finding);
 }
 
 function moveToEnd(
@@ -47,6 +55,7 @@ function moveToEnd(
   return [...findings.filter((finding) => !moved.includes(finding)), ...moved];
 }
 
+/** A finding with a lower rank comes first. */
 function rank(finding: Finding): number {
   const question = questionAnsweredBy(finding);
   if (question !== null) return QUESTIONS.indexOf(question);

@@ -2,7 +2,8 @@
  * Finds the requests that a running node never replied to, and for which only that node can be to blame.
  *
  * No network lies between clients and nodes. But a node may have been down or paused, may have waited for a
- * peer that was cut off, or for a slow service. Such requests are left out.
+ * peer that was cut off, or for a slow service. Such requests are left out, even if that only may have been
+ * the reason: to miss a bug is better than to accuse a correct node. no-reply.ts explains the others.
  */
 
 import {
@@ -38,6 +39,7 @@ export interface Silence {
   readonly requests: readonly ClientRequest[];
 }
 
+/** Returns at most one silence for each node. */
 export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const journal = Journal.of(run);
   const silences: Silence[] = [];
@@ -58,6 +60,7 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   return silences;
 });
 
+/** Returns the position of the node's last sign of life towards a client, or null if it gave none. */
 function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition | null {
   const requestKeys = new Set(
     received.map(({ request }) => `${request.src} ${bodyField(request, "msg_id")}`),
@@ -75,35 +78,53 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 /** Whether the node's RPC for this request was lost, or it kept retrying after a later loss. */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
-  if (rpc !== null && rpc.claims[0].outcome !== "no-reply") return true;
-  const loss = [...run.drops.values()].find(({ id, at }) => {
-    const message = run.messages.get(id);
-    if (at < request.at || message === undefined || involvesClient(message)) return false;
-    return message.src === node || message.dest === node;
-  });
+  const wasRpcLost = rpc !== null && rpc.claims[0].outcome !== "no-reply";
+  if (wasRpcLost) return true;
+
+  const loss = listLosses(run)
+    .filter(({ at }) => at >= request.at)
+    .find(({ message }) => message.src === node || message.dest === node);
   if (loss === undefined) return false;
   const sent = Journal.of(run).sentBy(node);
   return sent.some(({ at, dest }) => at > loss.at && !isClient(dest));
 }
 
-/** Returns the requests that a node skipped while it replied to later ones. */
-export const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run) => {
-  const requests = clientRequests(run);
-  const wasOvertaken = ({ node, at, until }: ClientRequest) =>
-    requests.some(
-      (later) =>
-        later.node === node && later.reply !== undefined && later.at > at && later.at < until + SLOW_REPLY_NS,
-    );
-  return requests.filter(
-    (request) =>
-      hasTimedOut(request) &&
-      wasOvertaken(request) &&
-      !hasUnusableReply(run, request) &&
-      !wasStopped(run, request) &&
-      !mayHaveWaitedForPeer(run, request),
-  );
+interface Loss {
+  readonly message: SendEvent;
+  readonly at: Nanoseconds;
+}
+
+/** Lists the dropped messages that are neither from nor to a client. */
+const listLosses: (run: Run) => readonly Loss[] = perRun((run) => {
+  const losses: Loss[] = [];
+  for (const { id, at } of run.drops.values()) {
+    const message = run.messages.get(id);
+    if (message !== undefined && !involvesClient(message)) losses.push({ message, at });
+  }
+  return losses;
 });
 
+/** Returns the requests that a node skipped while it replied to later ones. */
+export const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run) => {
+  const timedOut = clientRequests(run).filter(hasTimedOut);
+  return timedOut.filter((request) => wasOvertaken(run, request) && !hasOtherExplanation(run, request));
+});
+
+/**
+ * Whether the node replied to a request that arrived while this one was open, or shortly after its timeout.
+ */
+function wasOvertaken(run: Run, { node, at, until }: ClientRequest): boolean {
+  const arrivedMeanwhile = (other: ClientRequest) => at < other.at && other.at < until + SLOW_REPLY_NS;
+  return clientRequests(run).some(
+    (other) => other.node === node && other.reply !== undefined && arrivedMeanwhile(other),
+  );
+}
+
+function hasOtherExplanation(run: Run, request: ClientRequest): boolean {
+  return hasUnusableReply(run, request) || wasStopped(run, request) || mayHaveWaitedForPeer(run, request);
+}
+
+/** False for a request that was still open when the run ended. */
 export function hasTimedOut({ reply, until }: ClientRequest): boolean {
   return reply === undefined && until < Number.POSITIVE_INFINITY;
 }
@@ -129,6 +150,10 @@ function wasStopped(run: Run, request: ClientRequest): boolean {
   return isStop(faults.findLast(({ at }) => at <= request.at));
 }
 
+/**
+ * Whether the node talked to peers or services around the time of the request, and something went wrong then
+ * anywhere in the cluster. Which of its messages served this request is not known, so any of them counts.
+ */
 function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
   const journal = Journal.of(run);
   const { node, at, until } = request;
@@ -143,13 +168,11 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
   const wasPeerStopped = allFaultSteps(run).some(
     (step) => step.node !== undefined && isAround(request, step.at),
   );
-  if (wasPeerStopped || rpcs.some(isSlow)) return true;
-  return [...run.drops.values()].some((drop) => {
-    const message = run.messages.get(drop.id);
-    return isAround(request, drop.at) && message !== undefined && !involvesClient(message);
-  });
+  const wasMessageLost = listLosses(run).some((loss) => isAround(request, loss.at));
+  return wasPeerStopped || wasMessageLost || rpcs.some(isSlow);
 }
 
+/** Whether a fault at this time can have affected the request. */
 function isAround({ at, until }: ClientRequest, time: Nanoseconds): boolean {
   return time > at - MAX_PEER_WAIT_NS && time < until + MAX_KILL_DELAY_NS;
 }

@@ -62,7 +62,6 @@ export const TRIAGE_WORDING = {
   "advice-do-not-reply-to-replies": "Do not reply to a message that has in_reply_to.",
   "advice-recognize-acknowledgement": "Does it recognize that reply as the acknowledgement?",
   "advice-timeout-already-expired": "Has the timeout of each try already expired, or been cancelled?",
-  "advice-acknowledge-request": (p: { to: string }): string => `Does ${p.to} acknowledge it?`,
   "advice-pause-before-repeating": "Wait longer between tries, and stop once it is acknowledged.",
 
   "step-gives-up": (p: { client: string }): string => `${p.client} gives up: it had no answer`,

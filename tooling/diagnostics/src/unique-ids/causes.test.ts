@@ -58,18 +58,6 @@ describe("an id from two nodes", () => {
       ),
     ).toBe("Around that id, n0 gave out y, and n1 gave out y, x.");
   });
-
-  test("points to the seed only if the nodes' common ids do not count up", () => {
-    expect(explain(...issueOnBothNodes(["1c80", "bdd6", "3eb1", "23b8", "77aa"]))).toContain("seed");
-    expect(explain(...issueOnBothNodes([8, 9, 10, 11, 12]))).not.toContain("seed");
-  });
-
-  test.each([
-    ["None-1", 'Is "None" meant to be the node\'s name?'],
-    ["-1", "Is the node's name empty?"],
-  ])("such as %j points to a name that was read before init", (id, question) => {
-    expect(explain(...issueOnBothNodes([id]))).toBe(`${question} The name is known only after init.`);
-  });
 });
 
 describe("an id that one node repeats", () => {

@@ -20,9 +20,12 @@ interface IdsOfTwoNodesParams {
   readonly otherIds: readonly Operand[];
 }
 
+/** An id may be any JSON, but must fit into a sentence. */
+export const MAX_ID_WORDS = 3;
+
 export const ID_CLAIMS = {
   "duplicate-id": ({ nodes, value, count }: DuplicateIdParams, renderer: Renderer): string => {
-    const id = firstWords(renderer.value(value), 3);
+    const id = firstWords(renderer.value(value), MAX_ID_WORDS);
     if (nodes.length > 2) return `${nodes.length} nodes gave out the same id, ${id}.`;
     if (nodes.length === 2) return `${listNodes(nodes)} both gave out the id ${id}.`;
     return `${nodes[0] ?? "The cluster"} gave out the id ${id} ${formatTimes(count)}.`;
@@ -53,5 +56,7 @@ export const ID_CLAIMS = {
 } as const;
 
 function formatIds(ids: readonly Operand[], renderer: Renderer): string {
-  return ids.map((id) => firstWords(typeof id === "string" ? id : renderer.value(id), 3)).join(", ");
+  return ids
+    .map((id) => firstWords(typeof id === "string" ? id : renderer.value(id), MAX_ID_WORDS))
+    .join(", ");
 }

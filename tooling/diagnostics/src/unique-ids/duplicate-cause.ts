@@ -1,11 +1,16 @@
 /**
- * Explains one duplicate id. Where no mistake is recognised, the ids that the nodes issued around it show how
- * they make them.
+ * Explains one duplicate id.
+ *
+ * Ids are made inside a node, so the only evidence is the ids themselves. Unless a mistake is recognised, the
+ * cause quotes the ids around the duplicate, which usually shows how they are made:
+ *
+ *     Around that id, n0 and n1 both gave out undefined-1, undefined-2.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
-import { type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Operand, operand, phrase } from "../wording/phrase.ts";
 import type { IssuedId, IssuedIds } from "./issued-ids.ts";
 
 /** The first two times that an id was issued. */
@@ -13,6 +18,18 @@ export interface Duplicate {
   readonly first: IssuedId;
   readonly second: IssuedId;
 }
+
+/** How many ids before and after the duplicate are quoted. */
+interface Window {
+  readonly before: number;
+  readonly after: number;
+}
+
+/** The earlier ids show a counter that wraps or stalls. */
+const ONE_NODE_WINDOW: Window = { before: 3, after: 1 };
+
+/** Two lists must fit one sentence. */
+const TWO_NODE_WINDOW: Window = { before: 1, after: 1 };
 
 /** @param schemeCause what `explainIdScheme` found, which holds for every duplicate of the run */
 export function explainDuplicate(
@@ -24,76 +41,51 @@ export function explainDuplicate(
   if (duplicate.first.node === duplicate.second.node) {
     return schemeCause ?? explainRestart(run, duplicate) ?? showIdsOfOneNode(ids, duplicate);
   }
-  return explainMissingName(duplicate.first) ?? schemeCause ?? showIdsOfTwoNodes(ids, duplicate);
+  return schemeCause ?? showIdsOfTwoNodes(ids, duplicate);
 }
 
-/** How usual languages print a variable that has no value. */
-const PLACEHOLDER = /\b(?:null|None|undefined|NaN|nil)\b/;
-
-/** A separator with nothing before it, as in `-17`. */
-const EMPTY_PART = /(?:^|[-_:.])[-_:.]\d+$/;
-
-/** A node that reads its name before `init` has a placeholder in its ids, or nothing. */
-function explainMissingName({ value }: IssuedId): Cause | undefined {
-  if (typeof value !== "string") return undefined;
-  const afterInit = phrase("advice-name-known-after-init");
-  const text = PLACEHOLDER.exec(value)?.[0];
-  if (text !== undefined)
-    return { claims: [], advice: [phrase("advice-placeholder-for-name", { text }), afterInit] };
-  return EMPTY_PART.test(value)
-    ? { claims: [], advice: [phrase("advice-name-is-empty"), afterInit] }
-    : undefined;
-}
-
+/** Recognises a counter that starts again after a restart: `n0-1`, `n0-2`, a kill, and then `n0-1`. */
 function explainRestart(run: Run, { first, second }: Duplicate): Cause | undefined {
   const { node } = first;
-  const kill = allFaultSteps(run).find(
-    (step) =>
-      step.role === "killed" && step.node === node && first.issuedAt < step.at && step.at < second.issuedAt,
-  );
+  const kills = allFaultSteps(run).filter((step) => step.role === "killed" && step.node === node);
+  const kill = kills.find(({ at }) => first.issuedAt < at && at < second.issuedAt);
   if (kill === undefined) return undefined;
   return cause({ kind: "killed-between-ids", node, at: kill.at }, phrase("advice-add-incarnation-to-id"));
 }
 
 function showIdsOfOneNode({ byNode }: IssuedIds, { first, second }: Duplicate): Cause {
-  const nodeIds = byNode.get(second.node) ?? [];
-  let advice: Phrase | undefined;
-  if (nodeIds.every(({ text }) => text === second.text)) advice = phrase("advice-id-never-changes");
-  else if (second.requestedAt <= first.issuedAt) advice = phrase("advice-concurrent-requests-same-counter");
-  const ids = listNeighbours(nodeIds, second, 3, 1);
-  return cause({ kind: "ids-of-one-node", node: second.node, ids }, advice);
+  const { node } = second;
+  const nodeIds = byNode.get(node) ?? [];
+  const claim: Claim = {
+    kind: "ids-of-one-node",
+    node,
+    ids: listIdsAround(nodeIds, second, ONE_NODE_WINDOW),
+  };
+
+  const neverChanges = nodeIds.every(({ text }) => text === second.text);
+  if (neverChanges) return cause(claim, phrase("advice-id-never-changes"));
+  const didRequestsOverlap = second.requestedAt <= first.issuedAt;
+  if (didRequestsOverlap) return cause(claim, phrase("advice-concurrent-requests-same-counter"));
+  return cause(claim);
 }
 
 function showIdsOfTwoNodes({ byNode, repeatsWithinNode }: IssuedIds, { first, second }: Duplicate): Cause {
-  const nodeIds = byNode.get(first.node) ?? [];
-  const otherIds = byNode.get(second.node) ?? [];
-  const neighbours = {
+  const claim: Claim = {
     kind: "ids-of-two-nodes",
     node: first.node,
-    ids: listNeighbours(nodeIds, first, 1, 1),
+    ids: listIdsAround(byNode.get(first.node) ?? [], first, TWO_NODE_WINDOW),
     otherNode: second.node,
-    otherIds: listNeighbours(otherIds, second, 1, 1),
-  } as const;
-  if (repeatsWithinNode) return cause(neighbours);
-  const advice = isSameRandomSequence(nodeIds, otherIds)
-    ? "advice-same-seed"
-    : "advice-ids-differ-between-nodes";
-  return { claims: [neighbours, { kind: "ids-repeat-only-across-nodes" }], advice: phrase(advice) };
+    otherIds: listIdsAround(byNode.get(second.node) ?? [], second, TWO_NODE_WINDOW),
+  };
+  // If a node also repeats itself, telling the nodes apart would not be enough.
+  if (repeatsWithinNode) return cause(claim);
+  return {
+    claims: [claim, { kind: "ids-repeat-only-across-nodes" }],
+    advice: phrase("advice-ids-differ-between-nodes"),
+  };
 }
 
-/** Five random ids are in ascending order only once in 120 times. */
-const COMPARED_ID_COUNT = 5;
-
-/** Whether two nodes begin with the same ids, which do not count up. */
-function isSameRandomSequence(ids: readonly IssuedId[], otherIds: readonly IssuedId[]): boolean {
-  const texts = ids.slice(0, COMPARED_ID_COUNT).map(({ text }) => text);
-  const isSame =
-    texts.length === COMPARED_ID_COUNT && texts.every((text, index) => text === otherIds[index]?.text);
-  const sorted = texts.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
-  return isSame && sorted.some((text, index) => text !== texts[index]);
-}
-
-function listNeighbours(ids: readonly IssuedId[], id: IssuedId, before: number, after: number): Operand[] {
+function listIdsAround(ids: readonly IssuedId[], id: IssuedId, { before, after }: Window): Operand[] {
   const index = ids.indexOf(id);
   return ids.slice(Math.max(0, index - before), index + after + 1).map(({ value }) => operand(value));
 }

@@ -67,10 +67,17 @@ Around that id, n0 gave out a, and n1 gave out b, a. No node repeated an id of i
   describe("of ids that Maelstrom cannot compare", () => {
     const mixed = runWithIds([1, "a", 2]);
 
+    test("does not say that two maps are of different types", () => {
+      const { findings } = checkUniqueIds(runWithIds([{ count: 1 }, { count: 2 }]), STRICT);
+      expect(findings[0]?.story.headline).toBe(
+        "These ids cannot be put in order: {:count 1} and {:count 2}.",
+      );
+    });
+
     test("gives only a warning", () => {
       const { findings } = checkUniqueIds(mixed, STRICT);
       expect(findings).toMatchObject([{ kind: "incomparable-ids", severity: "warning", operations: [1, 3] }]);
-      expect(findings[0]?.story.headline).toBe('The ids are of different types: 1 and "a".');
+      expect(findings[0]?.story.headline).toBe('These ids cannot be put in order: 1 and "a".');
     });
   });
 });

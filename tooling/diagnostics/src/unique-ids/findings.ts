@@ -12,7 +12,7 @@ import { explainDuplicate } from "./duplicate-cause.ts";
 import { explainIdScheme } from "./id-scheme.ts";
 import { indexIssuedIds } from "./issued-ids.ts";
 
-/** A story shows this many of the operations that returned the same id. */
+/** Two operations prove a duplicate, and a third shows that it recurs. */
 const MAX_SHOWN_OPERATIONS = 3;
 
 /** If the verdict is unknown, only the reason for that is reported. */
@@ -24,11 +24,11 @@ export function explainUniqueIds(run: Run, analysis: UniqueIdsAnalysis, valid: V
 
 function explainDuplicates(run: Run, { duplicates, acknowledged }: UniqueIdsAnalysis): readonly Finding[] {
   const getIds = lazily(() => indexIssuedIds(run, acknowledged));
-  const getScheme = lazily(() => ({ cause: explainIdScheme(getIds()) }));
+  const getSchemeCause = lazily(() => explainIdScheme(getIds()));
   const findCause = (operations: readonly Operation[]): Cause => {
     const [first, second] = operations.map((operation) => getIds().byOperation.get(operation));
     if (first === undefined || second === undefined) return { claims: [] };
-    return explainDuplicate(run, getIds(), { first, second }, getScheme().cause);
+    return explainDuplicate(run, getIds(), { first, second }, getSchemeCause());
   };
   // An id becomes a duplicate when it is returned for the second time.
   const sorted = duplicates.toSorted((a, b) => (a[1]?.index ?? 0) - (b[1]?.index ?? 0));
@@ -50,6 +50,7 @@ function buildDuplicateCase(
     headline: { kind: "duplicate-id", nodes, value, count: operations.length },
     claims,
     advice,
+    // The first reply was right, and the second made the duplicate.
     steps: shown.flatMap((operation, index) => [
       requestStep(run, operation),
       replyStep(run, operation, { isWrong: index > 0, isGuilty: index === 1 }),
@@ -62,11 +63,12 @@ function buildDuplicateCase(
   });
 }
 
+/** Maelstrom sorts all ids to report their range, and crashes on mixed types, and on any two maps. */
 function explainIncomparable(run: Run, operations: readonly [Operation, Operation]): readonly Finding[] {
   const values = operations.map(({ value }) => historyValue(value));
   return buildFindings(run, "incomparable-ids", "warning", [
     {
-      headline: phrase("ids-of-different-types", { values }),
+      headline: phrase("ids-have-no-order", { values }),
       because: [phrase("advice-ids-of-one-type")],
       steps: operations.flatMap((operation) => [requestStep(run, operation), replyStep(run, operation)]),
       at: operations[1].time,

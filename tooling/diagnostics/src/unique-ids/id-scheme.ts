@@ -1,8 +1,15 @@
 /**
- * Recognises schemes that cannot make unique ids, from all ids of a run: a constant, a rounded number, a
- * timestamp, or a random number from a small range.
+ * Recognises schemes that cannot make unique ids:
+ *
+ *     a constant                  null, null, null
+ *     a rounded number            1581026289464004600, 1581026289464004600
+ *     a timestamp                 "n1-1767284929691", "n1-1767284929691"
+ *     a small random number       31377, 1502, 664, 49959, 664
+ *
+ * A few ids can fit any of these by chance, so each recogniser demands that all ids of the run fit.
  */
 import { type Cause, cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { IssuedId, IssuedIds } from "./issued-ids.ts";
 
@@ -12,7 +19,7 @@ export function explainIdScheme(ids: IssuedIds): Cause | undefined {
   );
 }
 
-/** The minimum number of ids. With only two, "all are the same" would repeat the headline. */
+/** With only two ids, "all are the same" would repeat the headline. */
 const MIN_CONSTANT_IDS = 3;
 
 function explainConstantId({ all }: IssuedIds): Cause | undefined {
@@ -23,27 +30,35 @@ function explainConstantId({ all }: IssuedIds): Cause | undefined {
   return cause({ kind: "ids-all-equal", count: all.length }, advice);
 }
 
-/** Above 2^53, at most every second integer is a float. So if all ids are floats, they have been rounded. */
+/** A 64-bit float has 53 significant bits. */
+const FLOAT_PRECISION_BITS = 53;
+
+/**
+ * Recognises large ids, such as Snowflake's, that lost their low bits in a float. Above 2^53, at most every
+ * second integer is a float. So if all ids are floats, they have been rounded.
+ */
 function explainRounding({ all, repeatsAcrossNodes }: IssuedIds): Cause | undefined {
   if (!all.every(isFloat64)) return undefined;
   const { max } = findRange(all.map(({ text }) => Math.abs(Number(text))));
-  if (max <= 2 ** 53) return undefined;
-  const spacing = 2 ** (Math.floor(Math.log2(max)) - 52);
-  const rounding = { kind: "ids-fit-floats", spacing } as const;
-  if (all.some(({ value }) => typeof value === "string"))
-    return cause(rounding, phrase("advice-rounded-before-string"));
+  if (max <= 2 ** FLOAT_PRECISION_BITS) return undefined;
+
+  const bitCount = Math.floor(Math.log2(max)) + 1;
+  const claim: Claim = { kind: "ids-fit-floats", spacing: 2 ** (bitCount - FLOAT_PRECISION_BITS) };
+  const sendsStrings = all.some(({ value }) => typeof value === "string");
+  if (sendsStrings) return cause(claim, phrase("advice-rounded-before-string"));
   // Rounding need not be why two nodes collide: the node's part may be missing anyway.
-  return cause(
-    rounding,
-    phrase(repeatsAcrossNodes ? "advice-node-bits-missing-or-rounded" : "advice-send-id-as-string"),
-  );
+  if (repeatsAcrossNodes) return cause(claim, phrase("advice-node-bits-missing-or-rounded"));
+  return cause(claim, phrase("advice-send-id-as-string"));
 }
 
-/** JavaScript and Go print a large float as its shortest decimal form, and Python as its exact value. */
+/** Whether an id is a number that a float can hold, or the decimal form of one. */
 function isFloat64({ value, text }: IssuedId): boolean {
   if (typeof value === "number") return true;
+  // The limit on digits keeps the float finite, without which `BigInt` would throw.
   if (!/^-?\d{1,30}$/.test(text)) return false;
-  return String(Number(text)) === text || BigInt(Number(text)) === BigInt(text);
+  const float = Number(text);
+  // JavaScript and Go print a large float as its shortest decimal form, and Python as its exact value.
+  return String(float) === text || BigInt(float) === BigInt(text);
 }
 
 const TICKS_PER_SECOND = { seconds: 1, milliseconds: 1e3, microseconds: 1e6, nanoseconds: 1e9 } as const;
@@ -55,65 +70,80 @@ const PLAUSIBLE_UNIX_SECONDS = { min: 1.4e9, max: 3e9 };
 /** A timestamp in seconds lags by up to one second, and a busy node may reply later still. */
 const MAX_TIMESTAMP_SPREAD_SECONDS = 2;
 
-/** Looks for a number that is in the same place in every id, and follows the Unix time. */
-function explainTimestamps({
-  all,
-  byNode,
-  repeatsWithinNode,
-  repeatsAcrossNodes,
-}: IssuedIds): Cause | undefined {
-  for (const index of listNumbers(all[0]?.text ?? "").keys()) {
+/** Recognises ids that rely on a clock. The same number of every id, such as the second, must follow it. */
+function explainTimestamps(ids: IssuedIds): Cause | undefined {
+  const { all, byNode, repeatsWithinNode, repeatsAcrossNodes } = ids;
+  const numberCount = listNumbers(all[0]?.text ?? "").length;
+  for (let index = 0; index < numberCount; index++) {
     const readNumber = ({ text }: IssuedId): number => listNumbers(text)[index] ?? Number.NaN;
     // The time at which a node started is also a Unix time, but it never changes.
-    const changes = [...byNode.values()].some((ids) => new Set(ids.map(readNumber)).size > 1);
+    const changes = [...byNode.values()].some((nodeIds) => new Set(nodeIds.map(readNumber)).size > 1);
     if (!changes) continue;
-    for (const unit of TIME_UNITS) {
-      const runStarts = findRange(
-        all.map((id) => readNumber(id) / TICKS_PER_SECOND[unit] - id.issuedAt / 1e9),
-      );
-      const isUnixTime =
-        runStarts.min > PLAUSIBLE_UNIX_SECONDS.min && runStarts.max < PLAUSIBLE_UNIX_SECONDS.max;
-      if (!isUnixTime || runStarts.max - runStarts.min > MAX_TIMESTAMP_SPREAD_SECONDS) continue;
-      return cause(
-        { kind: "ids-contain-time", count: all.length, unit },
-        phrase("advice-add-to-id", { needsName: repeatsAcrossNodes, needsCounter: repeatsWithinNode }),
-      );
-    }
+
+    const unit = TIME_UNITS.find((candidate) =>
+      followsUnixTime(all, (id) => readNumber(id) / TICKS_PER_SECOND[candidate]),
+    );
+    if (unit === undefined) continue;
+    const advice = phrase("advice-add-to-id", {
+      needsName: repeatsAcrossNodes,
+      needsCounter: repeatsWithinNode,
+    });
+    return cause({ kind: "ids-contain-time", count: all.length, unit }, advice);
   }
   return undefined;
 }
 
+/**
+ * The trace counts time from the start of the run. So a clock reading minus the time of its reply gives the
+ * Unix time of that start, which must be plausible, and the same for all ids.
+ */
+function followsUnixTime(ids: readonly IssuedId[], readSeconds: (id: IssuedId) => number): boolean {
+  const runStart = findRange(ids.map((id) => readSeconds(id) - id.issuedAt / 1e9));
+  const isPlausible = runStart.min > PLAUSIBLE_UNIX_SECONDS.min && runStart.max < PLAUSIBLE_UNIX_SECONDS.max;
+  return isPlausible && runStart.max - runStart.min <= MAX_TIMESTAMP_SPREAD_SECONDS;
+}
+
+/** The two statistical tests below say nothing about fewer ids. */
 const MIN_RANDOM_IDS = 20;
 
 /** Half of all random numbers are below their predecessor. A counter's are only where it wraps. */
 const MIN_DESCENT_SHARE = 0.3;
 
-/** The birthday problem: n random draws from r values give about n²/2r duplicates. */
+/**
+ * Recognises random ids from too small a range. They must be in no order, and repeat as often as by chance.
+ */
 function explainSmallRandomRange({ all, byNode }: IssuedIds): Cause | undefined {
   if (all.length < MIN_RANDOM_IDS) return undefined;
-  const draws = all.map(readOnlyNumber);
+  const draws = all.map(readSoleNumber);
   if (draws.some(Number.isNaN)) return undefined;
 
   let descentCount = 0;
-  for (const ids of byNode.values()) {
-    const numbers = ids.map(readOnlyNumber);
-    descentCount += numbers.filter((number, index) => number < (numbers[index - 1] ?? number)).length;
-  }
+  for (const nodeIds of byNode.values()) descentCount += countDescents(nodeIds.map(readSoleNumber));
   if (descentCount <= MIN_DESCENT_SHARE * all.length) return undefined;
 
   const { min, max } = findRange(draws);
+  if (!repeatsAsByChance(draws, max - min)) return undefined;
+  const claim: Claim = { kind: "ids-in-small-range", count: all.length, min, max };
+  return cause(claim, phrase("advice-larger-random-range"));
+}
+
+/** Counts the numbers that are below their predecessor. */
+function countDescents(numbers: readonly number[]): number {
+  return numbers.filter((number, index) => number < (numbers[index - 1] ?? number)).length;
+}
+
+/**
+ * The birthday problem: n random draws from r values give about n²/2r duplicates. That count is roughly
+ * Poisson-distributed, and two standard deviations are allowed.
+ */
+function repeatsAsByChance(draws: readonly number[], rangeSize: number): boolean {
   const duplicateCount = draws.length - new Set(draws).size;
-  const expectedCount = draws.length ** 2 / (2 * (max - min));
-  // The count is roughly Poisson-distributed, so this allows two standard deviations.
-  if (Math.abs(duplicateCount - expectedCount) >= 2 * Math.sqrt(expectedCount)) return undefined;
-  return cause(
-    { kind: "ids-in-small-range", count: all.length, min, max },
-    phrase("advice-larger-random-range"),
-  );
+  const expectedCount = draws.length ** 2 / (2 * rangeSize);
+  return Math.abs(duplicateCount - expectedCount) < 2 * Math.sqrt(expectedCount);
 }
 
 /** Returns the id's number, apart from the one in the node's name. NaN unless there is exactly one. */
-function readOnlyNumber({ value, text, node }: IssuedId): number {
+function readSoleNumber({ value, text, node }: IssuedId): number {
   if (typeof value === "number") return value;
   const [number = Number.NaN, ...others] = listNumbers(text.replace(node, ""));
   return others.length === 0 ? number : Number.NaN;

@@ -1,12 +1,15 @@
 /** Advice about ids, and other phrases that need no proof. */
 import { firstWords } from "../wording/excerpts.ts";
 import type { HistoryValue, Renderer } from "../wording/phrase.ts";
+import { MAX_ID_WORDS } from "./claims.ts";
 
 export const ID_WORDING = {
-  "ids-of-different-types": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string =>
-    `The ids are of different types: ${p.values.map((value) => firstWords(renderer.value(value), 3)).join(" and ")}.`,
+  "ids-have-no-order": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string => {
+    const ids = p.values.map((value) => firstWords(renderer.value(value), MAX_ID_WORDS));
+    return `These ids cannot be put in order: ${ids.join(" and ")}.`;
+  },
   "advice-ids-of-one-type":
-    "Maelstrom compares ids and gives no verdict on such a run. Make all of them strings, or all integers.",
+    "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
 
   "advice-id-not-set": "Was it not set yet?",
   "advice-send-id-as-string":
@@ -21,11 +24,6 @@ export const ID_WORDING = {
   "advice-larger-random-range":
     "Random numbers from a small range soon repeat. Use a far larger range, or a counter with the node's name.",
 
-  "advice-placeholder-for-name": (p: { text: string }): string =>
-    `Is "${p.text}" meant to be the node's name?`,
-  "advice-name-is-empty": "Is the node's name empty?",
-  "advice-name-known-after-init": "The name is known only after init.",
-  "advice-same-seed": "Do all nodes seed their random numbers alike?",
   "advice-ids-differ-between-nodes": "What keeps two nodes from making the same id?",
 
   "advice-add-incarnation-to-id": "Add something to the id that differs after each restart.",

@@ -1,10 +1,10 @@
 /** Proofs of the claims about counters. */
-import { printEdn } from "@gossip-glomers/history";
+import { isDeepStrictEqual } from "node:util";
 import type { COUNTER_CLAIMS } from "../../src/counter/claims.ts";
+import { wasKilledAt } from "./kills.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
   cachePerTrace,
-  containsNumber,
   isClient,
   isNode,
   isOnLink,
@@ -87,12 +87,6 @@ function sumStoredBy(raw: RawTrace, node: string, service: string): number {
   return sum(listAppliedUpdates(raw, service).map((update) => (update.node === node ? update.delta : 0)));
 }
 
-const MERGES = new Map<string, (own: number, received: number) => number>([
-  ["add", (own, received) => own + received],
-  ["maximum", (own, received) => Math.max(own, received)],
-  ["replace", (_, received) => received],
-]);
-
 export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "wrong-total": ({ nodes, readCount, total, min, max }, raw) => {
     const reads = listFinalReads(raw).filter(({ op }) => String(op.value) === total);
@@ -106,7 +100,8 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       highest += op.type === "ok" ? delta : Math.max(delta, 0);
     }
     const readers = reads.map(({ node }) => node);
-    return reads.length === readCount && readers.join() === nodes.join() && min === lowest && max === highest;
+    const areReadersRight = reads.length === readCount && isDeepStrictEqual(readers, nodes);
+    return areReadersRight && min === lowest && max === highest;
   },
 
   "total-of-positive-adds": ({ total }, raw) =>
@@ -115,23 +110,11 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   "total-of-own-adds": ({ node, total }, raw) =>
     raw.nodes.includes(node) && isFinalTotal(raw, total) && total === sumDeltas(listAddsAt(raw, node)),
 
-  "total-omits-node": ({ omitted, total }, raw) =>
-    raw.nodes.includes(omitted) &&
-    isFinalTotal(raw, total) &&
-    total === sumDeltas(listAdds(raw).filter(({ dest }) => dest !== omitted)),
-
   "killed-after-adds": (claim, raw) => {
-    const wasKilled = raw.events.some(
-      (event) =>
-        event.kind === "op" &&
-        event.op.f === "kill" &&
-        event.at === claim.at &&
-        printEdn(event.op.value).includes(`"${claim.node}"`),
-    );
     const earlierAdds = listAddsAt(raw, claim.node).filter(
       ({ arrivalPosition }) => raw.timeAt(arrivalPosition) < claim.at,
     );
-    return wasKilled && sumDeltas(earlierAdds) === claim.sum;
+    return wasKilledAt(raw, claim.node, claim.at) && sumDeltas(earlierAdds) === claim.sum;
   },
 
   "adds-overlapped": (claim, raw) => {
@@ -140,49 +123,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     if (!adds.includes(earlier) || !adds.includes(later)) return false;
     const wasEarlierOpen = !wasSentBefore(raw.replyTo(earlier), later.arrivalPosition);
     return earlier.arrivalPosition < later.arrivalPosition && wasEarlierOpen;
-  },
-
-  // Replays the node's deliveries with the claimed rule for merging. That must yield the wrong total.
-  "total-matches-merge": ({ node, total, messageType, field, target, rule }, raw) => {
-    const merge = MERGES.get(rule);
-    if (merge === undefined || !["total", "sender", "entries"].includes(target) || !isFinalTotal(raw, total))
-      return false;
-    const adds = listAddsAt(raw, node);
-    const deliveries = raw
-      .to(node)
-      .flatMap((message) => message.arrivalPositions.map((position) => ({ message, position })))
-      .sort((a, b) => a.position - b.position);
-    const counts = new Map<string, number>();
-    let hasMerged = false;
-    for (const { message } of deliveries) {
-      const { src, body } = message;
-      if (adds.includes(message)) counts.set(node, (counts.get(node) ?? 0) + body.delta);
-      if (!isNode(src) || body.type !== messageType) continue;
-      const entries =
-        target === "entries"
-          ? Object.entries(body[field] ?? {})
-          : [[target === "sender" ? src : node, body[field]] as const];
-      for (const [owner, received] of entries) {
-        if (typeof received !== "number") continue;
-        counts.set(owner, merge(counts.get(owner) ?? 0, received));
-        hasMerged = true;
-      }
-      // Messages that arrive after the read may change the state again.
-      if (hasMerged && sum([...counts.values()]) === total) return true;
-    }
-    return hasMerged && sum([...counts.values()]) === total;
-  },
-
-  "delta-lost": (claim, raw) => {
-    const { message } = raw.cited(claim, "message");
-    const drop = raw.events.find((event) => event.kind === "drop" && event.id === message.id);
-    const reason = drop?.kind === "drop" ? drop.reason : null;
-    return (
-      isOnLink(message, claim.node, claim.to) &&
-      containsNumber(message.body, claim.delta) &&
-      !wasDelivered(message) &&
-      reason === claim.reason
-    );
   },
 
   "add-never-reached": (claim, raw) => {
@@ -203,6 +143,7 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     return isDescribed && raw.nodes.includes(claim.to) && !isInTime;
   },
 
+  // After the add, two consecutive events of the node must lie exactly that far apart.
   "add-held-while-idle": (claim, raw) => {
     const { add } = raw.cited(claim, "add");
     const sends = raw.messages
@@ -224,9 +165,10 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
       requestPosition < call.sendPosition &&
       call.sendPosition < replyPosition &&
       replyPosition < (raw.replyTo(call)?.arrivalPosition ?? NEVER);
+    const callees = [...new Set(calls.map(({ dest }) => dest))];
     return (
       calls.every(({ src, body }) => src === claim.node && body.type === claim.type) &&
-      [...new Set(calls.map(({ dest }) => dest))].join() === claim.callees.join() &&
+      isDeepStrictEqual(callees, claim.callees) &&
       raw.reads.some((read) => calls.every((call) => isUnawaitedIn(read, call)))
     );
   },
@@ -238,31 +180,9 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     );
   },
 
-  "cas-does-not-match-add": (claim, raw) => {
-    const { add, cas } = raw.cited(claim, "add", "cas");
-    if (add.dest !== claim.node || add.body.delta !== claim.delta) return false;
-    if (!isOnLink(cas, claim.node, claim.service) || !hasSucceeded(raw, cas)) return false;
-
-    // A cas that creates the key may have no `from`.
-    const { from, to } = claim.cas;
-    const isQuoted = (cas.body.from ?? 0) === from && cas.body.to === to;
-    const isDuringAdd =
-      add.arrivalPosition < cas.sendPosition && !wasSentBefore(raw.replyTo(add), cas.sendPosition);
-    return isQuoted && isDuringAdd && to - from !== claim.delta;
+  "stored-sum-differs": ({ node, service, addedSum, storedSum }, raw) => {
+    const usesService = raw.to(service).some(({ src }) => src === node);
+    const isAddedSumRight = sumDeltas(listAddsAt(raw, node)) === addedSum;
+    return usesService && isAddedSumRight && sumStoredBy(raw, node, service) === storedSum;
   },
-
-  "failed-cas-sum-is-missing": ({ node, service, count, missingSum }, raw) => {
-    const failedDeltas = raw
-      .to(service)
-      .filter((cas) => cas.src === node && cas.body.type === "cas" && raw.replyTo(cas)?.body.type === "error")
-      .map(({ body }) => body.to - (body.from ?? 0))
-      .filter((delta) => delta !== 0);
-    const unstoredSum = sumDeltas(listAddsAt(raw, node)) - sumStoredBy(raw, node, service);
-    return failedDeltas.length === count && sum(failedDeltas) === missingSum && unstoredSum === missingSum;
-  },
-
-  "stored-sum-differs": ({ node, service, addedSum, storedSum }, raw) =>
-    raw.to(service).some(({ src }) => src === node) &&
-    sumDeltas(listAddsAt(raw, node)) === addedSum &&
-    sumStoredBy(raw, node, service) === storedSum,
 };

@@ -5,6 +5,9 @@ import { listFaults, quotesError, readLogs, readStderr } from "./node-output.ts"
 import type { ProofsOf } from "./proof.ts";
 import { isOnLink, isQuotationOf, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
+/** `2030/01/01 00:00:00 `, which a quotation leaves out. */
+const GO_LOG_TIMESTAMP = /^[\d/]{10} [\d:.]+ /;
+
 export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   crashed: ({ node, text }, raw) =>
     listExits(raw, node).length > 0 && readStderr(raw, node).some((line) => quotesError(line, text)),
@@ -17,6 +20,7 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
     ),
   "logged-error-repeatedly": ({ node, count, text }, raw) => {
     const lines = readLogs(raw, node);
+    // Lines that differ only in numbers, such as "KeyError: 3" and "KeyError: 17", have one shape.
     const shapes = lines.map((line) => line.split(/\d+/).join("#"));
     const quoted = new Set(shapes.filter((_, index) => quotesError(lines[index] ?? "", text)));
     return [...quoted].some((shape) => shapes.filter((other) => other === shape).length === count);
@@ -25,8 +29,7 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   "exited-with-message": ({ node, status, text }, raw) =>
     listExits(raw, node).some(
       ({ code, stderr }) =>
-        code === status &&
-        stderr.some((line) => isQuotationOf(text, line.replace(/^[\d/]{10} [\d:.]+ /, ""))),
+        code === status && stderr.some((line) => isQuotationOf(text, line.replace(GO_LOG_TIMESTAMP, ""))),
     ),
   "exited-silently": ({ node, status }, raw) =>
     listExits(raw, node).some(({ code, stderr }) => code === status && stderr.join("").trim() === ""),
@@ -67,12 +70,10 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   },
   "reply-received-twice": (claim, raw) => {
     const { first, second } = raw.cited(claim, "first", "second");
-    return (
-      second.src === claim.peer &&
-      isOnLink(first, second.src, second.dest) &&
-      first.arrivalPosition < second.arrivalPosition &&
-      isDeepStrictEqual({ ...first.body, msg_id: null }, { ...second.body, msg_id: null })
-    );
+    if (second.src !== claim.peer || !isOnLink(first, second.src, second.dest)) return false;
+    // Each copy of a reply may have a msg_id of its own.
+    const isCopy = isDeepStrictEqual({ ...first.body, msg_id: null }, { ...second.body, msg_id: null });
+    return isCopy && first.arrivalPosition < second.arrivalPosition;
   },
   "reply-to-one-way-message": (claim, raw) => {
     const { request, reply } = raw.cited(claim, "request", "reply");

@@ -59,6 +59,7 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
     const { source } = raw.cited(claim, "source");
     const sourceRepliedAt =
       listEchoCalls(raw).find(({ request }) => request === source)?.reply?.sendPosition ?? NEVER;
+    // A sequential node can echo only a request that came earlier, and that it has already answered.
     const overlaps = listCallsEchoing(raw, source).some(
       ({ request, reply }) =>
         sourceRepliedAt > reply.sendPosition || source.arrivalPosition > request.arrivalPosition,

@@ -35,28 +35,16 @@ type StreakClaim = Citing & {
 
 export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
   "type-never-answered": ({ request, answered }, raw) => {
-    const hasReply = ({ src, body }: RawMessage) =>
-      raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id);
-    const listRequests = (type: string) =>
-      raw.messages.filter(
-        ({ src, body, arrivalPositions }) =>
-          isClient(src) && body.type === type && arrivalPositions.length > 0,
-      );
-    const ignored = listRequests(request);
-    const served = listRequests(answered);
-    return ignored.length > 0 && !ignored.some(hasReply) && served.length > 0 && served.every(hasReply);
+    const ignored = listDeliveredRequests(raw, request);
+    const served = listDeliveredRequests(raw, answered);
+    if (ignored.length === 0 || served.length === 0) return false;
+    const isAnswered = (message: RawMessage) => hasReplyFromAnyNode(raw, message);
+    return !ignored.some(isAnswered) && served.every(isAnswered);
   },
   "type-no-longer-answered": ({ node, type, count }, raw) => {
-    const requests = raw
-      .to(node)
-      .filter(
-        ({ src, body, arrivalPositions }) =>
-          isClient(src) && body.type === type && arrivalPositions.length > 0,
-      );
-    const lastAnswered = requests.findLastIndex(({ src, body }) =>
-      raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id),
-    );
-    return lastAnswered >= 0 && requests.length - 1 - lastAnswered === count;
+    const requests = listDeliveredRequests(raw, type).filter(({ dest }) => dest === node);
+    const lastAnswered = requests.findLastIndex((request) => hasReplyFromAnyNode(raw, request));
+    return lastAnswered >= 0 && requests.slice(lastAnswered + 1).length === count;
   },
   "request-skipped": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
@@ -181,6 +169,18 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     );
   },
 };
+
+/** The clients' requests of one type that reached a node. */
+function listDeliveredRequests(raw: RawTrace, type: string): readonly RawMessage[] {
+  return raw.messages.filter(
+    (message) => isClient(message.src) && message.body.type === type && wasDelivered(message),
+  );
+}
+
+/** A leader may reply in place of the node that was asked. */
+function hasReplyFromAnyNode(raw: RawTrace, { src, body }: RawMessage): boolean {
+  return raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id);
+}
 
 function listReplies(raw: RawTrace, node: string): readonly RawMessage[] {
   return raw.messages.filter(({ src, dest }) => src === node && isClient(dest));

@@ -14,8 +14,6 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
     const emptyLines = listFaults(raw, node, "not-json").filter(({ line }) => isEmpty(line));
     return sharedLine !== undefined && emptyLines.some(({ at }) => at >= sharedLine.at);
   },
-  "messages-interleaved": ({ node }, raw) =>
-    listNonJsonLines(raw, node).some((line) => line.split('"dest"').length > 2),
   "messages-share-line": ({ node }, raw) => listFaults(raw, node, "trailing-text").length > 0,
   "message-not-json": ({ node }, raw) => listNonJsonLines(raw, node).some(startsLikeMessage),
   "envelope-invalid": ({ node }, raw) => listFaults(raw, node, "malformed-message").length > 0,

@@ -25,10 +25,10 @@ test("falsifies every param of any type, but not the kind or the cited messages"
 test("reports a false claim, and a param that its proof ignores", () => {
   const { events } = runFromMessages(["n0", "n1", { type: "gossip" }]);
   const raw = readRawTrace(events, () => []);
-  const claim = { kind: "all-nodes-stopped-sending", at: 0 } as const;
+  const claim = { kind: "all-reads-empty", count: 0 } as const;
   const withExtraParam = { ...claim, extra: "n0" };
   expect(verifyClaims([claim], raw)).toEqual([]);
-  expect(verifyClaims([{ ...claim, at: 1 }], raw)).toEqual([expect.stringMatching(/^False: /)]);
+  expect(verifyClaims([{ ...claim, count: 1 }], raw)).toEqual([expect.stringMatching(/^False: /)]);
   expect(verifyClaims([withExtraParam], raw)).toEqual([expect.stringMatching(/^The proof ignores extra: /)]);
 });
 

@@ -42,12 +42,6 @@ test("proves claims about unusable replies", () => {
   );
 });
 
-test("proves a claim about interleaved output", () => {
-  const script = new Script();
-  script.fault(0, node, { fault: "not-json", line: '{"dest":{"dest":"c1"}"c2"}', reason: "" });
-  expectProven(script, { kind: "messages-interleaved", node });
-});
-
 test("proves claims about a lost add", () => {
   const script = new Script();
   script.operation(0, 0, node, "add", 3, { at: 5, type: "ok", asked: { delta: 3 } });

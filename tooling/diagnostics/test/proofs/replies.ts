@@ -8,7 +8,6 @@ import { truncateLine } from "../../src/wording/excerpts.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
 import {
-  findRequest,
   hasType,
   isOnLink,
   isQuotationOf,
@@ -19,7 +18,6 @@ import {
   wasDelivered,
 } from "./raw-trace.ts";
 
-const KEY_DOES_NOT_EXIST = 20;
 const NOT_WORDED = "The sentence does not depend on it.";
 
 export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
@@ -42,8 +40,8 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     return first !== undefined && first.node === node;
   },
 
-  // Cites the call, and then its reply if that was lost. So the last cited message is the dropped one, if
-  // any.
+  // Cites the call, and then its reply if that was lost. So only the last cited message can have been
+  // dropped.
   "call-unanswered": (claim, raw) => {
     const { call } = raw.cited(claim, "call");
     if (!isOnLink(call, claim.node, claim.callee) || !hasType(call, claim.type)) return false;
@@ -54,18 +52,6 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
     if (claim.outcome === "request-lost") return !wasDelivered(call);
     if (claim.outcome === "reply-lost") return lastCited === raw.replyTo(call);
     return claim.outcome === "no-reply" && didClientTimeOutDuring(raw, call);
-  },
-
-  "cas-kept-failing": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const errors = raw
-      .to(claim.node)
-      .filter(({ src, body }) => src === claim.service && body.type === "error")
-      .filter((error) => findRequest(raw, error)?.body.type === "cas")
-      .filter(({ arrivalPosition }) => arrivalPosition > request.arrivalPosition)
-      .slice(0, claim.count);
-    const isKeyMissing = errors.every(({ body }) => body.code === KEY_DOES_NOT_EXIST);
-    return errors.length === claim.count && claim.isKeyMissing === isKeyMissing;
   },
 
   "was-down": ({ node }, raw) =>
@@ -176,11 +162,6 @@ export const REPLY_PROOFS: ProofsOf<typeof REPLY_CLAIMS> = {
   "request-has-msg-id": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
     return request.body.msg_id === claim.msgId;
-  },
-
-  "reply-refers-to-itself": (claim, raw) => {
-    const { body } = raw.cited(claim, "reply").reply;
-    return body.msg_id === claim.msgId && body.in_reply_to === claim.msgId;
   },
 
   "error-code-missing": (claim, raw) => {

@@ -3,16 +3,9 @@ import { readExactJson } from "@gossip-glomers/history";
 import type { Overwrite, SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
 import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { BodyValue } from "../../src/wording/phrase.ts";
+import { wasKilledAt } from "./kills.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
-import {
-  containsNumber,
-  isClient,
-  isOnLink,
-  listCompletions,
-  type RawMessage,
-  type RawTrace,
-  toJson,
-} from "./raw-trace.ts";
+import { isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
 const KEY_DOES_NOT_EXIST = 20;
 
@@ -20,15 +13,8 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
   // Cites the overwritten update, the reply to the last read if there was one, and the update.
   "overwrote-value": (claim, raw) => {
     const update = raw.lastCited(claim);
-    const hadReadKey = raw
-      .to(update.dest)
-      .filter(
-        ({ src, body }) =>
-          src === update.src && body.type === "read" && isSameJson(body.key, update.body.key),
-      )
-      .flatMap((read) => raw.replyTo(read) ?? [])
-      .some((reply) => reply.arrivalPosition < update.sendPosition);
-    return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === !hadReadKey;
+    const isBlind = !hadReadKey(raw, update);
+    return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === isBlind;
   },
 
   "overwrote-newer-value": (claim, raw) => {
@@ -36,35 +22,24 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
     const overwritten = findPreviousUpdate(raw, update);
     if (overwritten === undefined || !describesUpdates(claim, overwritten, update)) return false;
     // Any reply counts, also the second reply to a request that was delivered twice.
-    const hadReadOlderValue = raw
+    const readReplies = raw
       .to(claim.node)
-      .filter(
-        ({ src, body }) =>
-          src === claim.service && (body.type === "read_ok" || body.code === KEY_DOES_NOT_EXIST),
-      )
-      .filter(
-        ({ sendPosition, arrivalPosition }) =>
-          sendPosition < overwritten.arrivalPosition && arrivalPosition < update.sendPosition,
-      )
+      .filter((reply) => reply.src === claim.service && answersRead(reply));
+    const hadReadOlderValue = readReplies
+      .filter(({ sendPosition }) => sendPosition < overwritten.arrivalPosition)
+      .filter(({ arrivalPosition }) => arrivalPosition < update.sendPosition)
       .some(({ body }) => equalsParam(body.value, claim.read));
-    return (
-      hadReadOlderValue &&
-      claim.read.json !== claim.lost.json &&
-      overwritten.sendPosition < update.sendPosition
-    );
+    const hasChanged = claim.read.json !== claim.lost.json;
+    return hadReadOlderValue && hasChanged && overwritten.sendPosition < update.sendPosition;
   },
 
   "overwrote-after-restart": (claim, raw) => {
     const { overwritten, update } = raw.cited(claim, "overwritten", "update");
-    const wasKilledBetween = raw.events
-      .slice(overwritten.sendPosition, update.sendPosition)
-      .some((event) => event.kind === "op" && event.op.f === "kill" && event.at === claim.at);
-    return (
-      describesUpdates(claim, overwritten, update) &&
-      claim.by === claim.node &&
-      findPreviousUpdate(raw, update) === overwritten &&
-      wasKilledBetween
-    );
+    if (!describesUpdates(claim, overwritten, update)) return false;
+    const replacesOwnUpdate = claim.by === claim.node && findPreviousUpdate(raw, update) === overwritten;
+    const isBetweenUpdates =
+      raw.timeAt(overwritten.sendPosition) < claim.at && claim.at < raw.timeAt(update.sendPosition);
+    return replacesOwnUpdate && isBetweenUpdates && wasKilledAt(raw, claim.node, claim.at);
   },
 
   "writes-reordered": (claim, raw) => {
@@ -109,55 +84,10 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
 
   "cas-refused": (claim, raw) => {
     const { cas, reply } = raw.cited(claim, "cas", "reply");
-    return (
-      isOnLink(cas, claim.node, claim.service) &&
-      cas.body.type === "cas" &&
-      equalsParam(cas.body.from, claim.from) &&
-      equalsParam(cas.body.to, claim.value) &&
-      answers(raw, reply, cas) &&
-      reply.body.type === "error"
-    );
-  },
-
-  "failed-cas-not-retried": ({ service, acknowledgedCount, failedCount, casCount }, raw) => {
-    const casReplies = raw
-      .to(service)
-      .filter(({ body }) => body.type === "cas")
-      .flatMap((cas) => raw.replyTo(cas) ?? []);
-    const acknowledged = raw.messages
-      .filter(
-        ({ src, body }) => isClient(src) && (body.type === "add" || /"(w|append)"/.test(toJson(body.txn))),
-      )
-      .filter((request) => raw.replyTo(request)?.body.type === `${request.body.type}_ok`);
-    return (
-      casReplies.length === casCount &&
-      casReplies.filter(({ body }) => body.type === "error").length === failedCount &&
-      acknowledged.length === acknowledgedCount
-    );
-  },
-
-  "acknowledged-failed-update": (claim, raw) => {
-    const { node, clientValue, isAdd } = claim;
-    const { update, reply } = raw.cited(claim, "update", "reply");
-    const previous = findPreviousUpdate(raw, update);
-    const isCounter = raw.to(node).some(({ src, body }) => isClient(src) && body.delta !== undefined);
-    const wasAcknowledged = listCompletions(raw)
-      .filter((event) => event.node === node && event.op.type === "ok")
-      .some(
-        ({ op }) =>
-          op.value === clientValue || (Array.isArray(op.value) && containsNumber(op.value, clientValue)),
-      );
-    if (!isOnLink(update, node, claim.service) || update.body.type !== claim.type) return false;
-    if (raw.replyTo(update) !== reply || reply.body.type !== "error") return false;
-    if (!wasAcknowledged || isAdd !== isCounter) return false;
-
-    const areValuesQuoted =
-      equalsParam(getStoredValue(update), claim.value) &&
-      equalsParam(update.body.from, claim.from) &&
-      equalsParam(previous && getStoredValue(previous), claim.found);
-    // A counter stores a sum, in which the client's delta does not show.
-    const hasClientValue = isAdd || containsNumber(readExactJson(claim.value.json), clientValue);
-    return areValuesQuoted && hasClientValue;
+    if (!isOnLink(cas, claim.node, claim.service) || cas.body.type !== "cas") return false;
+    const areValuesQuoted = equalsParam(cas.body.from, claim.from) && equalsParam(cas.body.to, claim.value);
+    const wasRefused = answers(raw, reply, cas) && reply.body.type === "error";
+    return areValuesQuoted && wasRefused;
   },
 };
 
@@ -183,6 +113,21 @@ function proveStaleRead(claim: ClaimOf<"stale-service-read">, raw: RawTrace): bo
   return areValuesQuoted && claim.value.json !== claim.lost.json;
 }
 
+/** Whether the sender of an update had received the reply to a read of the same key. */
+function hadReadKey(raw: RawTrace, update: RawMessage): boolean {
+  return raw
+    .to(update.dest)
+    .filter(({ src, body }) => src === update.src && body.type === "read")
+    .filter(({ body }) => isSameJson(body.key, update.body.key))
+    .flatMap((read) => raw.replyTo(read) ?? [])
+    .some((reply) => reply.arrivalPosition < update.sendPosition);
+}
+
+function answersRead({ body }: RawMessage): boolean {
+  return body.type === "read_ok" || body.code === KEY_DOES_NOT_EXIST;
+}
+
+/** Unlike `raw.replyTo`, this also accepts the second reply to a request that was delivered twice. */
 function answers(raw: RawTrace, reply: RawMessage, request: RawMessage): boolean {
   const msgId = request.body.msg_id ?? null;
   return msgId === null ? raw.replyTo(request) === reply : reply.body.in_reply_to === msgId;

@@ -22,6 +22,7 @@ import {
   wasDelivered,
 } from "./raw-trace.ts";
 
+/** A message counts as sent "right after" a delivery if it follows within this time. */
 const MAX_REACTION_TIME_NS = 1e8;
 
 export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
@@ -69,8 +70,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return lastRead(raw, node)?.values.every((value) => ownValues.includes(Number(value))) === true;
   },
 
-  "set-replaced-by-list": proveSetReplaced,
-
   "value-messages-lost": exempting(
     {
       isCertain: "Without it, the claim only says less.",
@@ -79,25 +78,13 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     proveMessagesLost,
   ),
 
-  "stopped-sending-to-peer": (claim, raw) => {
-    const { last } = raw.cited(claim, "last");
-    const later = raw.messages.filter(
-      ({ src, sendPosition }) => src === claim.from && sendPosition > last.sendPosition,
-    );
-    return (
-      isOnLink(last, claim.from, claim.to) &&
-      later.some(({ dest }) => raw.nodes.includes(dest)) &&
-      later.every(({ dest }) => dest !== claim.to)
-    );
-  },
-
   "msg-id-reused": (claim, raw) => {
     const { first, second } = raw.cited(claim, "first", "second");
-    return (
-      [first, second].every(({ src, body }) => src === claim.node && body.msg_id === claim.msgId) &&
-      first.sendPosition < second.sendPosition &&
-      toJson(first.body) !== toJson(second.body)
+    const haveThatId = [first, second].every(
+      ({ src, body }) => src === claim.node && body.msg_id === claim.msgId,
     );
+    const isRetry = toJson(first.body) === toJson(second.body);
+    return haveThatId && !isRetry && first.sendPosition < second.sendPosition;
   },
 
   "value-not-sent-to-peer": ({ from, to, value }, raw) => isOmittedOnLink(raw, from, to, value),
@@ -135,25 +122,12 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return areOtherNodes && holders.length > 0 && holders.every(withheldIt);
   },
 
-  "field-always-empty": ({ type, field, json, count }, raw) => {
-    const messagesOfType = raw.messages.filter(
-      (message) => isBetweenNodes(message) && message.body.type === type,
-    );
-    return (
-      messagesOfType.length === count && messagesOfType.every(({ body }) => toJson(body[field]) === json)
-    );
-  },
-
-  "all-nodes-stopped-sending": ({ at }, raw) => {
-    const last = raw.messages.findLast(isBetweenNodes);
-    return last !== undefined && raw.timeAt(last.sendPosition) === at;
-  },
-
   "node-logged": ({ node, text }, raw) =>
     raw.events.some(
       (event) => event.kind === "log" && event.node === node && isQuotationOf(text, event.line),
     ),
 
+  // Two consecutive events of the node must lie exactly that far apart.
   "silent-without-input": ({ node, duration }, raw) => {
     const sends = raw.messages.filter(({ src }) => src === node).map(({ sendPosition }) => sendPosition);
     const deliveries = raw.to(node).flatMap(({ arrivalPositions }) => arrivalPositions);
@@ -194,28 +168,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
   },
 };
 
-function proveSetReplaced(claim: ClaimOf<"set-replaced-by-list">, raw: RawTrace): boolean {
-  const { node, from, value, by, hasNewerValues } = claim;
-  const { list, readReply } = raw.cited(claim, "receipt", "list", "readReply");
-  const read = listReads(raw, node).find(({ replyPosition }) => replyPosition === readReply.sendPosition);
-  if (read === undefined || !isOnLink(list, by, node) || !wasReceivedFrom(raw, node, from, value))
-    return false;
-
-  const newerValues = listClientValues(
-    raw.to(node).filter(({ arrivalPosition }) => arrivalPosition > list.arrivalPosition),
-  );
-  const expected: readonly unknown[] = [...list.values, ...newerValues];
-  const isJustThatList =
-    list.values.every((element) => read.values.includes(element)) &&
-    read.values.every((element) => expected.includes(element));
-  const readsNewerValues = read.values.some((element) => !list.values.includes(Number(element)));
-  const cameBetweenValueAndRead = list.arrivalPositions.some(
-    (arrival) => arrival < read.replyPosition && hadValue(raw, node, value, arrival),
-  );
-  if (!cameBetweenValueAndRead || read.values.includes(value)) return false;
-  return isJustThatList && hasNewerValues === readsNewerValues;
-}
-
 /** The claim cites the first attempt, if there were several, and then the last. */
 function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace): boolean {
   const { from, to, value, isCertain, attemptCount, reason } = claim;
@@ -236,7 +188,9 @@ function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace)
   return isCountPossible && candidates.includes(last) && wasLost(last);
 }
 
-/** Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one. */
+/**
+ * Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one.
+ */
 function isOmittedOnLink(raw: RawTrace, from: string, to: string, value: number): boolean {
   const hadChance = raw
     .to(to)
@@ -263,8 +217,4 @@ function listReads(raw: RawTrace, node: string): readonly RawRead[] {
 
 function listClientValues(messages: readonly RawMessage[]): readonly number[] {
   return messages.flatMap(({ src, values }) => (isClient(src) ? values : []));
-}
-
-function isBetweenNodes({ src, dest }: RawMessage): boolean {
-  return isNode(src) && isNode(dest);
 }

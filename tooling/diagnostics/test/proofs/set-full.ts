@@ -35,12 +35,6 @@ export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
       ({ completion, elements }) => completion.time === readEndedAt && !elements.includes(value),
     ),
 
-  "number-returned-as-string": ({ node, value }, raw) => {
-    const values = lastRead(raw, node)?.values ?? [];
-    const wasAdded = listAddEvents(raw).some((add) => add.value === value);
-    return wasAdded && values.includes(String(value)) && !values.includes(value);
-  },
-
   "collection-returned-as-value": ({ node, value: { edn } }, raw) => {
     const read = listReads(raw).findLast((candidate) => candidate.node === node);
     return /^[[{]/.test(edn) && read?.elements.includes(edn) === true;
@@ -51,7 +45,7 @@ export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
 
 function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): boolean {
   const { nodes, nodeCount, value, absence } = claim;
-  const hasValue = ({ values }: RawRead) => values.some((element) => String(element) === value);
+  const hasValue = ({ values }: RawRead) => values.includes(Number(value));
   const lacksItInTheEnd = (node: string) => {
     const read = lastRead(raw, node);
     return read !== undefined && !hasValue(read);
@@ -94,7 +88,10 @@ function proveUnexpectedValue({ node, value, reason }: ClaimOf<"unexpected-value
   return reads.some(holdsByReason[reason]);
 }
 
-/** Counts the values that the last read overall has, but that some node still lacks after the adds have settled. */
+/**
+ * Counts the values that the last read overall has, but that some node still lacks after the adds have
+ * settled.
+ */
 function countStaleValues(raw: RawTrace): number {
   const adds = listAddEvents(raw);
   const reads = listReads(raw);

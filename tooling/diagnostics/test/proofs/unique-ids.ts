@@ -1,7 +1,9 @@
 /** Proofs of the claims about ids. */
+import { isDeepStrictEqual } from "node:util";
 import { type Datum, type Nanoseconds, printEdn } from "@gossip-glomers/history";
 import type { ID_CLAIMS } from "../../src/unique-ids/claims.ts";
 import type { Operand } from "../../src/wording/phrase.ts";
+import { wasKilledAt } from "./kills.ts";
 import type { ProofsOf } from "./proof.ts";
 import { cachePerTrace, listCompletions, type RawTrace } from "./raw-trace.ts";
 
@@ -36,6 +38,13 @@ function listIdsOf(raw: RawTrace, node: string): readonly RawId[] {
   return listIds(raw).filter((id) => id.node === node);
 }
 
+/** Returns 664 for `664` and for `"id-664-n2"`. The digits of the node's name are left out. */
+function readNumber({ node, value, text }: RawId): number {
+  if (typeof value === "number") return value;
+  const withoutName = node === undefined ? text : text.replace(node, "");
+  return Number(withoutName.replaceAll(/\D/g, ""));
+}
+
 function issuedConsecutively(raw: RawTrace, node: string, claimed: readonly Operand[]): boolean {
   const texts = listIdsOf(raw, node).map(({ text }) => text);
   const claimedTexts = claimed.map((id) => (typeof id === "string" ? id : id.edn));
@@ -44,6 +53,8 @@ function issuedConsecutively(raw: RawTrace, node: string, claimed: readonly Oper
 
 /** September 2001. A smaller number is taken for a counter. */
 const MIN_UNIX_TIME_SECONDS = 1e9;
+
+/** A timestamp in seconds lags by up to one second, and the reply may be sent later still. */
 const CLOCK_TOLERANCE_SECONDS = 2;
 
 const TICKS_PER_SECOND = new Map([
@@ -57,7 +68,7 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
   "duplicate-id": ({ nodes, value, count }, raw) => {
     const copies = listIds(raw).filter((id) => printEdn(id.value) === value.edn);
     const issuers = [...new Set(copies.map(({ node }) => node))].sort();
-    return count > 1 && copies.length === count && issuers.join() === nodes.join();
+    return count > 1 && copies.length === count && isDeepStrictEqual(issuers, nodes);
   },
 
   "ids-all-equal": ({ count }, raw) => {
@@ -78,7 +89,8 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     const ids = listIds(raw);
     const ticksPerSecond = TICKS_PER_SECOND.get(unit);
     if (ticksPerSecond === undefined) return false;
-    // If a number in an id is a clock reading, then subtracting the time of the reply gives the start of the run.
+    // If a number in an id is a clock reading, then subtracting the time of the reply gives the start of the
+    // run.
     const impliedRunStarts = ({ text, at }: RawId): number[] =>
       (text.match(/\d+/g) ?? []).map((digits) => Number(digits) / ticksPerSecond - at / 1e9);
     const agreeOn = (start: number): boolean =>
@@ -92,11 +104,7 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
   },
 
   "ids-in-small-range": ({ count, min, max }, raw) => {
-    const numbers = listIds(raw).map(({ node, value, text }) =>
-      typeof value === "number"
-        ? value
-        : Number((node === undefined ? text : text.replace(node, "")).replaceAll(/\D/g, "")),
-    );
+    const numbers = listIds(raw).map(readNumber);
     return numbers.length === count && Math.min(...numbers) === min && Math.max(...numbers) === max;
   },
 
@@ -106,16 +114,9 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
   },
 
   "killed-between-ids": ({ node, at }, raw) => {
-    const wasKilled = raw.events.some(
-      (event) =>
-        event.kind === "op" &&
-        event.op.f === "kill" &&
-        event.at === at &&
-        printEdn(event.op.value).includes(`"${node}"`),
-    );
     const ids = listIdsOf(raw, node);
     const before = new Set(ids.filter((id) => id.at < at).map(({ text }) => text));
-    return wasKilled && ids.some((id) => id.at > at && before.has(id.text));
+    return wasKilledAt(raw, node, at) && ids.some((id) => id.at > at && before.has(id.text));
   },
 
   "ids-of-one-node": ({ node, ids }, raw) => issuedConsecutively(raw, node, ids),

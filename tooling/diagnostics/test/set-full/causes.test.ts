@@ -40,8 +40,7 @@ test.each<[string, Scenario]>([
 });
 
 test.each<[string, Scenario, PhraseId]>([
-  ["replaces its set", { createNode: fullStateNode("replaces-its-set") }, "advice-merge-lists"],
-  ["keeps the longer set", { createNode: fullStateNode("keeps-the-longer-set") }, "advice-merge-lists"],
+  ["replaces its set", { createNode: fullStateNode("replaces-its-set") }, "value-read-then-lost"],
   [
     "stores a list as a value",
     { createNode: fullStateNode("stores-the-list-as-a-value") },

@@ -2,8 +2,7 @@
 import type { Datum } from "@gossip-glomers/history";
 import type { Network, TestNode } from "./cluster.ts";
 
-type FullStateBug =
-  "replaces-its-set" | "keeps-the-longer-set" | "stores-the-list-as-a-value" | "ignores-peers" | "drops-zero";
+type FullStateBug = "replaces-its-set" | "stores-the-list-as-a-value" | "ignores-peers" | "drops-zero";
 
 /** Sends its whole set to every peer on each timer. */
 export function fullStateNode(bug?: FullStateBug): (network: Network) => TestNode {
@@ -13,9 +12,7 @@ export function fullStateNode(bug?: FullStateBug): (network: Network) => TestNod
       for (const value of values) set.add(value);
     };
     const merge = (values: readonly number[]) => {
-      const isLonger = values.length > set.size;
       if (bug === "replaces-its-set") set = new Set(values);
-      else if (bug === "keeps-the-longer-set") set = isLonger ? new Set(values) : set;
       else if (bug === "stores-the-list-as-a-value") set.add(values);
       else if (bug === "drops-zero") addAll(values.filter(Boolean));
       else if (bug !== "ignores-peers") addAll(values);

@@ -21,8 +21,6 @@ const JAVASCRIPT_WORDING: Overrides = {
   },
   "advice-larger-random-range":
     "Random numbers from a small range soon repeat. Use a far larger range, or a counter with node.id.",
-  "advice-placeholder-for-name": ({ text }) => `Is "${text}" meant to be node.id?`,
-  "advice-name-is-empty": "Is node.id empty?",
   "advice-id-not-set": "NaN arrives as null, too.",
   "advice-id-never-changes": "Is the count part of the id?",
   "advice-ids-differ-between-nodes": "Put node.id into the id.",
@@ -45,7 +43,6 @@ const JAVASCRIPT_WORDING: Overrides = {
 
   // Key-value stores
   "advice-refresh-seq-kv": "Before reading, call store.sync().",
-  "advice-recompute-after-refusal": "Does the function add delta to its own argument?",
   "advice-adds-to-last-read": USE_UPDATE,
   "advice-cas-would-notice": USE_UPDATE,
 };
@@ -123,7 +120,9 @@ const SLIPS: readonly Slip[] = [
   },
 ];
 
-/** A step's first run shows why its node falls short. The remedy is for the learner to find, or for a hint. */
+/**
+ * A step's first run shows why its node falls short. The remedy is for the learner to find, or for a hint.
+ */
 const WITHOUT_REMEDIES: Overrides = {
   "advice-ids-differ-between-nodes": "",
   "advice-resend": "",

@@ -1,73 +1,70 @@
-/** Recognises a node that received the value but does not return it, and looks for a pattern in what it drops. */
-import { isClient } from "@gossip-glomers/history";
+/**
+ * Recognises a node that received the value, but does not return it.
+ *
+ *     n0 → n1   gossip    values [5]
+ *     c2 → n1   read
+ *     n1 → c2   read_ok   messages [1, 2]
+ *
+ * The node must certainly have had the value: a client gave it, an earlier read returned it, or it arrived in
+ * a field that is known to carry values. Advice needs more: a kill, or a pattern in what the node drops.
+ */
+import { isClient, type Nanoseconds } from "@gossip-glomers/history";
 import type { TracePosition } from "../../evidence/journal.ts";
+import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { findFirstReadWithout, findLastReadWith, type MissingValue } from "../missing-value.ts";
-import { returnsOnlyOwnValues } from "./ignored-peers.ts";
+import { explainOnlyOwnValues } from "./ignored-peers.ts";
 import { explainKill } from "./killed.ts";
 import { listFailedLinks } from "./lost-messages.ts";
-import type { MissingValueCause } from "./missing-value-cause.ts";
-import { explainReplacedSet } from "./replaced-set.ts";
+import type { CauseWithoutSite, MissingValueCause } from "./missing-value-cause.ts";
 
 /** Fewer reads may all be empty because they came early. */
 const MIN_EMPTY_READS = 3;
 
 export function explainDroppedByNode(missing: MissingValue): MissingValueCause | undefined {
-  const node = chooseNode(missing);
+  const node = findNodeThatForgot(missing) ?? findFirstReceiver(missing);
   if (node === undefined) return undefined;
   const site = { kind: "node", node } as const;
   const symptom = describeDrop(missing, node);
 
-  const kill = findKillBeforeDrop(missing, node);
+  const kill = explainKillBeforeDrop(missing, node);
   if (kill !== undefined) return { ...kill, site, claims: [symptom, ...kill.claims] };
 
   if (dropsOnlyZero(missing, node)) {
     const claims: Claim[] = [symptom, { kind: "returns-all-but-zero", node }];
     return { site, claims, advice: phrase("advice-zero-is-falsy") };
   }
+  if (mayBeWaitingForLeader(missing, node)) return undefined;
 
-  // A follower may return a value only once its leader has sent it back. So if the origin's messages were
-  // lost, they are the better explanation.
-  const replaced = explainReplacedSet(missing, node);
-  const mayAwaitPeers = replaced !== undefined || symptom.kind === "value-not-in-next-read";
-  const hasLostMessages = listFailedLinks(missing.flow.run, missing.spread).length > 0;
-  if (node === missing.origin && mayAwaitPeers && hasLostMessages) return undefined;
-  if (replaced !== undefined) return replaced;
-
-  const reads = missing.flow.nodes.flatMap((reader) => missing.readsAt(reader));
-  if (reads.length >= MIN_EMPTY_READS && reads.every(({ values }) => values.length === 0)) {
-    const claims: Claim[] = [symptom, { kind: "all-reads-empty", count: reads.length }];
-    return { site, claims, advice: phrase("advice-store-and-return") };
-  }
-
-  if (returnsOnlyOwnValues(missing, node)) {
-    const claims: Claim[] = [symptom, { kind: "returns-only-own-values", node }];
-    return { site, claims, advice: phrase("advice-keeps-received-values") };
-  }
-  return { site, claims: [symptom] };
+  const pattern = explainEmptyReads(missing) ?? explainOnlyOwnValues(missing, node);
+  if (pattern === undefined) return { site, claims: [symptom] };
+  return { site, claims: [symptom, ...pattern.claims], advice: pattern.advice };
 }
 
-/** Chooses among the nodes that lack the value although they certainly had it. */
-function chooseNode(missing: MissingValue): string | undefined {
-  const { lackingNodes, readsAt } = missing;
-
-  // A read with the value is stronger evidence than a delivery. The node that kept it longest is chosen.
-  const forgetful = lackingNodes.flatMap((node) => {
-    const lastReadWith = findLastReadWith(missing, node);
-    return lastReadWith === undefined ? [] : [{ node, keptUntil: lastReadWith.completion.time }];
-  });
-  const [keptLongest] = forgetful.sort((a, b) => b.keptUntil - a.keptUntil);
-  if (keptLongest !== undefined) return keptLongest.node;
-
-  // The node that received the value first may have kept it from the others.
-  const receivers = lackingNodes.filter(
-    (node) => findReceiptPosition(missing, node) < (readsAt(node).at(-1)?.requestPosition ?? 0),
-  );
-  return receivers.sort((a, b) => findReceiptPosition(missing, a) - findReceiptPosition(missing, b))[0];
+/** Of the lacking nodes that once returned the value, finds the one that kept it longest. */
+function findNodeThatForgot(missing: MissingValue): string | undefined {
+  let latest: { readonly node: string; readonly keptUntil: Nanoseconds } | undefined;
+  for (const node of missing.lackingNodes) {
+    const keptUntil = findLastReadWith(missing, node)?.completion.time;
+    if (keptUntil === undefined) continue;
+    if (latest === undefined || keptUntil > latest.keptUntil) latest = { node, keptUntil };
+  }
+  return latest?.node;
 }
 
-/** Infinity unless the node certainly received the value. */
+/**
+ * Of the lacking nodes that received the value before their last read, finds the first. It may have kept the
+ * value from the others.
+ */
+function findFirstReceiver(missing: MissingValue): string | undefined {
+  const receivedAt = (node: string) => findReceiptPosition(missing, node);
+  const lastReadAt = (node: string) => missing.readsAt(node).at(-1)?.requestPosition ?? 0;
+  const receivers = missing.lackingNodes.filter((node) => receivedAt(node) < lastReadAt(node));
+  return receivers.sort((a, b) => receivedAt(a) - receivedAt(b))[0];
+}
+
+/** Returns Infinity unless the node certainly received the value. */
 function findReceiptPosition(missing: MissingValue, node: string): TracePosition {
   const { flow, spread, origin, request, arrivals } = missing;
   const message = node === origin ? request : arrivals.get(node);
@@ -90,18 +87,23 @@ function describeDrop(missing: MissingValue, node: string): Claim {
 }
 
 /** A kill explains the drop if the node lacked the value only afterwards, and was never sent it again. */
-function findKillBeforeDrop(missing: MissingValue, node: string) {
+function explainKillBeforeDrop(missing: MissingValue, node: string): CauseWithoutSite | undefined {
   const { flow, spread } = missing;
   const readWithout = findFirstReadWithout(missing, node);
   if (readWithout === undefined) return undefined;
   const lastReceipt = flow.receiptsAt(node).findLast(({ values }) => values.includes(spread.value));
-  const lastHeld = Math.max(lastReceipt?.position ?? 0, findLastReadWith(missing, node)?.replyPosition ?? 0);
-  return explainKill(flow, node, lastHeld, readWithout.requestPosition);
+  const lastHeldAt = Math.max(
+    lastReceipt?.position ?? 0,
+    findLastReadWith(missing, node)?.replyPosition ?? 0,
+  );
+  return explainKill(flow, node, lastHeldAt, readWithout.requestPosition);
 }
 
+/** Whether the node returns everything that it received, except 0. That is the effect of `if (value) …`. */
 function dropsOnlyZero({ flow, value, missingSpreads, readsAt }: MissingValue, node: string): boolean {
+  if (value !== 0) return false;
   const lastRead = readsAt(node).at(-1);
-  if (value !== 0 || lastRead === undefined || lastRead.values.length === 0) return false;
+  if (lastRead === undefined || lastRead.values.length === 0) return false;
   // If some carriers are unknown, the node may have received any of the other missing values, too.
   if (!flow.isProtocolUnderstood && missingSpreads.length > 1) return false;
 
@@ -111,4 +113,20 @@ function dropsOnlyZero({ flow, value, missingSpreads, readsAt }: MissingValue, n
     if (isDropped && received.value !== 0) return false;
   }
   return true;
+}
+
+/**
+ * A follower may return its own client's value only once the leader has sent it back. If the follower's
+ * messages were lost, they are the better explanation, which lost-messages.ts gives.
+ */
+function mayBeWaitingForLeader(missing: MissingValue, node: string): boolean {
+  if (node !== missing.origin || findLastReadWith(missing, node) !== undefined) return false;
+  return listFailedLinks(missing.flow.run, missing.spread).length > 0;
+}
+
+/** Recognises nodes that store nothing at all. */
+function explainEmptyReads({ flow, readsAt }: MissingValue): Cause | undefined {
+  const reads = flow.nodes.flatMap((node) => readsAt(node));
+  if (reads.length < MIN_EMPTY_READS || reads.some(({ values }) => values.length > 0)) return undefined;
+  return cause({ kind: "all-reads-empty", count: reads.length }, phrase("advice-store-and-return"));
 }

@@ -1,6 +1,7 @@
 /**
  * Finds out why a node's last read lacks a value. A value gets from one node to another in three steps: it is
- * sent, it is delivered, and it is stored. The recognisers check these backwards, from the read to the client.
+ * sent, it is delivered, and it is stored. The recognisers check these backwards, from the read to the
+ * client.
  *
  * To add a cause, write a recogniser in this folder and list it below. See "Explain a new mistake" in
  * CONTRIBUTING.md.
@@ -9,18 +10,20 @@ import type { MissingValue } from "../missing-value.ts";
 import { explainDroppedByNode } from "./dropped-by-node.ts";
 import { explainIgnoredPeers } from "./ignored-peers.ts";
 import { explainInputDrivenTimer } from "./input-driven-timer.ts";
-import { explainLostAtService } from "./lost-at-service.ts";
 import { explainLostMessages } from "./lost-messages.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
+import { explainNestedList } from "./nested-list.ts";
 import { explainNeverSent } from "./never-sent.ts";
-import { explainWrongType } from "./wrong-type.ts";
 
 type Recogniser = (missing: MissingValue) => MissingValueCause | undefined;
 
-/** The first recogniser that returns a cause wins. */
+/**
+ * The first recogniser that returns a cause wins, so a specific one precedes the general one that would also
+ * match: a nested list is a value that a node dropped, and an input-driven timer a value that was never sent.
+ * `explainIgnoredPeers` is last, because it uses no evidence from the messages between nodes.
+ */
 const RECOGNISERS: readonly Recogniser[] = [
-  explainWrongType,
-  explainLostAtService,
+  explainNestedList,
   explainDroppedByNode,
   explainLostMessages,
   explainInputDrivenTimer,

@@ -1,11 +1,17 @@
 /**
- * Recognises a node that returns only the values of its own clients.
+ * Recognises a node that returns only the values of its own clients. Usually it fails to decode its peers'
+ * messages, for example into a Go struct whose fields are not exported.
  *
- * If all nodes ignore their peers, no read shows that a message carried a value, so no message is certain to be
- * a carrier. This recogniser therefore needs only the reads and the clients' requests.
+ *     c1 → n1   broadcast   message 7
+ *     n0 → n1   gossip      values [1, 2, 3]
+ *     n1 → c1   read_ok     messages [7]
+ *
+ * If all nodes ignore their peers, no read shows that a message carried a value, so no message is certain to
+ * be a carrier. This recogniser therefore needs only the reads and the clients' requests.
  */
 import { typeOf } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
+import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
@@ -17,13 +23,12 @@ const MIN_IGNORED_VALUES = 3;
 export function explainIgnoredPeers(missing: MissingValue): MissingValueCause | undefined {
   const { value, origin, lackingNodes, arrivals } = missing;
   const node = lackingNodes.find((lacking) => arrivals.has(lacking)) ?? lackingNodes[0];
-  if (!returnsOnlyOwnValues(missing, node)) return undefined;
+  const onlyOwnValues = explainOnlyOwnValues(missing, node);
+  if (onlyOwnValues === undefined) return undefined;
 
-  const onlyOwnValues: Claim = { kind: "returns-only-own-values", node };
-  const advice = phrase("advice-keeps-received-values");
+  const { claims, advice } = onlyOwnValues;
   const message = arrivals.get(node);
-  if (message === undefined)
-    return { site: { kind: "unknown", from: origin, to: node }, claims: [onlyOwnValues], advice };
+  if (message === undefined) return { site: { kind: "unknown", from: origin, to: node }, claims, advice };
 
   const delivered: Claim = {
     kind: "number-delivered",
@@ -33,17 +38,21 @@ export function explainIgnoredPeers(missing: MissingValue): MissingValueCause | 
     value,
     messages: [message.id],
   };
-  return { site: { kind: "node", node }, claims: [delivered, onlyOwnValues], advice };
+  return { site: { kind: "node", node }, claims: [delivered, ...claims], advice };
 }
 
-export function returnsOnlyOwnValues({ flow, readsAt }: MissingValue, node: string): boolean {
+/** Returns undefined unless the node's last read has some of its own clients' values, and no others. */
+export function explainOnlyOwnValues({ flow, readsAt }: MissingValue, node: string): Cause | undefined {
+  if (flow.nodes.length === 1) return undefined;
   const ownValues = new Set<Datum>();
   for (const { message } of flow.journal.deliveriesTo(node)) {
     for (const { value } of flow.writtenValues.inRequest(message.id)) ownValues.add(value);
   }
-  const otherCount = flow.writtenValues.all.length - ownValues.size;
+  const peerValueCount = flow.writtenValues.all.length - ownValues.size;
+  if (peerValueCount < MIN_IGNORED_VALUES) return undefined;
+
   const returned = readsAt(node).at(-1)?.values ?? [];
   // An empty read would suggest that the node stores nothing at all.
-  if (flow.nodes.length === 1 || otherCount < MIN_IGNORED_VALUES || returned.length === 0) return false;
-  return returned.every((value) => ownValues.has(value));
+  if (returned.length === 0 || returned.some((value) => !ownValues.has(value))) return undefined;
+  return cause({ kind: "returns-only-own-values", node }, phrase("advice-keeps-received-values"));
 }

@@ -1,6 +1,12 @@
 /**
  * Recognises a node that stores the indexes of a received list in place of its elements. Loops such as Go's
  * `for x := range list` and JavaScript's `for (x in list)` invite this mistake.
+ *
+ *     n0 → n1   gossip    values [7, 8, 9]
+ *     n1 → c2   read_ok   messages [0, 1, 2]
+ *
+ * The read must have every number from 0 to n - 1, and a peer must have sent the node a list of exactly n
+ * elements before. That list must lack the unexpected number, which could otherwise be one of its elements.
  */
 import { type Run, type SetRead, typeOf } from "@gossip-glomers/checkers";
 import { type Datum, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
@@ -22,22 +28,17 @@ export function explainIndexesAsValues(
   reply: SendEvent,
   invented: Datum,
 ): Cause | undefined {
-  const numbers = new Set(read.values);
-  let length = 0;
-  while (numbers.has(length)) length++;
+  const length = countConsecutiveFromZero(read.values);
   const isIndex = typeof invented === "number" && invented >= 0 && invented < length;
   if (!isIndex || length < MIN_LIST_LENGTH) return undefined;
 
   const journal = Journal.of(run);
   const node = reply.src;
+  const explainsRead = (list: readonly unknown[]) => list.length === length && !list.includes(invented);
   const delivery = journal
     .deliveriesTo(node)
-    .find(
-      ({ message, position }) =>
-        position < journal.sendPosition(reply) &&
-        isBetweenNodes(message) &&
-        listArrayFields(message).some((list) => list.length === length && !list.includes(invented)),
-    );
+    .filter(({ message, position }) => isBetweenNodes(message) && position < journal.sendPosition(reply))
+    .find(({ message }) => listArrayFields(message).some(explainsRead));
   if (delivery === undefined) return undefined;
 
   const { message } = delivery;
@@ -50,6 +51,14 @@ export function explainIndexesAsValues(
     messages: [message.id],
   };
   return cause(claim, phrase("advice-loop-over-indexes"));
+}
+
+/** Returns 3 for `[2, 0, 9, 1]`. */
+function countConsecutiveFromZero(values: readonly Datum[]): number {
+  const present = new Set(values);
+  let count = 0;
+  while (present.has(count)) count++;
+  return count;
 }
 
 function listArrayFields({ body }: SendEvent): readonly (readonly unknown[])[] {

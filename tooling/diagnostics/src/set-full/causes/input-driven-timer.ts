@@ -1,7 +1,13 @@
 /**
- * Recognises a node that batches values, but looks at the clock only when a message arrives.
+ * Recognises a node that batches values, but looks at the clock only when a message arrives. Under load such
+ * a node gossips regularly. When the clients stop, the last values stay with it.
  *
- * Under load such a node gossips regularly. When the clients stop, the last values stay with it.
+ *     4.6 s   c1 → n3   broadcast   message 60
+ *             (n3 receives nothing and sends nothing)
+ *     7.0 s   c2 → n1   read        60 is missing
+ *
+ * One silence could have any cause. So the node must also never send without input in the whole run, and must
+ * hold some values back, which shows that it batches.
  */
 import {
   findIdlePeriod,
@@ -18,39 +24,40 @@ import { listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
 export function explainInputDrivenTimer(missing: MissingValue): MissingValueCause | undefined {
-  const { flow, spread, lackingNodes } = missing;
-  const { journal } = flow;
   for (const node of listHolders(missing)) {
-    const receipt = flow.firstReceiptsAt(node).get(spread.value);
-    if (receipt === undefined) continue;
-    const idle = findIdlePeriod(journal, node, receipt.position);
-    if (idle === undefined) continue;
-
-    const toLackingNodes = flow
-      .transmissionsFrom(node)
-      .filter(({ message }) => lackingNodes.includes(message.dest));
-    // A node that never gossips to a lacking node was not the one to pass the value on.
-    const to = toLackingNodes[0]?.message.dest;
-    if (to === undefined) continue;
-
-    // If the node did gossip between getting the value and the end of its silence, the timer is not at fault.
-    const didGossip = toLackingNodes.some(
-      ({ position }) => receipt.position < position && position < idle.end,
-    );
-    if (didGossip) continue;
-
-    if (!sendsOnlyOnInput(journal, node) || !holdsValuesBack(flow, node)) continue;
-    return {
-      site: { kind: "sender", from: node, to },
-      claims: [
-        { kind: "silent-without-input", node, duration: idle.duration },
-        { kind: "sends-only-on-input", node },
-      ],
-      advice: phrase("advice-use-real-timer"),
-      steps: [idleStep(journal, node, idle)],
-    };
+    const cause = explainIdleHolder(missing, node);
+    if (cause !== undefined) return cause;
   }
   return undefined;
+}
+
+function explainIdleHolder(missing: MissingValue, node: string): MissingValueCause | undefined {
+  const { flow, spread, lackingNodes } = missing;
+  const { journal } = flow;
+  const receipt = flow.firstReceiptsAt(node).get(spread.value);
+  if (receipt === undefined) return undefined;
+  const idle = findIdlePeriod(journal, node, receipt.position);
+  if (idle === undefined) return undefined;
+
+  const gossip = flow.transmissionsFrom(node).filter(({ message }) => lackingNodes.includes(message.dest));
+  // A node that never gossips to a lacking node was not the one to pass the value on.
+  const to = gossip[0]?.message.dest;
+  if (to === undefined) return undefined;
+
+  // If the node did gossip between getting the value and the end of its silence, the timer is not at fault.
+  const didGossip = gossip.some(({ position }) => receipt.position < position && position < idle.end);
+  if (didGossip) return undefined;
+  if (!sendsOnlyOnInput(journal, node) || !holdsValuesBack(flow, node)) return undefined;
+
+  return {
+    site: { kind: "sender", from: node, to },
+    claims: [
+      { kind: "silent-without-input", node, duration: idle.duration },
+      { kind: "sends-only-on-input", node },
+    ],
+    advice: phrase("advice-use-real-timer"),
+    steps: [idleStep(journal, node, idle)],
+  };
 }
 
 /**

@@ -1,21 +1,30 @@
-/** Recognises a node that was killed while the value was only in its memory. */
+/**
+ * Recognises a node that was killed while the value was only in its memory.
+ *
+ *     c1 → n0   broadcast   message 5
+ *     (n0 is killed, and restarts)
+ *     n0 → c1   read_ok     messages []
+ *
+ * A kill at just any time proves nothing. So each recogniser that calls this one names the interval in which
+ * the node should have kept or sent the value.
+ */
 
 import { explainRestart } from "../../causes/restart.ts";
 import type { TracePosition } from "../../evidence/journal.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { phrase } from "../../wording/phrase.ts";
-import type { MissingValueCause } from "./missing-value-cause.ts";
+import type { CauseWithoutSite } from "./missing-value-cause.ts";
 
 /**
- * Returns undefined unless the node was killed between the two positions. The caller states before these claims
- * what the node had, and adds the site.
+ * Returns undefined unless the node was killed between the two positions. The caller states before these
+ * claims what the node had, and adds the site.
  */
 export function explainKill(
   { run, journal }: ValueFlow,
   node: string,
   since: TracePosition,
   until: TracePosition,
-): Omit<MissingValueCause, "site"> | undefined {
+): CauseWithoutSite | undefined {
   const restart = explainRestart(run, node, journal.timeAt(since), journal.timeAt(until));
   if (restart === undefined) return undefined;
   const { claims, faultSteps = [] } = restart;

@@ -1,14 +1,23 @@
-/** Recognises that all messages with the value to a node were lost, and looks at why the sender stopped trying. */
+/**
+ * Recognises that the network lost every message that would have brought the value to a node.
+ *
+ *     n1 → n0   gossip   values [5]   (lost in a partition)
+ *     (the partition heals, but n1 does not send 5 again)
+ *     n0 → c2   read_ok  messages [1, 2]
+ *
+ * Lost messages are normal, so the bug is that the sender stopped trying. The advice depends on why it did:
+ * it was killed, its retry was replaced by another, it has a limit on attempts, or it never retries at all.
+ */
 import { bodyField, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
 import { type DropReason, type Nanoseconds, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes } from "../../evidence/journal.ts";
+import { isBetweenNodes, type Journal } from "../../evidence/journal.ts";
 import type { Spread, ValueFlow } from "../../evidence/value-flow.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
 import { carrierStep } from "../missing-value-steps.ts";
 import { explainKill } from "./killed.ts";
-import type { MissingValueCause } from "./missing-value-cause.ts";
+import type { CauseWithoutSite, MissingValueCause } from "./missing-value-cause.ts";
 
 /** All messages with one value from one node to another. None of them arrived. */
 interface FailedLink {
@@ -17,13 +26,10 @@ interface FailedLink {
   readonly attempts: readonly SendEvent[];
 }
 
-/** The story shows the last attempt on this many further links. */
+/** A story has room for few steps, so it shows the last attempt on only this many further links. */
 const MAX_OTHER_LINKS = 3;
 
-/** A sender has given up on a peer if it sends this many messages to other nodes, and none to that peer. */
-const MIN_MESSAGES_TO_OTHERS = 10;
-
-/** To find a fixed limit on retries, the attempts for this many missing values are counted. */
+/** A limit on attempts applies to every value, so a sample of this many missing values shows it. */
 const MAX_COMPARED_VALUES = 10;
 
 /** Fewer links may have the same number of attempts by chance. */
@@ -33,68 +39,45 @@ const MIN_LINKS_WITH_SAME_COUNT = 3;
 const MAX_RETRY_DELAY_NS: Nanoseconds = 1e9;
 
 export function explainLostMessages(missing: MissingValue): MissingValueCause | undefined {
-  const { flow, spread, value, lackingNodes } = missing;
+  const { flow, spread, lackingNodes } = missing;
   const { run, journal } = flow;
-  const [link, ...otherLinks] = listFailedLinks(run, spread).filter(({ last }) =>
-    lackingNodes.includes(last.dest),
-  );
+  const toLackingNodes = listFailedLinks(run, spread).filter(({ last }) => lackingNodes.includes(last.dest));
+  const [link, ...otherLinks] = toLackingNodes;
   if (link === undefined) return undefined;
+  const { last } = link;
+  const site = { kind: "network", from: last.src, to: last.dest } as const;
 
-  const { first, last, attempts } = link;
-  const { src: from, dest: to } = last;
-  const site = { kind: "network", from, to } as const;
+  const retryDeadline = journal.positionAt(last.at + MAX_RETRY_DELAY_NS);
+  const kill = explainKill(flow, last.src, journal.sendPosition(last), retryDeadline);
+  if (kill !== undefined) {
+    return { ...kill, site, claims: [describeLoss(missing, link, { isFinal: false }), ...kill.claims] };
+  }
+
+  // Unless all carriers are known, the sender may have tried again in a form that is not visible.
+  const loss = describeLoss(missing, link, { isFinal: spread.listsAllCarriersTo([last.dest]) });
   const steps = otherLinks.slice(0, MAX_OTHER_LINKS).map((other) => carrierStep(missing, other.last));
-  // `isFinal` lets the claim add that the sender never tried again.
-  const describeLoss = ({ isFinal }: { isFinal: boolean }): Claim => ({
+  const reuse = explainReusedMsgId(flow, link);
+  if (reuse !== undefined) return { ...reuse, site, claims: [loss, ...reuse.claims], steps };
+  return { site, claims: [loss], advice: chooseRetryAdvice(missing, link), rootCause: last, steps };
+}
+
+/** With `isFinal`, the claim adds that the sender never tried again. */
+function describeLoss(
+  { flow, spread, value }: MissingValue,
+  { first, last, attempts }: FailedLink,
+  { isFinal }: { isFinal: boolean },
+): Claim {
+  return {
     kind: "value-messages-lost",
-    from,
-    to,
+    from: last.src,
+    to: last.dest,
     value,
     isCertain: spread.isCertain,
     attemptCount: attempts.length,
-    reason: findCommonDropReason(run, attempts),
+    reason: findCommonDropReason(flow.run, attempts),
     isFinal,
     messages: first === last ? [last.id] : [first.id, last.id],
-  });
-
-  const kill = explainKill(
-    flow,
-    from,
-    journal.sendPosition(last),
-    journal.positionAt(last.at + MAX_RETRY_DELAY_NS),
-  );
-  if (kill !== undefined)
-    return { ...kill, site, claims: [describeLoss({ isFinal: false }), ...kill.claims] };
-
-  // Unless all carriers are known, the sender may have tried again in a form that is not visible.
-  const areAllAttemptsKnown = spread.listsAllCarriersTo([to]);
-  const laterMessages = journal
-    .sentBy(from)
-    .filter((message) => message.id > last.id && isBetweenNodes(message));
-  const hasGivenUpOnPeer =
-    laterMessages.length >= MIN_MESSAGES_TO_OTHERS && laterMessages.every(({ dest }) => dest !== to);
-  if (areAllAttemptsKnown && hasGivenUpOnPeer) {
-    const stopped: Claim = { kind: "stopped-sending-to-peer", from, to, messages: [last.id] };
-    const advice = phrase("advice-peer-considered-down", { to });
-    return { site, claims: [describeLoss({ isFinal: false }), stopped], advice, rootCause: last, steps };
-  }
-
-  const reuse = attempts.length === 1 ? findReuseOfMsgId(flow, last) : undefined;
-  if (reuse !== undefined) {
-    const msgId = Number(bodyField(last, "msg_id"));
-    const reused: Claim = { kind: "msg-id-reused", node: from, msgId, messages: [last.id, reuse.id] };
-    const advice = phrase("advice-unique-msg-ids");
-    return {
-      site,
-      claims: [describeLoss({ isFinal: areAllAttemptsKnown }), reused],
-      advice,
-      rootCause: reuse,
-      steps,
-    };
-  }
-
-  const advice = chooseRetryAdvice(missing, link, laterMessages);
-  return { site, claims: [describeLoss({ isFinal: areAllAttemptsKnown })], advice, rootCause: last, steps };
+  };
 }
 
 /** The links to nodes that no message with the value reached, in the order of the first attempt. */
@@ -113,50 +96,73 @@ export function listFailedLinks(run: Run, { messages }: Spread): readonly Failed
 }
 
 /**
- * Finds the next request with the msg_id of a lost one. A table of pending requests by msg_id keeps only the
- * later of the two. That matters only if the node has such a table, so it must have resent one of them.
+ * Recognises a request that was never retried because the next one got the same msg_id. A table of pending
+ * requests by msg_id keeps only the later of the two.
+ *
+ *     n2 → n1   gossip   values [2], msg_id 1   (lost)
+ *     n2 → n1   gossip   values [3], msg_id 1   (lost)
+ *     n2 → n1   gossip   values [3], msg_id 1
  */
-function findReuseOfMsgId(flow: ValueFlow, lost: SendEvent): SendEvent | undefined {
-  const msgId = bodyField(lost, "msg_id");
-  if (typeof msgId !== "number") return undefined;
+function explainReusedMsgId(
+  flow: ValueFlow,
+  { last: lost, attempts }: FailedLink,
+): CauseWithoutSite | undefined {
   const { journal } = flow;
-  const withSameId = journal
-    .sentBy(lost.src)
-    .filter((message) => message.id > lost.id && bodyField(message, "msg_id") === msgId)
-    .filter((message) => typeOf(message) === typeOf(lost) && isBetweenNodes(message))
+  const msgId = bodyField(lost, "msg_id");
+  if (attempts.length > 1 || typeof msgId !== "number") return undefined;
+  const withSameId = listLaterMessages(journal, lost)
+    .filter((message) => bodyField(message, "msg_id") === msgId && typeOf(message) === typeOf(lost))
     .filter((message) => printExactJson(message.body) !== printExactJson(lost.body));
   const [reuse] = withSameId;
-  if (reuse === undefined) return undefined;
+  // Only a node that retries has such a table.
+  if (reuse === undefined || !containsRetry(withSameId)) return undefined;
+
   // A restarted node counts its msg_ids from the start again.
-  if (explainKill(flow, lost.src, journal.sendPosition(lost), journal.sendPosition(reuse))) return undefined;
-  const attempts = withSameId.map(({ dest, body }) => `${dest} ${printExactJson(body)}`);
-  return new Set(attempts).size < attempts.length ? reuse : undefined;
+  const kill = explainKill(flow, lost.src, journal.sendPosition(lost), journal.sendPosition(reuse));
+  if (kill !== undefined) return undefined;
+  return {
+    claims: [{ kind: "msg-id-reused", node: lost.src, msgId, messages: [lost.id, reuse.id] }],
+    advice: phrase("advice-unique-msg-ids"),
+    rootCause: reuse,
+  };
 }
 
+/** Lists what the sender of a message sent to any peer after it. */
+function listLaterMessages(journal: Journal, { id, src }: SendEvent): readonly SendEvent[] {
+  return journal.sentBy(src).filter((message) => message.id > id && isBetweenNodes(message));
+}
+
+/** Whether two of the messages have the same receiver and body. */
+function containsRetry(messages: readonly SendEvent[]): boolean {
+  const distinct = new Set(messages.map(({ dest, body }) => `${dest} ${printExactJson(body)}`));
+  return distinct.size < messages.length;
+}
+
+/** Returns null if the messages were dropped for different reasons. */
 function findCommonDropReason(run: Run, messages: readonly SendEvent[]): DropReason | null {
   const [reason = null, ...otherReasons] = messages.map(({ id }) => run.drops.get(id)?.reason ?? null);
   return otherReasons.every((other) => other === reason) ? reason : null;
 }
 
-/** @param laterMessages what the sender sent to any peer after its last attempt */
-function chooseRetryAdvice(
-  missing: MissingValue,
-  { last, attempts }: FailedLink,
-  laterMessages: readonly SendEvent[],
-): Phrase | undefined {
+function chooseRetryAdvice(missing: MissingValue, { last, attempts }: FailedLink): Phrase | undefined {
   const { flow, spread } = missing;
-  if (attempts.length === 1) {
-    // A request of another type may belong to an anti-entropy protocol, which would be the other way to fix it.
-    const hasSync = laterMessages.some(
-      (message) => typeOf(message) !== typeOf(last) && flow.journal.requestOf(message) === undefined,
-    );
-    return phrase("advice-resend", { hasSync });
-  }
-  if (spread.listsAllCarriersTo([last.dest]) && alwaysStopsAfter(missing, attempts.length))
-    return phrase("advice-gives-up-retrying", { count: attempts.length });
-  return undefined;
+  if (attempts.length === 1)
+    return phrase("advice-resend", { hasSync: mayRunAntiEntropy(flow.journal, last) });
+  const hasLimit = spread.listsAllCarriersTo([last.dest]) && alwaysStopsAfter(missing, attempts.length);
+  return hasLimit ? phrase("advice-gives-up-retrying", { count: attempts.length }) : undefined;
 }
 
+/**
+ * Whether the sender of a lost message later sent requests of another type, which may be meant to fill gaps.
+ */
+function mayRunAntiEntropy(journal: Journal, lost: SendEvent): boolean {
+  const requests = listLaterMessages(journal, lost).filter(
+    (message) => journal.requestOf(message) === undefined,
+  );
+  return requests.some((request) => typeOf(request) !== typeOf(lost));
+}
+
+/** Whether every failed link of the missing values has the same number of attempts. */
 function alwaysStopsAfter({ flow, missingSpreads }: MissingValue, attemptCount: number): boolean {
   const links = missingSpreads
     .slice(0, MAX_COMPARED_VALUES)

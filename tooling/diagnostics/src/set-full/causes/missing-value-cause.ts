@@ -1,3 +1,4 @@
+/** The result type of the recognisers in this folder. */
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Cause } from "../../finding/cause.ts";
 import type { Step } from "../../story.ts";
@@ -19,7 +20,7 @@ export type DropSite =
   /** The value did not get from `from` to `to`, and the trace does not show why. */
   | ({ readonly kind: "unknown" } & Link);
 
-/** The result of a recogniser in this folder. */
+/** Why a value is missing, and which steps show that. */
 export interface MissingValueCause extends Pick<Cause, "claims" | "advice"> {
   readonly site: DropSite;
   /** Replaces the usual headline, which says that the value is missing. */
@@ -32,3 +33,6 @@ export interface MissingValueCause extends Pick<Cause, "claims" | "advice"> {
    */
   readonly rootCause?: SendEvent;
 }
+
+/** A part of a cause, to which the recogniser that asked for it adds the site. */
+export type CauseWithoutSite = Omit<MissingValueCause, "site">;

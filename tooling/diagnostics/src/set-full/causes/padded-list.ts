@@ -1,6 +1,11 @@
 /**
  * Recognises a node that creates a list at its final length, and then appends the values. In Go that is
  * `make([]int, n)` in place of `make([]int, 0, n)`.
+ *
+ *     n0 → c1   read_ok   messages [0, 0, 0, 7, 8, 9]
+ *
+ * The mistake affects every read, so the first half of each of the node's reads must be zeros. Some read must
+ * also end in another number: a list of nothing but zeros has other causes.
  */
 import type { Run, SetRead } from "@gossip-glomers/checkers";
 import { type Cause, cause } from "../../finding/cause.ts";
@@ -12,9 +17,12 @@ const MIN_LIST_LENGTH = 4;
 /** @param allReads the reads of all nodes */
 export function explainPaddedList(run: Run, node: string, allReads: readonly SetRead[]): Cause | undefined {
   const reads = allReads.filter(({ completion }) => run.operationEvents.get(completion.index)?.node === node);
-  const hasLongList = reads.some(({ values }) => values.length >= MIN_LIST_LENGTH && values.at(-1) !== 0);
-  if (!hasLongList || !reads.every(isFirstHalfZeros)) return undefined;
+  if (!reads.some(isLongAndEndsInValue) || !reads.every(isFirstHalfZeros)) return undefined;
   return cause({ kind: "reads-padded-with-zeros", node }, phrase("advice-list-created-with-length"));
+}
+
+function isLongAndEndsInValue({ values }: SetRead): boolean {
+  return values.length >= MIN_LIST_LENGTH && values.at(-1) !== 0;
 }
 
 function isFirstHalfZeros({ values }: SetRead): boolean {

@@ -1,0 +1,99 @@
+/**
+ * Recognises an update of a stored counter that wiped out an earlier one. A cas notices that its key has
+ * changed, but a plain write does not. There are four ways, which are tried in this order:
+ *
+ * 1. Two nodes race:          n0 reads 3, n2 writes 6, n0 writes 4.
+ * 2. A write is overtaken:    n0 sends 22 and then 25, and the service executes 22 last.
+ * 3. Two handlers race:       like 1, but within one node.
+ * 4. A node forgets its sum:  n0 writes 13, is killed, starts from 0, and writes 2.
+ *
+ * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
+ */
+import type { Run } from "@gossip-glomers/checkers";
+import { explainOverwrite, explainOverwriteAfterRestart } from "../causes/service-updates.ts";
+import { Journal } from "../evidence/journal.ts";
+import type { ServiceCall } from "../evidence/service-calls.ts";
+import type { Cause } from "../finding/cause.ts";
+import { hasDecrements, listAdds, listAddsAt } from "./adds.ts";
+import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
+
+export function explainLostUpdate(run: Run): Cause | undefined {
+  const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
+  const uninformedWrites = updates.filter(isUninformedWrite);
+  const overOtherNode = uninformedWrites.find(({ node, previousUpdate }) => previousUpdate?.node !== node);
+  if (overOtherNode !== undefined) return explainOverwrite(overOtherNode);
+
+  // A node that remembers its sum repairs a loss with its next write, so the last update of a key matters
+  // most.
+  const lastUpdates = [...new Map(updates.map((update) => [getStorageKey(update), update])).values()];
+  const overtaken = explainOvertakenWrite(updates, lastUpdates);
+  if (overtaken !== undefined) return overtaken;
+
+  const lossyWrites = uninformedWrites.filter((write) => losesOwnUpdate(run, write));
+  const write = lossyWrites.find((lossy) => lastUpdates.includes(lossy)) ?? lossyWrites.at(-1);
+  if (write !== undefined) return explainOverwriteAfterRestart(run, write) ?? explainOverwrite(write);
+  return explainForgottenSum(run, updates);
+}
+
+/** Whether a plain write replaced another number than the one that its node had read last. */
+function isUninformedWrite({ type, previousUpdate, lastRead }: ServiceCall): boolean {
+  if (type !== "write" || previousUpdate === undefined) return false;
+  return getStoredNumber(previousUpdate) !== getStoredNumber(lastRead);
+}
+
+/** @param lastUpdates for each key, the update that the service executed last */
+function explainOvertakenWrite(
+  updates: readonly ServiceCall[],
+  lastUpdates: readonly ServiceCall[],
+): Cause | undefined {
+  for (const last of lastUpdates) {
+    if (last.type !== "write") continue;
+    const newer = updates.findLast((update) => wasMeantToReplace(update, last));
+    // Other updates may have come between the two, but the newest one is the one whose loss shows.
+    if (newer !== undefined) return explainOverwrite({ ...last, previousUpdate: newer });
+  }
+  return undefined;
+}
+
+/** Whether the same node sent `update` after `older`, with another number for the same key. */
+function wasMeantToReplace(update: ServiceCall, older: ServiceCall): boolean {
+  const isSameTarget = update.node === older.node && getStorageKey(update) === getStorageKey(older);
+  return isSameTarget && update.value !== older.value && update.request.id > older.request.id;
+}
+
+/** A node may keep its sum in memory, and never read it. So replacing its own number is normally harmless. */
+function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
+  const wasOvertaken = (write.previousUpdate?.request.id ?? 0) > write.request.id;
+  if (wasOvertaken) return false;
+  return addsToOutdatedRead(run, write) || lowersGrowingSum(run, write);
+}
+
+/**
+ * Whether the write is the node's last read plus the delta of an open add, although the key has changed
+ * since.
+ */
+function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
+  const { node, previousUpdate, lastRead, request } = write;
+  if (lastRead === undefined || lastRead.previousUpdate === previousUpdate) return false;
+  const sentAt = Journal.of(run).sendPosition(request);
+  const openAdds = listAddsAt(run, node).filter(
+    (add) => add.arrival < sentAt && sentAt < add.acknowledgement,
+  );
+  return openAdds.some(({ delta }) => getStoredNumber(lastRead) + delta === getStoredNumber(write));
+}
+
+/** If no add is negative, a stored number can fall only because a part of it was lost. */
+function lowersGrowingSum(run: Run, update: ServiceCall): boolean {
+  const hasFallen = getStoredNumber(update) < getStoredNumber(update.previousUpdate);
+  return hasFallen && !hasDecrements(listAdds(run));
+}
+
+/** Recognises a restarted node that did read its old sum, to answer a client, but still counts from 0. */
+function explainForgottenSum(run: Run, updates: readonly ServiceCall[]): Cause | undefined {
+  for (const update of updates) {
+    if (!lowersGrowingSum(run, update)) continue;
+    const restart = explainOverwriteAfterRestart(run, update);
+    if (restart !== undefined) return restart;
+  }
+  return undefined;
+}

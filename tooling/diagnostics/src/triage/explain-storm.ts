@@ -1,0 +1,168 @@
+/**
+ * Explains the storm that storm.ts finds, by the message that drives it:
+ *
+ *     replies to replies    n0 and n1 acknowledge each other's acknowledgements
+ *     circulation           n0 sends n1 a message again and again, and keeps receiving it
+ *     resending             n0 sends n1 a message again and again, and does not receive it
+ *
+ * Resending comes from a retry loop, in which either the pause or the check for the acknowledgement is
+ * broken.
+ */
+import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
+import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { isService, Journal } from "../evidence/journal.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import type { Finding } from "../finding.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { MIN_REPEATS } from "./endless-exchange.ts";
+import { findStorm, isCirculating, type Repetition, type Storm } from "./storm.ts";
+
+/** Copies that follow each other this closely were sent without waiting for anything. */
+const MAX_BURST_GAP_NS: Nanoseconds = 2e6;
+
+export function explainStorm(run: Run): readonly Finding[] {
+  const storm = findStorm(run);
+  if (storm === null) return [];
+  const { timeouts } = storm;
+  const { claims, advice, shown } = explainTraffic(run, storm);
+  const steps = shown.map((message) => quotedStep(run, message));
+  const harm: readonly Claim[] = timeouts === 0 ? [] : [{ kind: "operations-timed-out", count: timeouts }];
+  return buildFindings(run, "flood", "warning", [
+    buildCase({
+      headline: describeVolume(storm),
+      claims: [...claims, ...harm],
+      advice,
+      steps: steps.map((step) => (step === steps.at(-1) ? { ...step, isGuilty: true } : step)),
+      node: null,
+    }),
+  ]);
+}
+
+function describeVolume({ messageCount, operationCount }: Storm): Claim {
+  if (operationCount === 0) return { kind: "early-message-storm", count: messageCount };
+  return { kind: "message-storm", count: Math.round(messageCount / operationCount) };
+}
+
+interface TrafficCause extends Cause {
+  /** The messages for the diagram. The last is the first that should not have been sent. */
+  readonly shown: readonly SendEvent[];
+}
+
+function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCause {
+  const first = replyChain?.[0];
+  const last = replyChain?.at(-1);
+  if (replyChain !== null && first !== undefined && last !== undefined) {
+    const link = { from: first.src, to: first.dest };
+    const messages = [first.id, last.id];
+    const origin = Journal.of(run).requestOf(first);
+    return {
+      claims: [{ kind: "replies-to-replies", ...link, count: replyChain.length, messages }],
+      advice: phrase("advice-do-not-reply-to-replies"),
+      shown: [...(origin === undefined ? [] : [origin]), ...replyChain.slice(0, 2)],
+    };
+  }
+  if (repetition === null) return { claims: [], shown: [] };
+  return { ...explainRepetition(run, repetition), shown: pickMessagesToShow(run, repetition) };
+}
+
+function explainRepetition(run: Run, repetition: Repetition): Cause {
+  const { first, copies, received } = repetition;
+  const messages = [first.id];
+  const duration = (copies.at(-1) ?? first).at - first.at;
+  const link = { from: first.src, to: first.dest };
+  const claims: Claim[] = [{ kind: "sent-repeatedly", ...link, count: copies.length, duration, messages }];
+  if (!isCirculating(repetition)) {
+    const resending = explainResending(run, repetition);
+    return { claims: [...claims, ...resending.claims], advice: resending.advice };
+  }
+  if (received.length >= MIN_REPEATS) {
+    claims.push({ kind: "received-repeatedly", count: received.length, messages });
+  }
+  return { claims, advice: adviseOnCirculation(repetition) };
+}
+
+/** A node can recognize a member of a set that it already has, but not a repeated add or transaction. */
+function adviseOnCirculation({ first, isClientRequest }: Repetition): Phrase {
+  const isSetMember = typeOf(first) === "broadcast" || bodyField(first, "element") !== undefined;
+  if (!isClientRequest || isSetMember) return phrase("advice-forward-only-new-values");
+  return phrase("advice-forward-under-own-type", { type: typeOf(first) });
+}
+
+/** Explains a retry loop. If neither of its parts is shown to be broken, the advice names both. */
+function explainResending(run: Run, repetition: Repetition): Cause {
+  const journal = Journal.of(run);
+  const replies = repetition.copies
+    .flatMap((copy) => journal.replyTo(copy) ?? [])
+    .filter((reply) => bodyField(reply, "in_reply_to") !== undefined)
+    .sort((a, b) => a.id - b.id);
+  const cause =
+    explainMissingPause(journal, repetition, replies) ??
+    explainIgnoredAcknowledgements(journal, repetition, replies);
+  return cause ?? { claims: [], advice: phrase("advice-pause-before-repeating") };
+}
+
+/**
+ * Recognises a sender that sent a burst of copies before the first reply arrived. In Go, the usual cause is a
+ * retry loop that reuses one expired context.
+ */
+function explainMissingPause(
+  journal: Journal,
+  { first, copies }: Repetition,
+  replies: readonly SendEvent[],
+): Cause | undefined {
+  const firstReplyPosition = replies.reduce(
+    (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
+    Number.POSITIVE_INFINITY,
+  );
+  const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
+  if (!expectsReply(first) || !isBurst(earlyCopies)) return undefined;
+  const claim: Claim = { kind: "resent-without-pause", count: earlyCopies.length, messages: [first.id] };
+  return { claims: [claim], advice: phrase("advice-timeout-already-expired") };
+}
+
+/**
+ * Recognises a sender that went on although many acknowledgements had reached it. For example, it waits for
+ * `gossip_ok`, and gets `txn_ok`.
+ */
+function explainIgnoredAcknowledgements(
+  journal: Journal,
+  { first, copies }: Repetition,
+  replies: readonly SendEvent[],
+): Cause | undefined {
+  const [firstReply] = replies;
+  // It is normal to retry after an error, and to poll a service.
+  if (firstReply === undefined || typeOf(firstReply) === "error" || isService(first.dest)) return undefined;
+  const type = typeOf(firstReply);
+  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
+  const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
+  if (acks.length < MIN_REPEATS) return undefined;
+  const claim: Claim = { kind: "resent-despite-replies", type, count: acks.length, messages: [first.id] };
+  return { claims: [claim], advice: phrase("advice-recognize-acknowledgement") };
+}
+
+function expectsReply(message: SendEvent): boolean {
+  return bodyField(message, "msg_id") !== undefined;
+}
+
+/** Whether there are many copies, and most of them followed the previous one immediately. */
+function isBurst(copies: readonly SendEvent[]): boolean {
+  const immediate = copies.filter(({ at }, index) => {
+    const previous = copies[index - 1];
+    return previous !== undefined && at - previous.at <= MAX_BURST_GAP_NS;
+  });
+  return immediate.length >= MIN_REPEATS && immediate.length > copies.length / 2;
+}
+
+/** The first copy, the copy that came back if there is one, and the next copy after its arrival. */
+function pickMessagesToShow(run: Run, repetition: Repetition): readonly SendEvent[] {
+  const { first, copies, received } = repetition;
+  const returned = received.length >= MIN_REPEATS ? received.find(({ id }) => id > first.id) : undefined;
+  const journal = Journal.of(run);
+  const since = returned === undefined ? journal.sendPosition(first) : journal.arrivalPosition(returned);
+  const again = copies.find((copy) => journal.sendPosition(copy) > since);
+  return [first, returned, again].filter((message) => message !== undefined);
+}

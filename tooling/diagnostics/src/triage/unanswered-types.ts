@@ -1,0 +1,79 @@
+/**
+ * Recognises a type of request that is never answered. Its handler is missing, or does not send its reply.
+ *
+ *     c1 → n0   add      (answered, as is every add)
+ *     c1 → n0   read     (times out, as does every read)
+ *
+ * All nodes run the same program, so no node may have answered that type. Something else must have been
+ * answered, which shows that the nodes can reply at all.
+ */
+import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import { isClient } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import type { Evidence } from "./no-reply-evidence.ts";
+import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
+
+/** One unanswered request does not show that its type is the reason. */
+const MIN_REQUESTS_OF_TYPE = 2;
+
+export interface TypePattern {
+  readonly headline: Claim;
+  readonly evidence: Evidence;
+}
+
+/** Returns null unless the request is of such a type. */
+export function findTypePattern(run: Run, { node, request }: ClientRequest): TypePattern | null {
+  const type = typeOf(request);
+  const tally = tallyRequests(run).get(type);
+  if (tally === undefined || tally.answered > 0) return null;
+  return findOnlyUnansweredType(run, type, tally) ?? findOnlyInitAnswered(run, node, type);
+}
+
+/** Recognises that the requests of one type timed out, while all other types were answered. */
+function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePattern | null {
+  if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
+  const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
+  const areOthersAnswered = otherTypes.every(([, { timedOut, answered }]) => answered > 0 && timedOut === 0);
+  // The headline names one type that does work, for contrast.
+  const [answeredType] = otherTypes.at(-1) ?? [];
+  if (answeredType === undefined || !areOthersAnswered) return null;
+  return {
+    headline: { kind: "type-never-answered", request: type, answered: answeredType },
+    evidence: { claims: [], advice: phrase("advice-handler-replies", { name: type }) },
+  };
+}
+
+/**
+ * Recognises a node that replied to `init` and to nothing else. Echo and unique-ids have no other type for
+ * contrast. The node may also be written for another workload.
+ */
+function findOnlyInitAnswered(run: Run, node: string, type: string): TypePattern | null {
+  const replies = Journal.of(run)
+    .sentBy(node)
+    .filter(({ dest }) => isClient(dest));
+  if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
+  return {
+    headline: { kind: "replied-only-to-init", node, type },
+    evidence: { claims: [], advice: phrase("advice-handler-or-workload") },
+  };
+}
+
+interface Tally {
+  answered: number;
+  timedOut: number;
+}
+
+/** Counts the clients' requests by type, in the order in which the types first occur. */
+const tallyRequests = perRun((run: Run): ReadonlyMap<string, Tally> => {
+  const tallies = new Map<string, Tally>();
+  for (const request of clientRequests(run)) {
+    const type = typeOf(request.request);
+    const tally = tallies.get(type) ?? { answered: 0, timedOut: 0 };
+    if (request.reply !== undefined || hasUnusableReply(run, request)) tally.answered++;
+    else if (hasTimedOut(request)) tally.timedOut++;
+    tallies.set(type, tally);
+  }
+  return tallies;
+});
