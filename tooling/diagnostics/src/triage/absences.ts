@@ -1,5 +1,5 @@
 /**
- * Classifies the findings that report an absence. From the most to the least specific, they are:
+ * Classifies the findings that report an absence. There are three classes:
  *
  * - a missing reply: the answer to the first question "no-reply"
  * - an unexplained failure: operations failed or timed out, and the finding does not say why
