@@ -50,6 +50,7 @@ export type {
   Deadlock,
   GoroutineWait,
   LockCall,
+  LockGap,
   LockWait,
   MemoryAccess,
   Preemption,

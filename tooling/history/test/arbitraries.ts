@@ -169,7 +169,12 @@ export const event: fc.Arbitrary<TraceEvent> = fc.oneof(
       source,
       message,
       overtakenBy: fc.array(fc.nat()),
-      gap: fc.option(fc.record({ mutex: text, unlock: source, lock: source })),
+      gap: fc.option(
+        fc.record(
+          { mutex: text, unlock: source, lock: source, unlockCaller: source, lockCaller: source },
+          { requiredKeys: ["mutex", "unlock", "lock"] },
+        ),
+      ),
     }),
   }),
   fc.record(

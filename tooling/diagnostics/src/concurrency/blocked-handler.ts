@@ -12,10 +12,10 @@ import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
-import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { goroutineStep } from "./handler-steps.ts";
+import type { WaitParams } from "./claims.ts";
+import { createGoroutineStep, describeLockCall, markAsCause } from "./handler-steps.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
@@ -26,43 +26,84 @@ const ROUNDING_NS: Nanoseconds = 1e3;
 
 const MAX_LISTED_REQUESTS = 5;
 
-/** Returns null if the handlers have replied, or may still be making progress. */
+/** The goroutine that holds the mutex for which a handler waits. */
+type Holder = NonNullable<BlockedHandler["holder"]>;
+
+/** A request without a reply, and how long its handler had been waiting when the run ended. */
+interface StuckRequest {
+  readonly request: SendEvent;
+  readonly age: Nanoseconds;
+}
+
+/** An RPC whose reply the node has not received. */
+interface OpenRpc {
+  readonly request: SendEvent;
+  /** The request or its reply, if the network dropped one of them. */
+  readonly lost: SendEvent | undefined;
+}
+
+/**
+ * Returns null if the handlers have replied, or may still be making progress.
+ *
+ * @param end - the end of the run. The age of each wait counts back from then.
+ */
 export function explainBlockedHandler(
   run: Run,
   node: string,
   end: Nanoseconds,
   fault: BlockedHandler,
 ): FindingCase | null {
-  const unanswered = fault.handlers.flatMap(({ message, age }) => {
-    const request = run.messages.get(message);
-    return request !== undefined && awaitsReply(run, request) ? [{ request, age }] : [];
-  });
-  const [first] = unanswered;
-  if (first === undefined) return null;
-  const { request, age } = first;
+  const stuckRequests = listStuckRequests(run, fault);
+  const [oldest] = stuckRequests;
+  if (oldest === undefined) return null;
+  const { request, age } = oldest;
   const { holder } = fault;
+  // The fault has the age of the oldest handler at this line, but that one may have replied.
   const wait = { ...fault.wait, age };
+  // A handler that waits for a mutex is in effect waiting for the same thing as the mutex's holder.
   const rootWait = holder === null ? wait : holder.wait;
   const rpc = rootWait === null ? null : findOpenRpc(run, node, end, rootWait);
-  if (rpc?.lost === undefined && isRecovering(run, node, end)) return null;
+  // The end of a fault cannot bring back the lost message of an RPC, but it may end any other wait.
+  const isRpcLost = rpc?.lost !== undefined;
+  if (!isRpcLost && isRecovering(run, node, end)) return null;
 
-  const waiting = { on: wait.on, callee: wait.callee, line: formatLine(wait.source) };
-  const claims: Claim[] = [...describeHolder(node, holder), ...describeRpc(rpc)];
-  const rpcSteps = [rpc?.request, rpc?.lost].flatMap((message) => (message ? messageStep(run, message) : []));
+  const waitParams = describeWait(wait);
+  const claims: Claim[] = [{ kind: "waited-until-end", node, time: age }];
+  const steps = [
+    messageStep(run, request),
+    markAsCause(createGoroutineStep(node, end - age, phrase("step-handler-waits", waitParams))),
+  ];
+  const lines = [wait.source];
+  if (holder !== null) {
+    claims.push(describeHolder(node, holder));
+    steps.push(
+      createGoroutineStep(node, end - holder.lock.age, phrase("step-locks", describeLockCall(holder.lock))),
+    );
+    lines.push(holder.lock.source);
+    if (holder.wait !== null) lines.push(holder.wait.source);
+  }
+  if (rpc !== null) {
+    claims.push(describeRpc(rpc));
+    steps.push(messageStep(run, rpc.request));
+    if (rpc.lost !== undefined) steps.push(messageStep(run, rpc.lost));
+  }
   return buildCase({
-    headline: { kind: "handler-blocked", node, type: typeOf(request), ...waiting, messages: [request.id] },
-    claims: [{ kind: "waited-until-end", node, time: wait.age }, ...claims],
-    advice: adviseOnWait(holder, rootWait, rpc),
-    steps: [
-      messageStep(run, request),
-      goroutineStep(node, end - wait.age, phrase("step-handler-waits", waiting), true),
-      ...listHolderSteps(node, end, holder),
-      ...rpcSteps,
-    ],
-    details: quoteLines([wait, holder?.lock, holder?.wait].flatMap((call) => call?.source ?? [])),
+    headline: { kind: "handler-blocked", node, type: typeOf(request), ...waitParams, messages: [request.id] },
+    claims,
+    advice: adviseOnWait(wait, holder, rpc),
+    steps,
+    details: quoteLines(lines),
     at: request.at,
     node,
-    messages: unanswered.slice(0, MAX_LISTED_REQUESTS).map((handler) => handler.request.id),
+    messages: stuckRequests.slice(0, MAX_LISTED_REQUESTS).map((stuck) => stuck.request.id),
+  });
+}
+
+/** The hooks do not know which handlers have replied. One that has may wait forever by design. */
+function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
+  return handlers.flatMap(({ message, age }) => {
+    const request = run.messages.get(message);
+    return request !== undefined && awaitsReply(run, request) ? [{ request, age }] : [];
   });
 }
 
@@ -72,72 +113,73 @@ function awaitsReply(run: Run, message: SendEvent): boolean {
   return isRequest && Journal.of(run).replyTo(message) === undefined;
 }
 
-interface OpenRpc {
-  readonly request: SendEvent;
-  /** The request or its reply, if the network dropped one of them. */
-  readonly lost: SendEvent | undefined;
-}
-
-/** Finds the request that was sent from the waiting line as the wait began, and that had no reply. */
+/** Finds the request that was sent from the waiting line as the wait began, if no reply to it has arrived. */
 function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: GoroutineWait): OpenRpc | null {
   const journal = Journal.of(run);
   const start = end - wait.age;
+  const waitLine = formatLine(wait.source);
   for (const request of journal.sentDuring(node, start - ROUNDING_NS, start + ROUNDING_NS)) {
-    const isFromLine = request.source !== undefined && formatLine(request.source) === formatLine(wait.source);
-    if (!isFromLine || bodyField(request, "msg_id") === undefined) continue;
+    const isFromWaitLine = request.source !== undefined && formatLine(request.source) === waitLine;
+    const expectsReply = bodyField(request, "msg_id") !== undefined;
+    if (!isFromWaitLine || !expectsReply) continue;
     const reply = journal.replyTo(request);
-    const last = reply ?? request;
-    if (run.drops.has(last.id) && !run.deliveries.has(last.id)) return { request, lost: last };
+    const lastMessage = reply ?? request;
+    if (wasLost(run, lastMessage)) return { request, lost: lastMessage };
     if (reply === undefined) return { request, lost: undefined };
   }
   return null;
 }
 
+/** The network may duplicate a message, and drop only one of the copies. */
+function wasLost(run: Run, { id }: SendEvent): boolean {
+  return run.drops.has(id) && !run.deliveries.has(id);
+}
+
 /** Whether a fault was in force shortly before the end, so that a retry or a late reply may be on its way. */
 function isRecovering(run: Run, node: string, end: Nanoseconds): boolean {
   const since = end - RECOVERY_NS;
-  const latestFaults = new Map(allFaultSteps(run).map((step) => [step.node, step]));
-  for (const { role, at } of latestFaults.values()) {
-    if (at >= since || role === "cut" || role === "killed") return true;
-  }
-  return [...run.drops.values()].some(({ id, at }) => {
-    const message = run.messages.get(id);
-    return at >= since && (message?.src === node || message?.dest === node);
+  return hadFaultSince(run, since) || hadDropSince(run, node, since);
+}
+
+/** Whether a partition, a pause or a kill of any node began or ended since that time, or has never ended. */
+function hadFaultSince(run: Run, since: Nanoseconds): boolean {
+  // The steps are in order, so the map keeps the latest one of each node, and that of the network.
+  const latestSteps = new Map(allFaultSteps(run).map((step) => [step.node, step]));
+  return [...latestSteps.values()].some(({ role, at }) => {
+    const isStillInForce = role === "cut" || role === "killed";
+    return isStillInForce || at >= since;
   });
 }
 
-function describeHolder(node: string, holder: BlockedHandler["holder"]): readonly Claim[] {
-  if (holder === null) return [];
-  const { lock, hasEnded, wait } = holder;
-  const held = { node, mutex: formatExpression(lock.mutex), lockLine: formatLine(lock.source) };
-  if (wait === null) return [{ kind: "mutex-still-held", ...held, hasEnded }];
-  return [{ kind: "holder-waits", ...held, on: wait.on, callee: wait.callee, line: formatLine(wait.source) }];
+function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {
+  return [...run.drops.values()]
+    .filter(({ at }) => at >= since)
+    .map(({ id }) => run.messages.get(id))
+    .some((message) => message?.src === node || message?.dest === node);
 }
 
-function describeRpc(rpc: OpenRpc | null): readonly Claim[] {
-  if (rpc === null) return [];
-  const { request, lost } = rpc;
+function describeWait({ on, callee, source }: GoroutineWait): WaitParams {
+  return { on, callee, line: formatLine(source) };
+}
+
+function describeHolder(node: string, { lock, hasEnded, wait }: Holder): Claim {
+  const hold = { node, mutex: formatExpression(lock.mutex), lockLine: formatLine(lock.source) };
+  if (wait === null) return { kind: "mutex-still-held", ...hold, hasEnded };
+  return { kind: "holder-waits", ...hold, ...describeWait(wait) };
+}
+
+function describeRpc({ request, lost }: OpenRpc): Claim {
   const params = { type: typeOf(request), to: request.dest, messages: [request.id] };
-  if (lost === undefined) return [{ kind: "rpc-not-answered", ...params }];
-  return [{ kind: "rpc-lost", ...params, isReplyLost: lost !== request }];
+  if (lost === undefined) return { kind: "rpc-not-answered", ...params };
+  return { kind: "rpc-lost", ...params, isReplyLost: lost !== request };
 }
 
-function listHolderSteps(node: string, end: Nanoseconds, holder: BlockedHandler["holder"]): readonly Step[] {
-  if (holder === null) return [];
-  const { goroutine, mutex, isRead, source, age } = holder.lock;
-  const params = { goroutine, mutex: formatExpression(mutex), isRead, line: formatLine(source) };
-  return [goroutineStep(node, end - age, phrase("step-locks", params))];
-}
-
-function adviseOnWait(
-  holder: BlockedHandler["holder"],
-  rootWait: GoroutineWait | null,
-  rpc: OpenRpc | null,
-): Phrase | undefined {
-  if (holder !== null)
+function adviseOnWait(wait: GoroutineWait, holder: Holder | null, rpc: OpenRpc | null): Phrase | undefined {
+  if (holder !== null) {
     return phrase(holder.hasEnded ? "advice-lock-still-held" : "advice-unlock-before-waiting");
+  }
   if (rpc !== null) return phrase("advice-rpc-needs-deadline");
-  switch (rootWait?.on) {
+  switch (wait.on) {
     case "send":
       return phrase("advice-who-receives");
     case "receive":

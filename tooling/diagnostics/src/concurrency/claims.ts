@@ -26,8 +26,17 @@ interface HoldParams {
   readonly lockLine: string;
 }
 
-interface LockWaitParams extends HoldParams {
+export interface LockWaitParams extends HoldParams {
   readonly waitLine: string;
+}
+
+interface GapParams {
+  readonly mutex: string;
+  readonly unlockLine: string;
+  readonly lockLine: string;
+  /** The calls of the helpers that contain those lines. Null where no helper is involved, or none is known. */
+  readonly unlockCallerLine: string | null;
+  readonly lockCallerLine: string | null;
 }
 
 const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: string } = {
@@ -47,8 +56,9 @@ export function formatWait({ on, callee, line }: WaitParams): string {
 }
 
 function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams): string {
-  if (otherKind === "read")
+  if (otherKind === "read") {
     return `Data race on ${expression}: ${writeLine} writes it while ${otherLine} reads it.`;
+  }
   if (writeLine === otherLine) return `Data race on ${expression}: two goroutines write it at ${writeLine}.`;
   return `Data race on ${expression}: ${writeLine} and ${otherLine} write it concurrently.`;
 }
@@ -58,8 +68,20 @@ function formatLoggedAccess({ kind, line }: LoggedAccess): string {
 }
 
 function formatCycle({ node, waitLines }: { node: string; waitLines: readonly string[] }): string {
-  const lines = waitLines.length === 2 ? `, at ${[...new Set(waitLines)].join(" and ")}` : "";
-  return `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other${lines}.`;
+  const summary = `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other`;
+  // A headline has room for two lines. The claims that follow it name all of them.
+  if (waitLines.length !== 2) return `${summary}.`;
+  return `${summary}, at ${[...new Set(waitLines)].join(" and ")}.`;
+}
+
+function formatGap({ mutex, unlockLine, lockLine, unlockCallerLine, lockCallerLine }: GapParams): string {
+  const unlock = formatWithCaller(unlockLine, unlockCallerLine);
+  const lock = formatWithCaller(lockLine, lockCallerLine);
+  return `It released ${mutex} at ${unlock} and retook it at ${lock}. Another goroutine held it in between.`;
+}
+
+function formatWithCaller(line: string, callerLine: string | null): string {
+  return callerLine === null ? line : `${line} (in the call at ${callerLine})`;
 }
 
 export const CONCURRENCY_CLAIMS = {
@@ -98,6 +120,5 @@ export const CONCURRENCY_CLAIMS = {
     `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
   "goroutine-overtaken": (p: { node: string; line: string; time: Nanoseconds; type: string }): string =>
     `A goroutine in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
-  "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
-    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
+  "locked-in-between": (p: GapParams): string => formatGap(p),
 } as const;

@@ -1,30 +1,30 @@
+/**
+ * Explains a data race that the hooks in a Go program have observed: one goroutine was preempted at the `first`
+ * access, and another one made the `second` during the pause.
+ */
+
 import type { Run } from "@gossip-glomers/checkers";
 import type { DataRace, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { goroutineStep, handledMessageSteps } from "./handler-steps.ts";
-import { findPreemptions } from "./preemption.ts";
+import { createGoroutineStep, listHandledMessageSteps, markAsCause } from "./handler-steps.ts";
+import { listPreemptions } from "./interleaving.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
+import type { AccessParams } from "./wording.ts";
 
 /** At least one of a race's accesses is a write. */
 export function findWrite({ first, second }: DataRace): MemoryAccess {
   return first.kind === "write" ? first : second;
 }
 
+/** @param at - the time of the second access */
 export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: DataRace): FindingCase {
   const { first, second } = race;
   const write = findWrite(race);
   const other = write === first ? second : first;
   const lines = { writeLine: formatLine(write.source), otherLine: formatLine(other.source) };
-  const preemption = findPreemptions(run).findLast((found) => found.node === node && found.start <= at);
-  // The trace lacks a preemption that was still going on when the node ended.
-  const preemptedAt = preemption !== undefined && preemption.end >= at ? preemption.start : at;
-  const describe = ({ kind, expression, source }: MemoryAccess) => ({
-    kind,
-    expression: formatExpression(expression),
-    line: formatLine(source),
-  });
+  const preemptedAt = findStartOfPause(run, node, at);
   return buildCase({
     headline: {
       kind: "data-race",
@@ -35,9 +35,11 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
     claims: [{ kind: "raced-during-preemption", node, preemptedLine: formatLine(first.source) }],
     advice: adviseOnRace(race),
     steps: [
-      ...handledMessageSteps(run, [first.message, second.message]),
-      goroutineStep(node, preemptedAt, phrase("step-preempted-at-access", describe(first))),
-      goroutineStep(node, at, phrase("step-other-goroutine-accesses", describe(second)), true),
+      ...listHandledMessageSteps(run, [first.message, second.message]),
+      createGoroutineStep(node, preemptedAt, phrase("step-preempted-at-access", describeAccess(first))),
+      markAsCause(
+        createGoroutineStep(node, at, phrase("step-other-goroutine-accesses", describeAccess(second))),
+      ),
     ],
     details: quoteLines([write.source, other.source]),
     label: phrase("label-racing-lines", lines),
@@ -46,15 +48,38 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   });
 }
 
+/** Falls back to `during`, because the trace lacks a preemption that was still going on when the node ended. */
+function findStartOfPause(run: Run, node: string, during: Nanoseconds): Nanoseconds {
+  const pause = listPreemptions(run).findLast(
+    (preemption) => preemption.node === node && preemption.start <= during && during <= preemption.end,
+  );
+  return pause?.start ?? during;
+}
+
+function describeAccess({ kind, expression, source, reader }: MemoryAccess): AccessParams {
+  return { kind, expression: formatExpression(expression), line: formatLine(source), reader: reader ?? null };
+}
+
 function adviseOnRace(race: DataRace): readonly Phrase[] {
-  const { first, second, isMap } = race;
-  const { source, expression } = findWrite(race);
-  // The head of a loop writes only the loop's variables.
-  if (/^for\b/.test(source.text) && /^\w+$/.test(expression) && !isMap) {
-    return [phrase("advice-copy-loop-variable", { expression })];
+  const accesses = [race.first, race.second];
+  if (isOnLoopVariable(race)) {
+    return [phrase("advice-copy-loop-variable", { expression: findWrite(race).expression })];
   }
+  const writesUnderReadLock = accesses.some(({ holdsReadLock }) => holdsReadLock);
+  const isReadByLibrary = accesses.some(({ reader }) => reader !== undefined);
+  // Under a read lock, a copy would race with the write just as much.
+  if (isReadByLibrary && !writesUnderReadLock) return [phrase("advice-copy-under-lock")];
+
   const advice = [phrase("advice-lock-both-lines")];
-  if (first.holdsReadLock || second.holdsReadLock) advice.push(phrase("advice-write-needs-lock"));
-  if (isMap) advice.push(phrase("advice-maps-need-lock"));
+  if (writesUnderReadLock) advice.push(phrase("advice-write-needs-lock"));
+  if (race.isMap) advice.push(phrase("advice-maps-need-lock"));
   return advice;
+}
+
+/** The only plain variables that the head of a `for` statement writes are those of the loop. */
+function isOnLoopVariable(race: DataRace): boolean {
+  const { source, expression } = findWrite(race);
+  const isInLoopHead = /^for\b/.test(source.text);
+  const isPlainVariable = /^\w+$/.test(expression) && !race.isMap;
+  return isInLoopHead && isPlainVariable;
 }

@@ -1,74 +1,97 @@
+/**
+ * Explains a deadlock that the hooks in a Go program have proved. It is either a mutex whose goroutine has ended
+ * without unlocking it, or a cycle in the wait-for graph. Locking a mutex twice is a cycle with one edge.
+ */
+
 import { clientRequests, type Run } from "@gossip-glomers/checkers";
-import type { Deadlock, LockCall, LockWait, Nanoseconds } from "@gossip-glomers/history";
+import type { Deadlock, LockWait, Nanoseconds } from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { goroutineStep, handledMessageSteps } from "./handler-steps.ts";
+import type { LockWaitParams } from "./claims.ts";
+import {
+  createGoroutineStep,
+  describeLockCall,
+  listHandledMessageSteps,
+  markAsCause,
+} from "./handler-steps.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
 const MAX_LISTED_REQUESTS = 5;
 
+type Description = Pick<ClaimedCase, "headline" | "claims" | "advice">;
+
+/** @param at - when the hooks found the deadlock. The age of each call counts back from then. */
 export function explainDeadlock(run: Run, node: string, at: Nanoseconds, deadlock: Deadlock): FindingCase {
-  const { waits } = deadlock;
-  const calls = waits.flatMap(({ waiter, blocker }) => [blocker, waiter]).sort((a, b) => b.age - a.age);
-  const messageSteps = handledMessageSteps(
-    run,
-    calls.map(({ message }) => message),
-  );
+  const calls = deadlock.waits.flatMap(({ waiter, blocker }) => [blocker, waiter]);
+  const oldestFirst = calls.toSorted((a, b) => b.age - a.age);
+  const handledMessages = oldestFirst.map(({ message }) => message);
+  const messageSteps = listHandledMessageSteps(run, handledMessages);
   const start = Math.min(...calls.map(({ age }) => at - age), ...messageSteps.map((step) => step.at));
-  const unanswered = clientRequests(run).filter(
-    (request) => request.node === node && request.at >= start && request.reply === undefined,
-  );
-  const messages = [
-    ...messageSteps.flatMap(({ message }) => message ?? []),
-    ...unanswered.slice(0, MAX_LISTED_REQUESTS).map(({ request }) => request.id),
-  ];
   return buildCase({
     ...describeDeadlock(node, deadlock),
-    steps: [...listLockSteps(node, at, deadlock), ...messageSteps],
-    details: quoteLines(calls.map(({ source }) => source)),
-    // The node's timeouts from this time on follow from the deadlock.
+    steps: [...listLockSteps(node, at, deadlock), ...listWaitSteps(node, at, deadlock), ...messageSteps],
+    details: quoteLines(oldestFirst.map(({ source }) => source)),
+    // Triage takes the node's timeouts from this time on for consequences of the deadlock.
     at: Math.max(0, start),
     node,
-    messages,
+    messages: [
+      ...messageSteps.flatMap(({ message }) => message ?? []),
+      ...listUnansweredRequests(run, node, start),
+    ],
   });
 }
 
-function describeDeadlock(
-  node: string,
-  { cause, waits }: Deadlock,
-): Pick<ClaimedCase, "headline" | "claims" | "advice"> {
-  const [wait] = waits;
-  if (wait !== undefined && cause === "leak") {
-    const { mutex, lockLine, waitLine } = describeWait(wait);
-    return {
-      headline: { kind: "mutex-leaked", node, mutex, lockLine },
-      claims: [{ kind: "waits-forever", waitLine }],
-      advice: phrase("advice-defer-unlock", { mutex, isRead: wait.blocker.isRead }),
-    };
-  }
-  if (wait !== undefined && waits.length === 1) {
-    return {
-      headline: { kind: "locked-twice", node, ...describeWait(wait) },
-      advice: phrase("advice-mutex-not-reentrant"),
-    };
-  }
-  const isRecursiveRead = waits.length === 2 && waits.some(({ isQueued }) => isQueued);
+/** Returns the ids of the first few requests of clients that the node has left without a reply. */
+function listUnansweredRequests(run: Run, node: string, since: Nanoseconds): readonly number[] {
+  return clientRequests(run)
+    .filter((request) => request.node === node && request.at >= since && request.reply === undefined)
+    .slice(0, MAX_LISTED_REQUESTS)
+    .map(({ request }) => request.id);
+}
+
+function describeDeadlock(node: string, { cause, waits }: Deadlock): Description {
+  const [firstWait] = waits;
+  if (firstWait !== undefined && cause === "leak") return describeLeak(node, firstWait);
+  if (firstWait !== undefined && waits.length === 1) return describeDoubleLock(node, firstWait);
+  return describeCycle(node, waits);
+}
+
+function describeLeak(node: string, wait: LockWait): Description {
+  const { mutex, lockLine, waitLine } = describeWait(wait);
   return {
-    headline: { kind: "lock-cycle", node, waitLines: waits.map(({ waiter }) => formatLine(waiter.source)) },
-    claims: waits.map(
-      (edge): Claim => ({
-        kind: edge.isQueued ? "waits-behind-writer" : "waits-for-mutex",
-        ...describeWait(edge),
-      }),
-    ),
-    advice: phrase(isRecursiveRead ? "advice-no-recursive-read-lock" : "advice-one-lock-order"),
+    headline: { kind: "mutex-leaked", node, mutex, lockLine },
+    claims: [{ kind: "waits-forever", waitLine }],
+    advice: phrase("advice-defer-unlock", { mutex, isRead: wait.blocker.isRead }),
   };
 }
 
-function describeWait({ waiter, blocker }: LockWait) {
+function describeDoubleLock(node: string, wait: LockWait): Description {
+  return {
+    headline: { kind: "locked-twice", node, ...describeWait(wait) },
+    advice: phrase("advice-mutex-not-reentrant"),
+  };
+}
+
+function describeCycle(node: string, waits: readonly LockWait[]): Description {
+  const claims = waits.map(
+    (wait): Claim => ({
+      kind: wait.isQueued ? "waits-behind-writer" : "waits-for-mutex",
+      ...describeWait(wait),
+    }),
+  );
+  // A writer waits for a reader, whose second RLock is queued behind that writer.
+  const isRecursiveReadLock = waits.length === 2 && waits.some(({ isQueued }) => isQueued);
+  return {
+    headline: { kind: "lock-cycle", node, waitLines: waits.map(({ waiter }) => formatLine(waiter.source)) },
+    claims,
+    advice: phrase(isRecursiveReadLock ? "advice-no-recursive-read-lock" : "advice-one-lock-order"),
+  };
+}
+
+function describeWait({ waiter, blocker }: LockWait): LockWaitParams {
   return {
     mutex: formatExpression(blocker.mutex),
     lockLine: formatLine(blocker.source),
@@ -76,28 +99,28 @@ function describeWait({ waiter, blocker }: LockWait) {
   };
 }
 
+/** Shows the calls that hold the mutexes. In a leak, that call is the cause. */
 function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
-  const describe = ({ goroutine, mutex, isRead, source }: LockCall) => ({
-    goroutine,
-    mutex: formatExpression(mutex),
-    isRead,
-    line: formatLine(source),
+  // A queued writer blocks a reader without holding the mutex, so it appears only among the waits.
+  const holders = waits.filter(({ isQueued }) => !isQueued).map(({ blocker }) => blocker);
+  return holders.map((holder) => {
+    const id = cause === "leak" ? "step-locks-and-ends" : "step-locks";
+    const step = createGoroutineStep(node, at - holder.age, phrase(id, describeLockCall(holder)));
+    return cause === "leak" ? markAsCause(step) : step;
   });
-  const isLeak = cause === "leak";
-  const locks = waits
-    .filter(({ isQueued }) => !isQueued)
-    .map(({ blocker }) => {
-      const locking = phrase(isLeak ? "step-locks-and-ends" : "step-locks", describe(blocker));
-      return goroutineStep(node, at - blocker.age, locking, isLeak);
-    });
-  // The first wait is the one that closed the cycle, so among simultaneous steps it comes last.
-  const blocks = waits.map(({ waiter }, index) =>
-    goroutineStep(
+}
+
+/** Shows the calls that wait. In a cycle, the cause is the one that closed it, which the hooks list first. */
+function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
+  const steps = waits.map(({ waiter }, index) => {
+    const step = createGoroutineStep(
       node,
       at - waiter.age,
-      phrase("step-awaits-mutex", describe(waiter)),
-      !isLeak && index === 0,
-    ),
-  );
-  return [...locks, ...blocks.toReversed()];
+      phrase("step-awaits-mutex", describeLockCall(waiter)),
+    );
+    const closesCycle = cause === "cycle" && index === 0;
+    return closesCycle ? markAsCause(step) : step;
+  });
+  // Simultaneous steps keep their order in a story, and the one that closes the cycle must come last.
+  return steps.toReversed();
 }

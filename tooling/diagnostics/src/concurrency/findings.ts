@@ -17,9 +17,9 @@ export const CONCURRENCY_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<Concu
 
 interface ExplainedFault {
   readonly event: NodeFaultEvent;
-  /** Faults with the same key become one finding. */
+  /** Faults with the same key become cases of one finding. */
   readonly findingKey: string;
-  /** Identifies duplicate faults: only the first with each key becomes a case. */
+  /** The lines involved. Of a finding's faults with the same lines, only the first becomes a case. */
   readonly caseKey: string;
   readonly findingCase: FindingCase;
 }
@@ -31,42 +31,51 @@ export function explainConcurrencyFaults(
   const explained = faults.flatMap((event) => explainFault(run, event) ?? []);
   const findings: Finding[] = [];
   for (const group of groupBy(explained, ({ findingKey }) => findingKey).values()) {
-    const distinct = [...groupBy(group, ({ caseKey }) => caseKey).values()].flatMap(([first]) => first ?? []);
-    const [first] = distinct;
+    const [first] = group;
     if (first === undefined) continue;
     const severity = errors.has(first.event) ? "error" : "warning";
-    const cases = distinct.map(({ findingCase }) => findingCase);
-    findings.push(...buildFindings(run, first.event.fault.fault, severity, cases));
+    findings.push(...buildFindings(run, first.event.fault.fault, severity, listDistinctCases(group)));
   }
   return findings;
 }
 
+function listDistinctCases(faults: readonly ExplainedFault[]): readonly FindingCase[] {
+  const casesByKey = new Map<string, FindingCase>();
+  for (const { caseKey, findingCase } of faults) {
+    if (!casesByKey.has(caseKey)) casesByKey.set(caseKey, findingCase);
+  }
+  return [...casesByKey.values()];
+}
+
+/**
+ * Returns null for a fault of another kind, or one that is not worth a finding.
+ *
+ * Races are grouped by variable: all nodes run the same code, and one missing lock makes many pairs of lines race.
+ * Deadlocks and blocked handlers are grouped by node, so that triage can tell which timeouts follow from them.
+ */
 function explainFault(run: Run, event: NodeFaultEvent): ExplainedFault | null {
   const { node, at, fault } = event;
   switch (fault.fault) {
     case "data-race": {
-      // All nodes run the same code, and one missing lock makes many pairs of lines race.
-      const findingKey = `data-race ${findWrite(fault).expression}`;
-      const caseKey = [fault.first, fault.second]
-        .map(({ source }) => formatLine(source))
-        .sort()
-        .join();
-      return { event, findingKey, caseKey, findingCase: explainDataRace(run, node, at, fault) };
+      const racingLines = [formatLine(fault.first.source), formatLine(fault.second.source)];
+      return {
+        event,
+        findingKey: `data-race ${findWrite(fault).expression}`,
+        caseKey: racingLines.sort().join(),
+        findingCase: explainDataRace(run, node, at, fault),
+      };
     }
-    // The other two stay apart by node, so that triage can tell which timeouts follow from them.
-    case "deadlock": {
-      const caseKey = fault.waits.map(({ blocker }) => formatLine(blocker.source)).join();
+    case "deadlock":
       return {
         event,
         findingKey: `deadlock ${node}`,
-        caseKey,
+        caseKey: fault.waits.map(({ blocker }) => formatLine(blocker.source)).join(),
         findingCase: explainDeadlock(run, node, at, fault),
       };
-    }
     case "blocked-handler": {
       const findingCase = explainBlockedHandler(run, node, at, fault);
-      const caseKey = formatLine(fault.wait.source);
-      return findingCase === null ? null : { event, findingKey: `blocked ${node}`, caseKey, findingCase };
+      if (findingCase === null) return null;
+      return { event, findingKey: `blocked ${node}`, caseKey: formatLine(fault.wait.source), findingCase };
     }
     default:
       return null;

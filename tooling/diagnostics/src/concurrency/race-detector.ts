@@ -16,13 +16,18 @@ import { phrase } from "../wording/phrase.ts";
 import type { LoggedAccess } from "./claims.ts";
 
 const REPORT_START = "WARNING: DATA RACE";
+
+/** The stacks of the two accesses end with a rule, or where those that started the goroutines begin. */
 const REPORT_END = /^(={18}$|Goroutine \d+ )/;
+
+/** Such as `Previous write at 0x00c000124018 by goroutine 7:`. */
 const ACCESS_HEADER = /^(?:previous )?(?:atomic )?(read|write) at 0x[\da-f]+ by /i;
 
-/** The second line of a frame. The first names the function. */
-const FRAME_LOCATION = /^ {6}(.*?([^/]+\.(?:go|s)):(\d+))(?: \+0x[\da-f]+)?$/;
+/** The second line of a frame, such as `      /src/node/main.go:41 +0x1d`. The first names the function. */
+const FRAME_LOCATION = /^ {6}(?<location>.*?(?<fileAndLine>[^/]+\.(?:go|s):\d+))(?: \+0x[\da-f]+)?$/;
 
 interface Frame {
+  /** Whether it is in the author's code, and not in a dependency or the standard library. */
   readonly isOwn: boolean;
   /** `main.go:41`. */
   readonly line: string;
@@ -40,52 +45,59 @@ interface AccessStack {
 interface RaceReport {
   readonly node: string;
   readonly at: Nanoseconds;
+  /** The later access, which triggered the report, and then the earlier one. */
   readonly stacks: AccessStack[];
 }
 
 export function explainLoggedRaces(run: Run): readonly Finding[] {
-  const reports = [...run.logs.keys()].flatMap((node) => parseReports(run, node)).sort((a, b) => a.at - b.at);
-  // All nodes run the same code, so they report the same pairs of lines.
-  const byLines = groupBy(reports, ({ stacks }) =>
-    stacks
-      .map((stack) => selectFrame(stack)?.line)
-      .sort()
-      .join(),
-  );
-  const cases = [...byLines.values()].flatMap(([first]) => (first && explainReport(first)) ?? []);
+  const reports = [...run.logs.keys()].flatMap((node) => parseReports(run, node));
+  reports.sort((a, b) => a.at - b.at);
+  const cases: FindingCase[] = [];
+  // All nodes run the same code, so they report the same pairs of lines. Each pair is shown once.
+  for (const [earliest] of groupBy(reports, identifyRacingLines).values()) {
+    const findingCase = earliest === undefined ? null : explainReport(earliest);
+    if (findingCase !== null) cases.push(findingCase);
+  }
   return buildFindings(run, "logged-data-race", "warning", cases);
+}
+
+/** Returns the same key whichever of the two accesses came first. */
+function identifyRacingLines({ stacks }: RaceReport): string {
+  const lines = stacks.map((stack) => selectFrame(stack)?.line);
+  return lines.sort().join();
 }
 
 function parseReports(run: Run, node: string): readonly RaceReport[] {
   const reports: RaceReport[] = [];
-  let report: RaceReport | null = null;
+  let openReport: RaceReport | null = null;
   let previousLine = "";
   for (const { at, line } of run.logs.get(node) ?? []) {
     if (line === REPORT_START) {
-      report = { node, at, stacks: [] };
-      reports.push(report);
-    } else if (report !== null) {
-      if (REPORT_END.test(line)) report = null;
-      else addLine(report, line, previousLine);
+      openReport = { node, at, stacks: [] };
+      reports.push(openReport);
+    } else if (openReport !== null) {
+      if (REPORT_END.test(line)) openReport = null;
+      else addLine(openReport, line, previousLine);
     }
     previousLine = line;
   }
   return reports;
 }
 
+/** Ignores a line that is neither a header nor a frame's location, such as one that the node has logged. */
 function addLine({ stacks }: RaceReport, line: string, previousLine: string): void {
   const [, verb] = ACCESS_HEADER.exec(line) ?? [];
   if (verb !== undefined) {
     stacks.push({ kind: verb.toLowerCase() === "read" ? "read" : "write", header: line, frames: [] });
     return;
   }
-  const [, location, fileName, lineNumber] = FRAME_LOCATION.exec(truncateLine(line)) ?? [];
-  if (location === undefined) return;
+  const { location, fileAndLine } = FRAME_LOCATION.exec(truncateLine(line))?.groups ?? {};
+  if (location === undefined || fileAndLine === undefined) return;
   const isOwn = isOwnGoFrame(previousLine.trim(), location);
-  stacks.at(-1)?.frames.push({ isOwn, line: `${fileName}:${lineNumber}`, text: [previousLine, line] });
+  stacks.at(-1)?.frames.push({ isOwn, line: fileAndLine, text: [previousLine, line] });
 }
 
-/** A goroutine that a library has started may have no frame in the author's code. */
+/** Prefers the author's innermost frame. A goroutine that a library has started may have none. */
 function selectFrame({ frames }: AccessStack): Frame | undefined {
   return frames.find(({ isOwn }) => isOwn) ?? frames[0];
 }

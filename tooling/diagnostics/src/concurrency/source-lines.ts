@@ -1,3 +1,5 @@
+/** Formats the lines and expressions of a Go program that the hooks have reported. */
+
 import type { SourceLine, SourceLocation } from "@gossip-glomers/history";
 import { firstWords } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

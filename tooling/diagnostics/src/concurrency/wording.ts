@@ -4,15 +4,23 @@ import type { MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
 import { formatRoughDuration } from "../wording/time.ts";
 import { formatWait, type WaitParams } from "./claims.ts";
 
-interface AccessParams extends Pick<MemoryAccess, "kind" | "expression"> {
+export interface AccessParams extends Pick<MemoryAccess, "kind" | "expression"> {
   readonly line: string;
+  /** The package of the standard library that reads on behalf of that line, or null. */
+  readonly reader: string | null;
 }
 
-interface LockParams {
+export interface LockParams {
   readonly goroutine: number;
   readonly mutex: string;
   readonly isRead: boolean;
   readonly line: string;
+}
+
+/** `reads s.values at main.go:41`. */
+function formatAccess({ kind, expression, line, reader }: AccessParams): string {
+  const access = `${kind}s ${expression} at ${line}`;
+  return reader === null ? access : `${access}, through ${reader}`;
 }
 
 function formatLock({ goroutine, mutex, isRead, line }: LockParams): string {
@@ -23,12 +31,13 @@ export const CONCURRENCY_WORDING = {
   "detail-source-line": (p: { line: string; text: string }): string => `${p.line}: ${p.text}`,
 
   "step-preempted-at-access": (p: AccessParams): string =>
-    `a goroutine is preempted as it ${p.kind}s ${p.expression} at ${p.line}`,
-  "step-other-goroutine-accesses": (p: AccessParams): string =>
-    `another goroutine ${p.kind}s ${p.expression} at ${p.line}`,
+    `a goroutine is preempted as it ${formatAccess(p)}`,
+  "step-other-goroutine-accesses": (p: AccessParams): string => `another goroutine ${formatAccess(p)}`,
   "label-racing-lines": (p: { writeLine: string; otherLine: string }): string =>
     `${p.writeLine} and ${p.otherLine}`,
   "advice-lock-both-lines": "Hold the same mutex for both accesses.",
+  "advice-copy-under-lock":
+    "Hold the same mutex for both, or pass on a copy made under it. Assigning a map or slice copies no elements.",
   "advice-write-needs-lock": "A write needs Lock, not RLock.",
   "advice-maps-need-lock": "Maps need that even for different keys.",
   "advice-copy-loop-variable": (p: { expression: string }): string =>

@@ -49,6 +49,10 @@ function isAt({ source }: { readonly source: SourceLine }, line: string): boolea
   return `${source.file}:${source.line}` === line;
 }
 
+function isCaller(caller: SourceLine | undefined, claimed: string | null): boolean {
+  return claimed === null || (caller !== undefined && isAt({ source: caller }, claimed));
+}
+
 /** A claim may have only the beginning of an expression. */
 function names(expression: string, claimed: string): boolean {
   return (
@@ -172,7 +176,9 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
         gap !== null &&
         names(gap.mutex, claim.mutex) &&
         isAt({ source: gap.unlock }, claim.unlockLine) &&
-        isAt({ source: gap.lock }, claim.lockLine),
+        isAt({ source: gap.lock }, claim.lockLine) &&
+        isCaller(gap.unlockCaller, claim.unlockCallerLine) &&
+        isCaller(gap.lockCaller, claim.lockCallerLine),
     );
   },
 };

@@ -19,6 +19,11 @@ export type MemoryAccess = {
   readonly message: number | null;
   /** Set for a write whose goroutine held an `RWMutex` for reading. */
   readonly holdsReadLock?: boolean;
+  /**
+   * Set for a read by a package of the standard library, such as `encoding/json`. The `source` is then the line
+   * that passed the data on, and the `expression` is that of the conflicting write.
+   */
+  readonly reader?: string;
 };
 
 /** One goroutine was preempted at the `first` access, and another one made the `second` meanwhile. */
@@ -96,6 +101,19 @@ export type BlockedHandler = {
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;
 
+/** Two critical sections of one goroutine, between which another goroutine locked the mutex for writing. */
+export type LockGap = {
+  readonly mutex: string;
+  readonly unlock: SourceLine;
+  readonly lock: SourceLine;
+  /**
+   * If helpers unlock and lock, these are their calls in the innermost function that runs both. One is absent if
+   * that function unlocks or locks by itself, and both are if it is unknown.
+   */
+  readonly unlockCaller?: SourceLine;
+  readonly lockCaller?: SourceLine;
+};
+
 /** A goroutine was put to sleep before a statement (`--preempt`). */
 export type Preemption = {
   readonly age: Nanoseconds;
@@ -104,6 +122,6 @@ export type Preemption = {
   readonly message: number | null;
   /** The first few messages whose handlers ran meanwhile. */
   readonly overtakenBy: readonly number[];
-  /** Set if this was between two critical sections, and another goroutine locked the mutex for writing. */
-  readonly gap: { readonly mutex: string; readonly unlock: SourceLine; readonly lock: SourceLine } | null;
+  /** Set if the preemption fell into such a gap. */
+  readonly gap: LockGap | null;
 };

@@ -178,6 +178,7 @@ const MEMORY_ACCESS = objectWith({
   source: SOURCE_LINE,
   message: nullable(NUMBER),
   holdsReadLock: optional(BOOLEAN),
+  reader: optional(STRING),
 });
 const LOCK_CALL = objectWith({
   goroutine: NUMBER,
@@ -213,7 +214,15 @@ const PREEMPTION_SCHEMA: Schema = {
   source: SOURCE_LINE,
   message: nullable(NUMBER),
   overtakenBy: listOf(NUMBER, 0),
-  gap: nullable(objectWith({ mutex: STRING, unlock: SOURCE_LINE, lock: SOURCE_LINE })),
+  gap: nullable(
+    objectWith({
+      mutex: STRING,
+      unlock: SOURCE_LINE,
+      lock: SOURCE_LINE,
+      unlockCaller: optional(SOURCE_LINE),
+      lockCaller: optional(SOURCE_LINE),
+    }),
+  ),
 };
 
 const HEADER_SCHEMA: Schema = {
