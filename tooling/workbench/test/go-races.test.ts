@@ -53,6 +53,10 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ["unlocked-read", "data-race", ["locked-append", "unlocked-len"]],
     ["write-after-call", "data-race", ["write-after-call"]],
     ["shared-loop-variable", "data-race", ["loop-head", "loop-capture"]],
+    ["map-in-body", "data-race", ["locked-map-write", "publish"]],
+    ["reused-batch", "data-race", ["overwriting-append", "marshal-batch"]],
+    ["printed-map", "data-race", ["printed-map-write", "print-map"]],
+    ["check-then-act-in-helpers", "duplicate-id", ["check-call", "helper-unlock", "act-call", "helper-lock"]],
     ["check-then-act", "duplicate-id", ["gap-unlock", "gap-lock"]],
     ["leaked-mutex", "deadlock", ["leaked-lock"]],
     ["lock-order", "deadlock", ["first-of-even", "second-of-even", "first-of-odd", "second-of-odd"]],
@@ -95,6 +99,12 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     "idle-worker",
     "cond",
     "spin-lock",
+    "copy-in-body",
+    "sent-under-lock",
+    "swapped-map",
+    "append-only-slice",
+    "locking-marshalers",
+    "unencoded-fields",
     "language",
   ])("that is correct (%s) has no finding, although its handlers overtake each other", async (variant) => {
     const { valid, findings, events } = await run(variant, BUSY);
@@ -148,6 +158,14 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   ])("with the bug %s is advised against RLock: %s", async (variant, isAdvised) => {
     const { findings } = await run(variant, BUSY);
     expect(findings[0]?.story.because.includes("not RLock")).toBe(isAdvised);
+  });
+
+  test("that passes a shared map to a dependency is told who read it, and to copy it", async () => {
+    const [finding] = (await run("map-in-body", BUSY)).findings;
+    expect(finding?.story.because).toContain("pass on a copy made under it");
+    expect(finding?.story.steps.map(({ sentence }) => sentence)).toContainEqual(
+      expect.stringContaining(`reads s.seen at ${locate("publish")}, through encoding/json`),
+    );
   });
 
   test("takes no time with --preempt 0, and its deadlocks are still found", async () => {

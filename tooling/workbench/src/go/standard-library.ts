@@ -17,6 +17,8 @@ interface Patch {
   /** The start of the function's first line. */
   readonly declaration: string;
   readonly statement: string;
+  /** Whether programs still run if a release of Go lacks the function. */
+  readonly isOptional?: boolean;
 }
 
 /** Go 1.21 added `go:wasmimport`, and made the event handler tell whether there was an event. */
@@ -80,6 +82,34 @@ function listPatches(minorVersion: number): Patch[] {
     },
   ];
 }
+
+/** Lets the race check see which maps and slices these packages read. See instrumenter/hooks/reflection.go. */
+const READ_HOOKS: readonly Patch[] = [
+  {
+    file: "encoding/json/encode.go",
+    declaration: "func (me mapEncoder) encode(e *encodeState, v reflect.Value,",
+    statement: 'reflect.GlomersBeforeRead("encoding/json", v)',
+    isOptional: true,
+  },
+  {
+    file: "encoding/json/encode.go",
+    declaration: "func (se sliceEncoder) encode(e *encodeState, v reflect.Value,",
+    statement: 'reflect.GlomersBeforeRead("encoding/json", v)',
+    isOptional: true,
+  },
+  {
+    file: "internal/fmtsort/sort.go",
+    declaration: "func Sort(mapValue reflect.Value)",
+    statement: 'reflect.GlomersBeforeRead("fmt", mapValue)',
+    isOptional: true,
+  },
+];
+
+/** The hook is in `reflect`, which all of its callers import. Only an instrumented program replaces it. */
+const READ_HOOK_SOURCE = `package reflect
+
+var GlomersBeforeRead = func(reader string, container Value) {}
+`;
 
 function createHostSource(minorVersion: number): string {
   const directive =
@@ -159,9 +189,10 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   const locate = (file: string): string => join(goroot, "src", file);
   const read = (file: string): string => overlay.get(locate(file)) ?? readOrEmpty(locate(file));
 
-  for (const { file, declaration, statement } of listPatches(minorVersion)) {
+  for (const { file, declaration, statement, isOptional } of [...listPatches(minorVersion), ...READ_HOOKS]) {
     const lines = read(file).split("\n");
     const index = lines.findIndex((line) => line.startsWith(declaration) && line.endsWith("{"));
+    if (index < 0 && isOptional) continue;
     if (index < 0) {
       throw new InvalidValue(
         `This version of glomers cannot run ${version} in virtual time: ${locate(file)} has no ` +
@@ -176,6 +207,7 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
     overlay.set(locate("syscall/js/glomers.s"), HOST_IMPORT_ASSEMBLY);
   overlay.set(locate("syscall/glomers.go"), createSignalSource(read("syscall/syscall_js.go")));
   overlay.set(locate("runtime/glomers.go"), STACK_SIZE_SOURCE);
+  overlay.set(locate("reflect/glomers.go"), READ_HOOK_SOURCE);
   overlay.set(locate("net/glomers.go"), DIAL_SOURCE);
   return overlay;
 }

@@ -63,6 +63,8 @@ export interface GoProcess {
   readonly memory: GoMemory;
   /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
   invokeCallback(id: number): void;
+  /** Returns the author's line that has led to the current call of the host, if any has. */
+  findCallerLine(): SourceLocation | undefined;
 }
 
 export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
@@ -157,6 +159,10 @@ class GoGuest implements Guest, GoProcess {
   /** Returns the author's innermost line in the goroutine that is calling the host. */
   findAuthorLine(): SourceLocation | undefined {
     return this.#shared.sourceLines.findAuthorLine(this.#walkStack());
+  }
+
+  findCallerLine(): SourceLocation | undefined {
+    return this.#shared.sourceLines.findCallerLine(this.#walkStack());
   }
 
   #walkStack(): StackFrame[] {

@@ -13,6 +13,7 @@ const CALLS = {
   endPause: FIRST_INSTRUMENTATION_CALL + 2,
   reportFault: FIRST_INSTRUMENTATION_CALL + 3,
   reportPreemption: FIRST_INSTRUMENTATION_CALL + 4,
+  findCaller: FIRST_INSTRUMENTATION_CALL + 5,
 } as const;
 
 /** The byte offsets of the fields of `Host` in hooks.go. */
@@ -30,6 +31,7 @@ const FIELDS = {
 const NO_MESSAGE = -1;
 
 const decoder = new TextDecoder();
+const encoder = new TextEncoder();
 
 /** @param maxPauseMs - the longest preemption; with 0 there is none, and only waits are checked */
 export function checkRacesAndLocks(maxPauseMs: number): CreateInstrumentation {
@@ -88,6 +90,11 @@ class HooksHost implements Instrumentation {
       case CALLS.reportPreemption:
         system.reportPreemption(parsePreemption(decoder.decode(buffer)));
         break;
+      case CALLS.findCaller: {
+        const caller = this.#process.findCallerLine();
+        encoder.encodeInto(caller?.file ?? "", buffer);
+        return caller?.line ?? 0;
+      }
     }
     return 0;
   }

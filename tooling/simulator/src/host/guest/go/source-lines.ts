@@ -32,6 +32,12 @@ export class SourceLines {
     return undefined;
   }
 
+  /** Like `findAuthorLine`, but a function that passes messages on will do, as after `go s.send(peer)`. */
+  findCallerLine(stack: readonly StackFrame[]): SourceLocation | undefined {
+    const ownFrames = stack.flatMap((frame) => this.#classify(frame) ?? []);
+    return this.findAuthorLine(stack) ?? ownFrames.at(-1)?.location;
+  }
+
   #classify(frame: StackFrame): OwnFrame | null {
     let ownFrame = this.#ownFrames.get(frame);
     if (ownFrame === undefined) {

@@ -22,6 +22,7 @@ const (
 	callEndPause         = 18
 	callReportFault      = 19 // The buffer is JSON, as in trace/concurrency.ts of the history package.
 	callReportPreemption = 20 // Likewise.
+	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
 )
 
 const noMessage = -1
@@ -59,10 +60,10 @@ type Site struct {
 	// For a Lock: whether some function unlocks this mutex without having locked it.
 	mayBeHandedOver bool
 
-	// The latest round in which a goroutine came here, and how often one did.
-	round  uint32
-	visits int
-	// The goroutine that is listing its accesses.
+	visits visitCounter
+	// The visits that were points of preemption, in all rounds.
+	totalVisits uint
+	// The goroutine that is listing its accesses, or nil if they are only sampled.
 	visitor *goroutine
 	loop    loopState
 }
@@ -96,14 +97,30 @@ func init() {
 	js.CallHost(callAttach, (*[unsafe.Sizeof(Host)]byte)(unsafe.Pointer(&Host))[:])
 }
 
+// The id of the goroutine that is encoding a report, or 0. Those reads must not call the hooks again.
+var reportingGoroutine uint64
+
+// The caller holds the guard.
 func report(call int, value any) {
+	reportingGoroutine = runtime.GlomersCurrentGoroutine().ID
 	// The values are this package's own structs, which always have an encoding.
 	encoded, _ := json.Marshal(value)
+	reportingGoroutine = 0
 	js.CallHost(call, encoded)
 }
 
 func (s *Site) source() sourceLine {
 	return quoteLine(s.file, s.line)
+}
+
+// findFile returns the index of the author's file that the compiler has recorded under a path.
+func findFile(compiledPath string) (index int, isOwn bool) {
+	for index, file := range files {
+		if file.compiledPath == compiledPath {
+			return index, true
+		}
+	}
+	return 0, false
 }
 
 func quoteLine(file, line int) sourceLine {

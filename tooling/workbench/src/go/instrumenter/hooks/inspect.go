@@ -112,11 +112,9 @@ func describeWait(g *goroutine) *waitJSON {
 	for hasMore := true; hasMore; {
 		var frame runtime.Frame
 		frame, hasMore = frames.Next()
-		for index, file := range files {
-			if file.compiledPath == frame.File {
-				on, name := classifyWait(callee)
-				return &waitJSON{on, name, Host.now - g.lastActiveAt, quoteLine(index, frame.Line)}
-			}
+		if file, isOwn := findFile(frame.File); isOwn {
+			on, name := classifyWait(callee)
+			return &waitJSON{on, name, Host.now - g.lastActiveAt, quoteLine(file, frame.Line)}
 		}
 		if !strings.HasPrefix(frame.Function, "runtime/race.") {
 			callee = frame.Function

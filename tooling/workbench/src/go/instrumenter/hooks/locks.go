@@ -23,6 +23,7 @@ type lockRequest struct {
 type unlockCall struct {
 	mutex unsafe.Pointer
 	site  *Site
+	stack callStack
 }
 
 // holds has the mutexes that are locked now, oldest first. There are seldom more than a few.
@@ -186,7 +187,7 @@ func (r *lockRequest) conflictsWith(other *lockRequest) bool {
 // release removes the caller's latest hold on the mutex, or else the oldest: Go lets any goroutine unlock.
 func release(site *Site, mutex unsafe.Pointer) (released lockRequest, wasHeld bool) {
 	g := current()
-	g.lastUnlock = unlockCall{mutex, site}
+	g.lastUnlock = unlockCall{mutex, site, captureUnlockStack(site)}
 	guard.Lock()
 	found := -1
 	for i := len(holds) - 1; i >= 0; i-- {

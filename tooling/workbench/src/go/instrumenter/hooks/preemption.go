@@ -22,11 +22,17 @@ type preemption struct {
 
 const maxOvertakingMessages = 16
 
+// Only the first visits of a site in a round are points of preemption, or a long loop would get all of them. The
+// second is where a loop can race with a goroutine that its first iteration has started.
+const maxVisitsPerRound = 2
+
 var (
 	// At most one goroutine is preempted at a time.
 	preempted *preemption
 	// A preemption that has ended, and may yet turn out to lie between two critical sections.
 	unreported *preemption
+	// The number of preemptions so far.
+	pauseCount int
 )
 
 // At is a point at which a goroutine can be preempted. listAccesses names the memory that the adjacent
@@ -35,30 +41,36 @@ func At(index int, listAccesses func(*Site)) bool {
 	site := &sites[index]
 	if preempted != nil {
 		overtake(site, listAccesses)
-	} else if site.countVisit() {
+	} else if site.visits.count(maxVisitsPerRound) {
 		Host.siteCountdown--
 		if Host.siteCountdown == -1 {
 			preempt(site, listAccesses)
+		} else {
+			site.sample(listAccesses)
 		}
 	}
 	return false
 }
 
-// countVisit reports whether this visit counts. Only the first two in a round do, or a long loop would get all
-// preemptions. The second is where a loop can race with a goroutine that its first iteration has started.
-func (s *Site) countVisit() bool {
-	if s.round != Host.round {
-		s.round = Host.round
-		s.visits = 0
+// visitCounter counts how often goroutines have come to a place in the current round.
+type visitCounter struct {
+	round  uint32
+	visits int
+}
+
+// count reports whether this visit is among the first `limit` of its round.
+func (c *visitCounter) count(limit int) bool {
+	if c.round != Host.round {
+		*c = visitCounter{round: Host.round}
 	}
-	s.visits++
-	return s.visits <= 2
+	c.visits++
+	return c.visits <= limit
 }
 
 // beforeLock is a second, likelier kind of point. A goroutine that has locked before either holds a mutex, as in
 // a lock-order deadlock, or is between two critical sections, as in a check-then-act.
 func beforeLock(site *Site) {
-	if !Host.IsWatching || preempted != nil || !current().hasLocked || !site.countVisit() {
+	if !Host.IsWatching || preempted != nil || !current().hasLocked || !site.visits.count(maxVisitsPerRound) {
 		return
 	}
 	Host.lockCountdown--
@@ -72,6 +84,7 @@ func preempt(site *Site, listAccesses func(*Site)) {
 	guard.Lock()
 	reportPreemption(nil)
 	preempted = p
+	pauseCount++
 	site.visit(listAccesses, p.goroutine)
 	p.isListing = false
 	guard.Unlock()
@@ -125,7 +138,9 @@ func noteLock(lock *lockRequest) {
 		p.contestedUnlock = &unlock
 	}
 	if p := unreported; p != nil && p.goroutine == lock.goroutine && p.contestedUnlock.mutex == lock.mutex {
-		reportPreemption(&gapJSON{lock.site.mutex, p.contestedUnlock.site.source(), lock.site.source()})
+		gap := gapJSON{Mutex: lock.site.mutex, Unlock: p.contestedUnlock.site.source(), Lock: lock.site.source()}
+		gap.UnlockCaller, gap.LockCaller = findCallers(p.contestedUnlock.stack, captureStack())
+		reportPreemption(&gap)
 	}
 }
 
@@ -133,6 +148,9 @@ type gapJSON struct {
 	Mutex  string     `json:"mutex"`
 	Unlock sourceLine `json:"unlock"`
 	Lock   sourceLine `json:"lock"`
+	// See findCallers.
+	UnlockCaller *sourceLine `json:"unlockCaller,omitempty"`
+	LockCaller   *sourceLine `json:"lockCaller,omitempty"`
 }
 
 type preemptionJSON struct {

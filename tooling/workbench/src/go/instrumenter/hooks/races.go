@@ -11,14 +11,29 @@ import "reflect"
 
 // access is a read or a write of a range of memory, or of the contents of a map.
 type access struct {
-	// The pointer or the map. Retaining it keeps the address from being reused.
+	// The pointer, the map or the slice. Retaining it keeps the address from being reused.
 	target     any
 	start, end uintptr
 	isWrite    bool
 	isMap      bool
 	file, line int
 	expression string
-	goroutine  *goroutine
+	// The package of the standard library that reads for the author's line, if any. There is no expression then.
+	reader    string
+	goroutine *goroutine
+}
+
+func (a *access) conflictsWith(other *access) bool {
+	return a.start < other.end && other.start < a.end && (a.isWrite || other.isWrite)
+}
+
+func (a *access) conflictsWithAny(others []access) bool {
+	for i := range others {
+		if a.conflictsWith(&others[i]) {
+			return true
+		}
+	}
+	return false
 }
 
 var reportedRaces = map[[2]lineKey]bool{}
@@ -55,6 +70,28 @@ func (s *Site) WriteMap(line int, expression string, contents any) {
 	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true})
 }
 
+// Append notes that the statement appends so many elements to the slice. If they fit, they are written in place,
+// where another slice of the same array may see them.
+func (s *Site) Append(line int, expression string, slice any, count int) {
+	value := reflect.ValueOf(slice)
+	elementSize := value.Type().Elem().Size()
+	if count == 0 || elementSize == 0 || value.Len()+count > value.Cap() {
+		return
+	}
+	start := value.Pointer() + uintptr(value.Len())*elementSize
+	end := start + uintptr(count)*elementSize
+	s.record(access{target: slice, start: start, end: end, isWrite: true, line: line, expression: expression})
+}
+
+// Len returns the length of the slice or the string in `append(slice, operand...)`, which may also be nil.
+func Len(operand any) int {
+	if operand == nil {
+		return 0
+	}
+	return reflect.ValueOf(operand).Len()
+}
+
+// note records an access to the target of a pointer, or to a map.
 func (s *Site) note(a access) {
 	target := reflect.ValueOf(a.target)
 	size := uintptr(1)
@@ -64,16 +101,27 @@ func (s *Site) note(a access) {
 	if target.IsNil() || size == 0 {
 		return
 	}
-	a.file = s.file
-	a.goroutine = s.visitor
 	a.start = target.Pointer()
 	a.end = a.start + size
+	s.record(a)
+}
+
+// record keeps an access of the goroutine that is being preempted, and compares any other one with those.
+func (s *Site) record(a access) {
+	a.file = s.file
+	a.goroutine = s.visitor
+	if a.isWrite {
+		rememberWrite(a)
+	}
+	if preempted == nil {
+		return
+	}
 	if preempted.isListing {
 		preempted.accesses = append(preempted.accesses, a)
 		return
 	}
 	for _, first := range preempted.accesses {
-		if first.start < a.end && a.start < first.end && (first.isWrite || a.isWrite) {
+		if first.conflictsWith(&a) {
 			reportRace(first, a)
 		}
 	}
@@ -86,6 +134,8 @@ type accessJSON struct {
 	Message    *int64     `json:"message"`
 	// Only for a write.
 	HoldsReadLock bool `json:"holdsReadLock,omitempty"`
+	// Only for a read.
+	Reader string `json:"reader,omitempty"`
 }
 
 type raceJSON struct {
@@ -102,6 +152,13 @@ func reportRace(first, second access) {
 		return
 	}
 	reportedRaces[[2]lineKey{a, b}] = true
+	// A library's read has no name in the source, but the write that it conflicts with has.
+	if first.reader != "" {
+		first.expression = second.expression
+	}
+	if second.reader != "" {
+		second.expression = first.expression
+	}
 	report(callReportFault, raceJSON{"data-race", first.isMap, first.toJSON(), second.toJSON()})
 }
 
@@ -110,8 +167,14 @@ func (a access) toJSON() accessJSON {
 	if a.isWrite {
 		kind = "write"
 	}
-	source := quoteLine(a.file, a.line)
-	return accessJSON{kind, a.expression, source, a.goroutine.handledMessage(), a.isWrite && a.goroutine.holdsReadLock()}
+	return accessJSON{
+		Kind:          kind,
+		Expression:    a.expression,
+		Source:        quoteLine(a.file, a.line),
+		Message:       a.goroutine.handledMessage(),
+		HoldsReadLock: a.isWrite && a.goroutine.holdsReadLock(),
+		Reader:        a.reader,
+	}
 }
 
 // The caller holds the guard.

@@ -185,9 +185,46 @@ func (l *accessList) readBuiltin(call *ast.CallExpr) {
 	case "delete", "clear":
 		l.readAll(call.Args)
 		l.accessMap("WriteMap", call.Args[0])
+	case "append":
+		l.readAll(call.Args)
+		l.writeAppended(call)
 	default:
 		l.readAll(call.Args)
 	}
+}
+
+// writeAppended lists the elements that append may overwrite. After `s.batch = s.batch[:0]`, those are the ones
+// of the previous batch, which another goroutine may still be sending.
+func (l *accessList) writeAppended(call *ast.CallExpr) {
+	f := l.file
+	slice := call.Args[0]
+	if !f.isSharedSlice(slice) || !f.canQuote(slice) {
+		return
+	}
+	count := fmt.Sprint(len(call.Args) - 1)
+	if call.Ellipsis.IsValid() {
+		// The author's code may shadow `len`, so the hooks measure the operand.
+		if !f.canQuote(call.Args[1]) {
+			return
+		}
+		count = fmt.Sprintf("%s.Len(%s)", hooksName, f.quote(call.Args[1]))
+	}
+	text := f.quote(slice)
+	l.addCall(fmt.Sprintf("%s.Append(%d, %q, %s, %s)", siteName, f.line(slice.Pos()), text, text, count))
+}
+
+// isSharedSlice reports whether a slice, or the one that it is cut from, is stored in shared memory. Listing the
+// others would move each local slice to the heap, and put a hook into each loop that builds one.
+func (f *sourceFile) isSharedSlice(slice ast.Expr) bool {
+	switch expr := unparen(slice).(type) {
+	case *ast.SliceExpr:
+		return f.isSharedSlice(expr.X)
+	case *ast.IndexExpr:
+		if isMap(f.underlyingType(expr.X)) {
+			return f.isShared(expr.X)
+		}
+	}
+	return f.isShared(slice)
 }
 
 // locate lists the reads that finding the address of an expression takes.
@@ -233,17 +270,24 @@ func (l *accessList) accessMap(method string, expr ast.Expr) {
 
 func (l *accessList) add(method, operator string, expr ast.Expr) {
 	f := l.file
-	text := f.quote(expr)
-	if strings.Contains(text, "\n") || !f.isRepeatable(expr) {
-		return
+	if f.canQuote(expr) {
+		text := f.quote(expr)
+		l.addCall(fmt.Sprintf("%s.%s(%d, %q, %s%s)", siteName, method, f.line(expr.Pos()), text, operator, text))
 	}
-	call := fmt.Sprintf("%s.%s(%d, %q, %s%s)", siteName, method, f.line(expr.Pos()), text, operator, text)
+}
+
+func (l *accessList) addCall(call string) {
 	for _, listed := range l.calls {
 		if listed == call {
 			return
 		}
 	}
 	l.calls = append(l.calls, call)
+}
+
+// canQuote reports whether a hook can repeat the expression's text, which must not move the following lines.
+func (f *sourceFile) canQuote(expr ast.Expr) bool {
+	return !strings.Contains(f.quote(expr), "\n") && f.isRepeatable(expr)
 }
 
 // isRepeatable reports whether evaluating the expression once more has no effect, and gives the same value.

@@ -1,0 +1,129 @@
+// Checks the maps and slices that the standard library reads for the author's code, as in
+// `n.Reply(msg, map[string]any{"messages": s.values})`.
+//
+// The build makes encoding/json and fmt call a hook right before each such read. So the check needs no model of
+// a dependency: it makes no difference which locks Reply takes, or which fields a MarshalJSON leaves out.
+
+package race
+
+import (
+	"encoding"
+	"encoding/json"
+	"reflect"
+	"runtime"
+	"syscall/js"
+)
+
+// Only the first reads in a round are compared with the sampled writes, so that a large body stays cheap.
+const maxReflectedReadsPerRound = 16
+
+// No path that a report shows is longer.
+const maxPathBytes = 1024
+
+var (
+	// Counts the reads. Each has the line of its caller, so they cannot have fixed sites.
+	reflectedReads visitCounter
+
+	jsonMarshalerType = reflect.TypeOf((*json.Marshaler)(nil)).Elem()
+	textMarshalerType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
+)
+
+func init() {
+	reflect.GlomersBeforeRead = beforeReflectedRead
+}
+
+// beforeReflectedRead is the counterpart of At. The reader is the name of a package, and the container is a map
+// or a slice.
+func beforeReflectedRead(reader string, container reflect.Value) {
+	if !Host.IsWatching || runtime.GlomersCurrentGoroutine().ID == reportingGoroutine {
+		return
+	}
+	if p := preempted; p != nil {
+		// Finding the caller's line is slow, so it is done only for a race.
+		if reads := listReflectedReads(container); p.conflictsWithAny(reads) {
+			interleaveAtCaller(overtake, reader, reads)
+		}
+	} else if reflectedReads.count(maxReflectedReadsPerRound) {
+		if reads := listReflectedReads(container); claimSuspicion(reads) {
+			interleaveAtCaller(preempt, reader, reads)
+		}
+	}
+}
+
+// interleaveAtCaller calls preempt or overtake as if the author's line on the stack made the reads itself.
+func interleaveAtCaller(interleave func(*Site, func(*Site)), reader string, reads []access) {
+	caller := findCallerSite()
+	if caller == nil {
+		return
+	}
+	interleave(caller, func(*Site) {
+		for _, read := range reads {
+			read.line = caller.line
+			read.reader = reader
+			caller.record(read)
+		}
+	})
+}
+
+func (p *preemption) conflictsWithAny(reads []access) bool {
+	for _, first := range p.accesses {
+		if first.conflictsWithAny(reads) {
+			return true
+		}
+	}
+	return false
+}
+
+// listReflectedReads returns the memory that encoding a container is certain to read. Nested containers get
+// their own calls of the hook.
+func listReflectedReads(container reflect.Value) []access {
+	var reads []access
+	add := func(start, size uintptr, isMap bool) {
+		if start != 0 && size > 0 {
+			reads = append(reads, access{target: container, start: start, end: start + size, isMap: isMap})
+		}
+	}
+	// The container has an address if the encoder has reached it through a pointer or a slice.
+	if container.CanAddr() {
+		add(container.UnsafeAddr(), container.Type().Size(), false)
+	}
+	if container.Kind() == reflect.Map {
+		add(container.Pointer(), 1, true)
+	} else if element := container.Type().Elem(); isEncodedWhole(element) {
+		add(container.Pointer(), uintptr(container.Len())*element.Size(), false)
+	}
+	return reads
+}
+
+// isEncodedWhole reports whether the encoder itself reads all bytes of an element. It skips some fields of a
+// struct, and a method of the element may take a lock first.
+func isEncodedWhole(element reflect.Type) bool {
+	if element.Kind() == reflect.Struct {
+		return false
+	}
+	// Only a type that a package declares can have methods.
+	if element.PkgPath() != "" {
+		pointer := reflect.PointerTo(element)
+		if pointer.Implements(jsonMarshalerType) || pointer.Implements(textMarshalerType) {
+			return false
+		}
+	}
+	return element.Kind() != reflect.Array || isEncodedWhole(element.Elem())
+}
+
+// findCallerSite returns the line of the author's code that has called the library, or nil if there is none.
+func findCallerSite() *Site {
+	path := make([]byte, maxPathBytes)
+	line := js.CallHost(callFindCaller, path)
+	for index, file := range files {
+		if line > 0 && hasCString(path, file.path) {
+			return &Site{file: index, line: line}
+		}
+	}
+	return nil
+}
+
+// hasCString reports whether a buffer holds the text, followed by a zero byte.
+func hasCString(buffer []byte, text string) bool {
+	return len(text) < len(buffer) && string(buffer[:len(text)]) == text && buffer[len(text)] == 0
+}
