@@ -1,3 +1,4 @@
+/** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";

@@ -2,6 +2,13 @@
  * A story explains one case of a finding: the symptom, its cause, and the steps of the run that show both.
  * The terminal and the pages only draw it, so they always agree.
  *
+ * For a broadcast of 5 that never reaches n1, the steps are:
+ *
+ *     role       sentence                                 marks
+ *     request    c1 asks n0 to broadcast 5                gives: ["n0"]
+ *     lost       n0 tells n1, but the message is lost     isGuilty
+ *     answer     n1 answers without 5                     takes: ["n1"], isWrong
+ *
  * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
  * `type` because TypeScript does not accept an `interface` where JSON is expected.
  */
@@ -54,7 +61,7 @@ export type StepRole =
   | "request"
   /** A reply: a node sends it to a client. */
   | "answer"
-  /** A delivered message between two nodes, or between a node and a service. */
+  /** A delivered message between two nodes, or between a node and a service: "n0 told n1". */
   | "told"
   /** A message between two nodes, or between a node and a service, that never arrives. */
   | "lost"
@@ -90,13 +97,22 @@ export type StoryStep = {
   readonly message?: number;
   /** The line that sent the message, if the trace has it. */
   readonly source?: { readonly file: string; readonly line: number };
-  /** The nodes that receive the story's value in this step. */
+  /**
+   * The nodes to which this step *gives* the value that the story follows. A diagram draws them as having the
+   * value from the step's arrival on.
+   */
   readonly gives?: readonly string[];
-  /** The nodes whose reply in this step shows that they lack the value. */
+  /**
+   * The opposite of `gives`: the nodes that are shown, in this step, to lack the value. A diagram *takes* its
+   * mark away from them. No message is implied.
+   */
   readonly takes?: readonly string[];
-  /** Marks a reply that is incorrect. */
+  /** Marks the symptom: a reply that is incorrect. */
   readonly isWrong?: boolean;
-  /** Marks the root cause, which `because` describes. A story has at most one. */
+  /**
+   * Marks the root cause: the step that `because` blames, such as a lost message. If the mistake is inside a
+   * node, it is the first wrong reply. A story has at most one.
+   */
   readonly isGuilty?: boolean;
 };
 

@@ -10,6 +10,7 @@ import { isExactList, isExactRecord, printExactJson, type SendEvent } from "@gos
 
 /** The evidence on one field of one message type. */
 interface FieldEvidence {
+  /** False once a message had a value in the field that no earlier message from its receiver had. */
   alwaysMatches: boolean;
   readonly matchedIds: Set<string>;
 }
@@ -52,9 +53,10 @@ export function matchRepliesByCorrelationId(
         `${type} ${field}`,
         (): FieldEvidence => ({ alwaysMatches: true, matchedIds: new Set() }),
       );
-      const request = recentByLinkAndId
-        .get(`${dest} ${src} ${field} ${id}`)
-        ?.findLast((earlier) => getType(earlier) !== type && arrivedBefore(earlier, message));
+      const cameFromReceiver = recentByLinkAndId.get(`${dest} ${src} ${field} ${id}`) ?? [];
+      const request = cameFromReceiver.findLast(
+        (earlier) => getType(earlier) !== type && arrivedBefore(earlier, message),
+      );
       if (request === undefined) {
         evidence.alwaysMatches = false;
       } else {
@@ -67,6 +69,7 @@ export function matchRepliesByCorrelationId(
     }
   }
 
+  // Only the end of the trace shows which fields always matched.
   const requestByReply = new Map<SendEvent, SendEvent>();
   for (const { request, reply, evidence } of matches) {
     const isCorrelationId = evidence.alwaysMatches && evidence.matchedIds.size >= MIN_DISTINCT_IDS;
@@ -79,12 +82,14 @@ function getType(message: SendEvent): string {
   return String(bodyField(message, "type"));
 }
 
+/** Lists the fields that are small enough to be an id. A message with `in_reply_to` needs none. */
 function listPossibleIds({ body }: SendEvent): readonly (readonly [field: string, json: string])[] {
   if (!isExactRecord(body) || body.in_reply_to !== undefined) return [];
   const ids: [string, string][] = [];
   for (const [field, value] of Object.entries(body)) {
-    if (field === "type" || field === "msg_id" || value === undefined || isExactRecord(value)) continue;
-    if (isExactList(value) && value.length > MAX_ID_TUPLE_LENGTH) continue;
+    if (field === "type" || field === "msg_id" || value === undefined) continue;
+    const isPayload = isExactRecord(value) || (isExactList(value) && value.length > MAX_ID_TUPLE_LENGTH);
+    if (isPayload) continue;
     const json = printExactJson(value);
     if (json.length <= MAX_ID_CHARS) ids.push([field, json]);
   }

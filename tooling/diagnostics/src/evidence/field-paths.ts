@@ -8,12 +8,14 @@
  * - Each message type has its own paths, because `n` may be a counter in one type and a value in another.
  * - The items of a list share a path, but those of a tuple do not. A tuple is a short list of mixed types, or
  *   a row: a short list of numbers whose siblings have the same length, as in `[[0,17],[1,23]]`.
- * - Fields with a digit in their name share a path, because the digit numbers something: `{"n1":[5],"n2":[7]}`.
+ * - Fields with a digit in their name share a path, because the digit numbers something:
+ *   `{"n1":[5],"n2":[7]}`.
  * - A string or a field name that is an integer counts as a number. Some nodes send a set as `{"5":true}`.
  *
- * In workloads with keys, a number is visited once for each possible key, and the path includes where that key
- * is. In `{"key":"9","msg":7,"offset":3}`, the 7 may belong to key 9 or to key 3. A key is a sibling of the
- * number or of an ancestor, a field name above it (`{"log-9":[7]}`), or a field of the request that is answered.
+ * In workloads with keys, a number is visited once for each possible key, and the path includes where that
+ * key is. In `{"key":"9","msg":7,"offset":3}`, the 7 may belong to key 9 or to key 3. A key is a sibling of
+ * the number or of an ancestor, a field name above it (`{"log-9":[7]}`), or a field of the request that is
+ * answered.
  */
 import { getOrAdd } from "@gossip-glomers/checkers";
 import {
@@ -45,13 +47,18 @@ export interface FieldPath {
 /** `key` is undefined in workloads without keys. */
 export type NumberVisitor = (number: number, path: FieldPath, key: string | undefined) => void;
 
+/** A part of a message that may name the key of the numbers near it. */
 interface PossibleKey {
   readonly text: string;
   readonly path: FieldPath;
 }
 
 const NO_KEYS: readonly PossibleKey[] = [];
+
+/** A longer list is a collection, even if its items have different types. */
 const MAX_TUPLE_LENGTH = 8;
+
+/** Enough for `[key, value, time, node]`. Longer lists of numbers are more likely sets of the same size. */
 const MAX_ROW_LENGTH = 4;
 
 interface FieldPathOptions {
@@ -61,7 +68,9 @@ interface FieldPathOptions {
   readonly findRequest?: (reply: SendEvent) => SendEvent | undefined;
 }
 
-/** The paths of all messages visited so far. Every number of a trace passes through here, so it avoids copies. */
+/**
+ * The paths of all messages visited so far. Every number of a trace passes through here, so it avoids copies.
+ */
 export class FieldPaths {
   readonly #rootByType = new Map<string, FieldPath>();
   readonly #isKeyed: boolean;
@@ -84,6 +93,7 @@ export class FieldPaths {
     for (const name of names) this.#visitValue(body[name] ?? null, this.#fieldPath(root, name), keys, visit);
   }
 
+  /** @param isRow whether `raw` is one of the rows of a list such as `[[0,17],[1,23]]` */
   #visitValue(
     raw: ExactJson,
     path: FieldPath,
@@ -91,6 +101,7 @@ export class FieldPaths {
     visit: NumberVisitor,
     isRow = false,
   ): void {
+    // In a workload with keys, a string such as "9:3" more likely names a key than lists values.
     const value = this.#isKeyed ? raw : parsePackedNumbers(raw);
     const number = toNumber(value);
     if (number !== null) this.#visitNumber(number, path, keys, visit);
@@ -115,6 +126,7 @@ export class FieldPaths {
     const names = Object.keys(record);
     const siblingKeys = this.#withKeysIn(record, names, path, keys);
     for (const name of names) {
+      // A field's name may be a value, as in `{"5":true}`, or the key of what is below it.
       if (isIntegerText(name))
         this.#visitNumber(Number(name), this.#childPath(path, FIELD_NAME), keys, visit);
       const fieldKeys = this.#isKeyed
@@ -157,6 +169,7 @@ export class FieldPaths {
       this.#visitValue(tuple[index] ?? null, this.#childPath(path, index), keys, visit);
   }
 
+  /** The possible keys in the request that a message answers. Their paths have a root of their own. */
   #findRequestKeys(reply: SendEvent, replyType: string): readonly PossibleKey[] {
     const request = this.#isKeyed ? this.#findRequest(reply)?.body : undefined;
     if (!isExactRecord(request)) return NO_KEYS;
@@ -177,13 +190,18 @@ export class FieldPaths {
     return keys;
   }
 
-  /** A key may be `9`, `"9"` or `"log-9"`. In a string with several numbers, such as `"msg/9/3"`, each may be. */
+  /**
+   * A key may be `9`, `"9"` or `"log-9"`. In a string with several numbers, such as `"msg/9/3"`, each may be.
+   */
   #addKeys(keys: PossibleKey[], value: ExactJson | undefined, path: FieldPath): readonly PossibleKey[] {
     if (typeof value === "number") keys.push({ text: String(value), path });
     if (typeof value !== "string") return keys;
+    // A single character is its own key, which saves the regex for the commonest strings, such as "w".
     const digitRuns = value.length > 1 ? value.match(/\d+/g) : null;
-    for (const [index, text] of (digitRuns ?? [value]).entries())
-      keys.push({ text, path: text === value ? path : this.#childPath(path, index) });
+    for (const [index, text] of (digitRuns ?? [value]).entries()) {
+      const isWholeString = text === value;
+      keys.push({ text, path: isWholeString ? path : this.#childPath(path, index) });
+    }
     return keys;
   }
 
@@ -213,20 +231,24 @@ function listContentFields(body: ExactRecord): readonly string[] {
 function toNumber(value: ExactJson): number | null {
   if (typeof value === "number") return value;
   if (typeof value === "string") return isIntegerText(value) ? Number(value) : null;
-  if (typeof value !== "object") return typeof value === "bigint" ? Number.NaN : null;
-  return value === null || isExactList(value) || isExactRecord(value) ? null : Number.NaN;
+  if (value === null || typeof value === "boolean") return null;
+  if (isExactList(value) || isExactRecord(value)) return null;
+  return Number.NaN;
 }
 
 /** A longer integer may not fit a double. */
 const MAX_INTEGER_CHARS = 15;
 const CHAR_CODE_OF_9 = 0x39;
 
-/** Whether a string is an integer as JSON writes it. The char code rules out most strings before the regex. */
+/**
+ * Whether a string is an integer as JSON writes it. The char code rules out most strings before the regex.
+ */
 function isIntegerText(text: string): boolean {
   if (text.length > MAX_INTEGER_CHARS || text.charCodeAt(0) > CHAR_CODE_OF_9) return false;
   return /^(?:0|-?[1-9]\d*)$/.test(text);
 }
 
+/** Whether a list is like `["w",9,3]`. */
 function isMixedTuple(list: readonly ExactJson[]): boolean {
   if (list.length < 2 || list.length > MAX_TUPLE_LENGTH) return false;
   const firstType = classify(list[0] ?? null);
@@ -238,10 +260,14 @@ function classify(value: ExactJson): string {
   return isExactList(value) ? "list" : typeof value;
 }
 
+/** Whether a list is like `[[0,17],[1,23]]`. */
 function isListOfRows(list: readonly ExactJson[]): boolean {
   const [first] = list;
-  if (!isExactList(first) || first.length < 2 || first.length > MAX_ROW_LENGTH) return false;
-  return list.every(
-    (row) => isExactList(row) && row.length === first.length && row.every((cell) => toNumber(cell) !== null),
-  );
+  if (!isExactList(first)) return false;
+  const { length } = first;
+  return length >= 2 && length <= MAX_ROW_LENGTH && list.every((item) => isRowOfLength(item, length));
+}
+
+function isRowOfLength(item: ExactJson, length: number): boolean {
+  return isExactList(item) && item.length === length && item.every((cell) => toNumber(cell) !== null);
 }

@@ -2,17 +2,21 @@
  * Infers which fields of the nodes' messages carry written values.
  *
  * Clients write small integers, and sequence numbers are small integers, too. So a 5 in a message proves
- * nothing. Causality tells the two apart: a node can send a value only after a client or a message has brought
- * it, while a counter needs no input. The inference has three stages:
+ * nothing. Causality tells the two apart: a node can send a value only after a client or a message has
+ * brought it, while a counter needs no input. The inference has three stages:
  *
- * 1. Refutation. A field path is refuted if a node sent a number there that it could not have known as a value.
- *    What a node could know depends on which paths carry values, so this is a greatest fixed point: assume that
- *    all paths do, and remove refuted ones until none is left. The real carriers survive.
- * 2. Significance. A counter may survive by luck, especially if it has few numbers. If k of n nodes could know
- *    a value when it was sent, a counter would have hit one of them with probability k/n. A path is accepted
- *    once the product of these probabilities is below about 1 in 1,000.
+ * 1. Refutation. A field path is refuted if a node sent a number there that it could not have known as a
+ *    value. What a node could know depends on which paths carry values, so this is a greatest fixed point:
+ *    assume that all paths do, and remove refuted ones until none is left. The real carriers survive.
+ * 2. Significance. A counter may survive by luck, especially if it has few numbers. If k of n nodes could
+ *    know a value when it was sent, a counter would have hit one of them with probability k/n. A path is
+ *    accepted once the product of these probabilities is below about 1 in 1,000.
  * 3. Redundancy. An acknowledgement repeats a value, and `max` beside a list repeats an element. A path whose
  *    removal leaves every node's knowledge explained only refers to values, and does not carry them.
+ *
+ * For `{"type":"gossip","seq":6,"values":[4,5],"last":5}`, stage 1 refutes `seq` as soon as a node sends a 6
+ * that it never received. `values[]` and `last` pass stage 2, and stage 3 finds that `last` is only a
+ * reference.
  */
 import type { FieldPath } from "./field-paths.ts";
 import type { Occurrence, Occurrences } from "./occurrences.ts";
@@ -36,8 +40,8 @@ export interface FieldRoles {
   /** Whether any path has the role "carrier". */
   readonly hasCarriers: boolean;
   /**
-   * Whether nodes had values that even the uncertain paths cannot explain. Such values travelled in a form that
-   * we cannot read, such as `"<5>"`, or `[0,17,1,23]` in which every second number is a value.
+   * Whether nodes had values that even the uncertain paths cannot explain. Such values travelled in a form
+   * that we cannot read, such as `"<5>"`, or `[0,17,1,23]` in which every second number is a value.
    */
   readonly hasHiddenCarriers: boolean;
 }
@@ -68,6 +72,7 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
   };
 }
 
+/** Stage 1. Refuting one path takes knowledge away, which may refute another, so it repeats until stable. */
 function findRefutedPaths(occurrences: Occurrences): ReadonlySet<FieldPath> {
   const refuted = new Set(occurrences.refuted);
   let previousSize: number;
@@ -80,7 +85,9 @@ function findRefutedPaths(occurrences: Occurrences): ReadonlySet<FieldPath> {
   return refuted;
 }
 
+/** Stage 2. Returns the paths that are unlikely to have survived stage 1 by luck. */
 function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<FieldPath>): FieldPath[] {
+  // A hit whose chance is k/n is worth log2(n/k) bits. Adding bits multiplies the probabilities.
   const bitsByPath = new Map<FieldPath, number>();
   replay(occurrences, excludePaths(refuted), ({ path }, _, holderCount) => {
     if (path === undefined || refuted.has(path)) return;
@@ -90,7 +97,7 @@ function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<Fie
 }
 
 /**
- * Finds the paths without which some knowledge would be unexplained.
+ * Stage 3. Finds the paths without which some knowledge would be unexplained.
  *
  * Each message type is first tested as a whole. If one type announces what another then delivers, either can
  * be removed, and so neither is certainly the carrier. Within a type, the path with the fewest values is
@@ -117,6 +124,7 @@ function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath
   return carriers;
 }
 
+/** Lets nodes learn from clients, from services, and from every path but these. */
 function excludePaths(paths: ReadonlySet<FieldPath>): InputFilter {
   return ({ path }) => path === undefined || !paths.has(path);
 }
@@ -139,7 +147,9 @@ function countUnexplained(
 ): number {
   let count = 0;
   replay(occurrences, isInput, ({ path }, isKnown) => {
-    if (!isKnown && (path === undefined || outputPaths.includes(path))) count++;
+    // An output without a path is the result of a client's read.
+    const showsKnowledge = path === undefined || outputPaths.includes(path);
+    if (showsKnowledge && !isKnown) count++;
   });
   return count;
 }
@@ -156,6 +166,7 @@ function replay(
   onOutput: (output: Occurrence, isKnown: boolean, holderCount: number) => void,
 ): void {
   const valueCount = writtenValues.all.length;
+  // A matrix of nodes by values.
   const known = new Uint8Array(nodeCount * valueCount);
   const holderCounts = new Uint32Array(valueCount);
   for (const occurrence of all) {

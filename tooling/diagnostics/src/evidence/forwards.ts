@@ -2,10 +2,15 @@
  * Detects that a node forwarded a client's request to the node that did the work: a leader, a primary, or the
  * owner of a key.
  *
- * A message is a candidate if it contains all arguments of the request, goes to only one peer, and is answered
- * before the client is. Replication to a single backup looks the same. Reads tell the two apart: a leader's
- * reply contains the result that the client gets, and a backup's does not. So every request with a result
- * votes on whether its receiver is a real handler.
+ *     c1 -> n1   {"type":"read","key":3}
+ *     n1 -> n0   {"type":"proxy","op":{"key":3}}        a forward: it has the request's arguments,
+ *     n0 -> n1   {"type":"proxy_ok","result":7}         and its reply has the result
+ *     n1 -> c1   {"type":"read_ok","value":7}
+ *
+ * A message is a candidate if it contains all arguments of the request, goes to only one peer, and is
+ * answered before the client is. Replication to a single backup looks the same. Reads tell the two apart: a
+ * leader's reply contains the result that the client gets, and a backup's does not. So every request with a
+ * result votes on whether its receiver is a real handler.
  */
 import { getOrAdd, lazily, type Run } from "@gossip-glomers/checkers";
 import {
@@ -28,6 +33,7 @@ export interface Forward {
   readonly reply: SendEvent | null;
 }
 
+/** A hop that is a forward only if its receiver turns out to be a handler. */
 interface Candidate extends Forward {
   /** Positive if the reply contains the client's result, negative if not, and 0 if there is no result. */
   readonly vote: number;
@@ -38,9 +44,10 @@ interface Exchange {
   readonly reply: SendEvent;
 }
 
+/** A follower may forward to a former leader, which forwards again. Longer chains are more likely chance. */
 const MAX_HOPS = 3;
 
-/** Counting stops once the votes on a node reach this sum, for or against. */
+/** Following a request is slow, so counting stops once the votes on a node reach this sum, for or against. */
 const DECISIVE_VOTE_SUM = 100;
 
 /** A backup's reply may contain the result by chance, so a reply without it outweighs five with it. */
@@ -70,12 +77,14 @@ export class Forwards {
   /** Returns the hops of a client's request in order, or none if the first node did the work. */
   chainFor(clientRequest: SendEvent): readonly Forward[] {
     const chain = this.#getCandidates(clientRequest.id);
+    // A peer that replied directly to the client needs no votes.
     const firstRejected = chain.findIndex(
       ({ request, reply }) => reply !== null && !this.#isHandler(request.dest),
     );
     return firstRejected < 0 ? chain : chain.slice(0, firstRejected);
   }
 
+  /** Whether the requests that were sent to a node say, on balance, that it computes their results. */
   #isHandler(node: string): boolean {
     return getOrAdd(this.#isHandlerByNode, node, () => {
       let voteSum = 0;
@@ -96,6 +105,7 @@ export class Forwards {
     });
   }
 
+  /** Follows a request from node to node, as long as each passes it on and gets a reply in time. */
   #followRequest(client: Exchange): readonly Candidate[] {
     // These are lazy because most nodes contact no peer while they handle a request.
     const getArguments = lazily(() => listContent(client.request.body, "request"));
@@ -107,8 +117,9 @@ export class Forwards {
     while (chain.length < MAX_HOPS) {
       const sent = this.#findSentWithArguments(hop, getArguments);
       const peer = sent[0]?.dest;
+      if (peer === undefined) break;
       // A message back to a node of the chain belongs to another client with the same arguments.
-      if (peer === undefined || chain.some(({ request }) => request.src === peer)) break;
+      if (chain.some(({ request }) => request.src === peer)) break;
       // If another node replied to the client, there is no chain of replies to follow, but only one hop.
       const isAnsweredByOtherNode = hop === client && client.reply.src !== client.request.dest;
       if (isAnsweredByOtherNode) {
@@ -122,7 +133,9 @@ export class Forwards {
     return chain;
   }
 
-  /** The messages with all arguments that a node sent before it replied. None if they went to several peers. */
+  /**
+   * The messages with all arguments that a node sent before it replied. None if they went to several peers.
+   */
   #findSentWithArguments(
     { request, reply }: Exchange,
     getArguments: () => readonly string[],
@@ -131,13 +144,16 @@ export class Forwards {
     const sent = journal
       .sentBetween(request.dest, journal.arrivalPosition(request), journal.sendPosition(reply))
       .filter((message) => {
-        if (isClient(message.dest) || isService(message.dest)) return false;
-        return journal.requestOf(message) === undefined && this.#containsAll(message, getArguments());
+        const isToPeer = !isClient(message.dest) && !isService(message.dest);
+        const isRequestToPeer = isToPeer && journal.requestOf(message) === undefined;
+        return isRequestToPeer && this.#containsAll(message, getArguments());
       });
     return sent.every(({ dest }) => dest === sent[0]?.dest) ? sent : [];
   }
 
-  /** A peer that replies directly must be told the client. Other messages may match the arguments by chance. */
+  /**
+   * A peer that replies directly must be told the client. Other messages may match the arguments by chance.
+   */
   #pickDirectForward(sent: readonly SendEvent[], client: string): readonly Candidate[] {
     const namingClient = sent.filter((message) => mentions(message, client));
     const request = this.#keepSmallest(namingClient)[0] ?? sent[0];
@@ -160,8 +176,7 @@ export class Forwards {
     const { request, reply, hasResults } = best;
     const fingerprint = fingerprintMessage(request);
     const firstAttempt = sent.find((message) => fingerprintMessage(message) === fingerprint) ?? request;
-    const vote = hasResults ? VOTE_FOR : VOTE_AGAINST;
-    return { request, firstAttempt, reply, vote: results.length === 0 ? NO_VOTE : vote };
+    return { request, firstAttempt, reply, vote: castVote(results, hasResults) };
   }
 
   /** `cas 3 to 4` contains the argument of `write 3`, but belongs to another client. The smaller one fits. */
@@ -188,6 +203,12 @@ export class Forwards {
   #getNestedValues(message: SendEvent): readonly string[] {
     return getOrAdd(this.#nestedValues, message, () => collectNestedValues(message.body, []));
   }
+}
+
+/** The reply to a write has no result, so it cannot tell a handler from a backup. */
+function castVote(results: readonly string[], areInPeerReply: boolean): number {
+  if (results.length === 0) return NO_VOTE;
+  return areInPeerReply ? VOTE_FOR : VOTE_AGAINST;
 }
 
 /**

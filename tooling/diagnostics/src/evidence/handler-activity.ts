@@ -1,10 +1,10 @@
 /**
  * Lists what a node sent and received while it handled a request.
  *
- * No message says for which request it was sent. If the node was handling several at once, the results include
- * the messages of all of them.
+ * No message says for which request it was sent. If the node was handling several at once, the results
+ * include the messages of all of them.
  */
-import { countBefore, type Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
 import type { Handling } from "./handling.ts";
 import { isBetweenNodes, Journal, type TracePosition } from "./journal.ts";
@@ -22,8 +22,9 @@ export function listHandlerCalls(run: Run, handling: Handling): readonly Service
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(handling.request);
   return listServiceCalls(run).filter(({ node, request }) => {
-    const sent = journal.sendPosition(request);
-    return node === handling.node && sent > start && sent < handling.handlerReplyPosition;
+    const sentAt = journal.sendPosition(request);
+    const isDuringHandling = start < sentAt && sentAt < handling.handlerReplyPosition;
+    return node === handling.node && isDuringHandling;
   });
 }
 
@@ -41,7 +42,8 @@ export function listHandlerPeerCalls(run: Run, handling: Handling): readonly Pee
   const end = handling.handlerReplyPosition;
   const calls: PeerCall[] = [];
   for (const request of journal.sentBetween(handling.node, journal.arrivalPosition(handling.request), end)) {
-    if (!isBetweenNodes(request) || journal.requestOf(request) !== undefined) continue;
+    const isReply = journal.requestOf(request) !== undefined;
+    if (!isBetweenNodes(request) || isReply) continue;
     const reply = journal.replyTo(request);
     const isInTime = reply !== undefined && journal.arrivalPosition(reply) <= end;
     calls.push({ request, reply: isInTime ? reply : undefined });
@@ -60,6 +62,7 @@ export function listRoundTripPeers(
   end: TracePosition,
 ): readonly string[] {
   const journal = Journal.of(run);
+  // For each peer, when the first of the node's messages reached it.
   const firstArrivals = new Map<string, TracePosition>();
   for (const message of journal.sentBetween(node, start, end)) {
     if (isClient(message.dest) || message.dest === node) continue;
@@ -67,9 +70,7 @@ export function listRoundTripPeers(
     if (arrival < (firstArrivals.get(message.dest) ?? end)) firstArrivals.set(message.dest, arrival);
   }
 
-  const deliveries = journal.deliveriesTo(node);
-  const countUntil = (bound: TracePosition) => countBefore(deliveries, ({ position }) => position, bound);
-  const received = deliveries.slice(countUntil(start), countUntil(end));
+  const received = journal.deliveriesBetween(node, start, end - 1);
   const peers: string[] = [];
   for (const [peer, arrival] of firstArrivals) {
     const cameBack = received.some(

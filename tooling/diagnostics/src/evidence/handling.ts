@@ -1,4 +1,9 @@
-/** Determines which node executed a client's operation, and when. It need not be the node that was asked. */
+/**
+ * Determines which node executed a client's operation, and when. It need not be the node that was asked.
+ *
+ * If c1 asks the follower n1, which forwards the request to its leader n0, then n0 is the *handler*. A stale
+ * result is n0's mistake, and what n0 knew when the forward arrived is what counts.
+ */
 import { exchangeOf, perRun, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";

@@ -1,4 +1,9 @@
-/** Evidence that a node has no working timer: it is silent while it gets no input, and sends only after input. */
+/**
+ * Evidence that a node has no working timer: it is silent while it gets no input, and sends only after input.
+ *
+ * A typical cause is a gossip timer that is checked only in the loop that blocks on stdin. Such a node works
+ * while clients keep it busy, and keeps its last values to itself once they stop.
+ */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { isBetweenNodes, type Journal, type TracePosition } from "./journal.ts";
 
@@ -30,6 +35,7 @@ export function findIdlePeriod(journal: Journal, node: string, since: TracePosit
   return undefined;
 }
 
+/** Whether every message that a node sent to a peer closely followed the arrival of some message. */
 export function sendsOnlyOnInput(journal: Journal, node: string): boolean {
   const sent = journal.sentBy(node).filter(isBetweenNodes);
   const deliveries = journal.deliveriesTo(node);

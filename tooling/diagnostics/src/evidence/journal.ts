@@ -3,8 +3,8 @@
  * Everything in it builds on the journal: an index of the messages by sender, by receiver and by the request
  * that they answer.
  *
- * Events are ordered by their position in the trace, not by their time. Many events share a time, above all in
- * virtual time, and then only the position tells whether a message arrived before a reply went out.
+ * Events are ordered by their position in the trace, not by their time. Many events share a time, above all
+ * in virtual time, and then only the position tells whether a message arrived before a reply went out.
  */
 import { bodyField, countBefore, getOrAdd, lazily, perRun, type Run } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
@@ -118,22 +118,25 @@ export class Journal {
       getOrAdd(requestsByLink, `${src} ${dest}`, () => new Map()).set(msgId, message);
 
     const inReplyTo = bodyField(message, "in_reply_to");
-    const isString = typeof inReplyTo === "string" && inReplyTo !== "";
-    const requestId = isString ? Number(inReplyTo) : inReplyTo;
+    // An `in_reply_to` such as "7" shows which request the node meant, but its receiver does not accept it.
+    const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
+    const requestMsgId = isMistyped ? Number(inReplyTo) : inReplyTo;
     const request =
-      typeof requestId === "number"
-        ? requestsByLink.get(`${dest} ${src}`)?.get(requestId)
+      typeof requestMsgId === "number"
+        ? requestsByLink.get(`${dest} ${src}`)?.get(requestMsgId)
         : this.#findRequestWithoutId(message);
     this.#requestByReplyId[id] = request;
-    // An `in_reply_to` that is a string shows which request the node meant, but the request stays unanswered.
-    if (request === undefined || isString) return;
+    if (request === undefined || isMistyped) return;
     if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
   }
 
   /** A service also executes a request without a msg_id. It replies before it takes the next request. */
   #findRequestWithoutId({ src, dest }: SendEvent): SendEvent | undefined {
-    const request = isService(src) ? this.deliveriesTo(src).at(-1)?.message : undefined;
-    return request?.src === dest && (bodyField(request, "msg_id") ?? null) === null ? request : undefined;
+    if (!isService(src)) return undefined;
+    const lastRequest = this.deliveriesTo(src).at(-1)?.message;
+    if (lastRequest?.src !== dest) return undefined;
+    const hasMsgId = (bodyField(lastRequest, "msg_id") ?? null) !== null;
+    return hasMsgId ? undefined : lastRequest;
   }
 
   #addDelivery(id: number, position: TracePosition): void {
@@ -143,6 +146,7 @@ export class Journal {
     getOrAdd(this.#byReceiver, message.dest, (): Delivery[] => []).push({ message, position });
   }
 
+  /** Matches the replies that have no `in_reply_to`. See correlation-ids.ts. */
   #correlate() {
     // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
     // would pass for the reply to `{"type":"backup","key":0}`.
@@ -158,6 +162,7 @@ export class Journal {
   }
 }
 
+/** Whether neither end of a message is a client or a service. */
 export function isBetweenNodes({ src, dest }: SendEvent): boolean {
   return !(isClient(src) || isClient(dest) || isService(src) || isService(dest));
 }

@@ -53,7 +53,9 @@ function sortFields(value: ExactJson, omitted: readonly string[] = []): ExactJso
   return Object.fromEntries(fields);
 }
 
-/** Whether a string or number occurs anywhere in a body, as a value or a field name. Message ids do not count. */
+/**
+ * Whether a string or number occurs anywhere in a body, as a value or a field name. Message ids do not count.
+ */
 export function mentions({ body }: Pick<SendEvent, "body">, wanted: string | number): boolean {
   if (isExactList(body)) return body.some((item) => mentions({ body: item }, wanted));
   if (!isExactRecord(body)) return body === wanted;
@@ -79,7 +81,9 @@ const INTEGER = "(?:0|-?[1-9]\\d{0,14})";
 /** Integers with one separator between each two, and perhaps a comma or semicolon after the last. */
 const PACKED_INTEGERS = new RegExp(`^${INTEGER}([,;:| ]${INTEGER})*[,;]?$`);
 
-/** Turns the string `"3,0,12"` into a list, and `"3"` into a number. Any other value is returned unchanged. */
+/**
+ * Turns the string `"3,0,12"` into a list, and `"3"` into a number. Any other value is returned unchanged.
+ */
 export function parsePackedNumbers(value: ExactJson): ExactJson {
   if (typeof value !== "string" || !PACKED_INTEGERS.test(value)) return value;
   const numbers = value.match(/-?\d+/g)?.map(Number) ?? [];

@@ -1,6 +1,8 @@
 /**
  * Lists where written values occur in a trace: at which node, in which role, and at which field path. This is
- * the input of field-roles.ts.
+ * the input of field-roles.ts. A 5 that is broadcast at n0, gossiped to n1 and read there has four:
+ *
+ *     written at n0,   sent by n0 at gossip.values[],   received by n1 at gossip.values[],   read at n1
  *
  * Gossip repeats each value many times, so only the first occurrence of each combination is kept. Nodes and
  * values are indices, which lets typed arrays do that test.
@@ -91,7 +93,8 @@ export class Occurrences {
   #onSend(message: SendEvent): void {
     const sender = this.#nodeIndices.get(message.src);
     const receiver = this.#nodeIndices.get(message.dest);
-    // A write is recorded at its request and at its invocation (`#onOperation`). The earlier of the two counts.
+    // A write is recorded at its request and at its invocation (`#onOperation`). The earlier of the two
+    // counts.
     this.#recordWrites(this.writtenValues.inRequest(message.id), receiver);
     if (isClient(message.src) || receiver === undefined) return;
     if (sender === undefined) this.#onExternalMessage(message, receiver);
@@ -108,12 +111,14 @@ export class Occurrences {
     }
   }
 
+  /** Records what the sender had now. What the receiver gets is recorded only if the message arrives. */
   #onPeerMessage(message: SendEvent, sender: number, receiver: number): void {
     const onArrival: Occurrence[] = [];
     this.paths.visitNumbers(message, (number, path, key) => {
       if (this.refuted.has(path)) return;
       const value = this.writtenValues.find(number, key)?.index;
-      if (value === undefined || this.#isWritten[value] === 0) {
+      const isWrittenByNow = value !== undefined && this.#isWritten[value] === 1;
+      if (!isWrittenByNow) {
         this.#refute(path);
         return;
       }
@@ -157,7 +162,8 @@ export class Occurrences {
 
   /**
    * Returns whether a path is tracked. That is decided when it first occurs, and a path that found no room is
-   * never admitted later: without its earlier deliveries, nodes would seem to send values that they never got.
+   * never admitted later: without its earlier deliveries, nodes would seem to send values that they never
+   * got.
    */
   #tryToTrack(path: FieldPath): boolean {
     if (this.#listedByPath.has(path)) return true;

@@ -18,13 +18,14 @@ const WRITE_FUNCTIONS: ReadonlySet<string> = new Set(["send", "append", "w"]);
 export function valuesWrittenBy({ f, value }: Operation): readonly KeyedDatum[] {
   if (f === "broadcast" || f === "add") return [[value]];
   if (!isVector(value)) return [];
+  // A register's write has the value `[key value]`.
   if (f === "write") return [[value[1] ?? null, String(value[0])]];
   const written: KeyedDatum[] = [];
   for (const microOp of parseMicroOps(value)) {
     if (!WRITE_FUNCTIONS.has(microOp.f)) continue;
     // A completed Kafka send has `[offset message]` in place of its message.
-    const [, message = microOp.value] = isVector(microOp.value) ? microOp.value : [];
-    written.push([message, String(microOp.key)]);
+    const pairedMessage = isVector(microOp.value) ? microOp.value[1] : undefined;
+    written.push([pairedMessage === undefined ? microOp.value : pairedMessage, String(microOp.key)]);
   }
   return written;
 }

@@ -12,7 +12,9 @@ const indexInvocationsByCompletion = perRun(
   ({ history }) => new Map(pairCalls(history).map((call) => [call.completion?.index, call.invocation])),
 );
 
-/** Returns the invocation of a completion. An invocation, or a completion that has none, is returned as is. */
+/**
+ * Returns the invocation of a completion. An invocation, or a completion that has none, is returned as is.
+ */
 export function findInvocation(run: Run, operation: Operation): Operation {
   return indexInvocationsByCompletion(run).get(operation.index) ?? operation;
 }

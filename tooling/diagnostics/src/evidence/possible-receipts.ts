@@ -1,9 +1,9 @@
 /**
  * Decides whether a node can have received a keyed value in any form.
  *
- * value-flow.ts recognises the fields that usually carry values. That shows that a node did receive a value, but
- * not that it never did: a node may push each write in a readable form, and repair losses in another. So this
- * file errs the other way. Each of these messages may deliver the value 5 of key 12:
+ * value-flow.ts recognises the fields that usually carry values. That shows that a node did receive a value,
+ * but not that it never did: a node may push each write in a readable form, and repair losses in another. So
+ * this file errs the other way. Each of these messages may deliver the value 5 of key 12:
  *
  *     {"type":"copy","key":12,"value":5}       a recognised carrier
  *     {"type":"repair","rows":["12=5@n0"]}     it has both numbers, and no other write accounts for the 5
@@ -28,7 +28,9 @@ const MAX_PLAIN_STRING_CHARS = 40;
 /** Tuples and version vectors are shorter. A longer list of numbers may be bytes, or be indexed by key. */
 const MAX_PLAIN_NUMBER_LIST_LENGTH = 8;
 
-/** A node acknowledges a message as soon as it has handled it, which takes less than this on a busy machine. */
+/**
+ * A node acknowledges a message as soon as it has handled it, which takes less than this on a busy machine.
+ */
 const MAX_ACKNOWLEDGEMENT_DELAY_NS: Nanoseconds = 5e8;
 
 /** The content of a message body, regardless of its structure. */

@@ -86,6 +86,11 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
   return calls;
 });
 
+/** Whether a call is a write or a cas that the service accepted. */
+export function isAppliedUpdate({ type, isOk }: ServiceCall): boolean {
+  return type !== "read" && isOk;
+}
+
 /** Whether the value that a call read, or was to store, contains a number. */
 export function callContains(call: ServiceCall | undefined, number: number): boolean {
   return call?.value !== undefined && mentions({ body: call.value }, number);
@@ -107,8 +112,8 @@ export function namesKey(clientKey: Datum, serviceKey: string): boolean {
 }
 
 /**
- * Whether a service's key may hold a client's key. Only a name with exactly one number, and a different one, is
- * ruled out. Any other name may hold all keys, or a version of any key.
+ * Whether a service's key may hold a client's key. Only a name with exactly one number, and a different one,
+ * is ruled out. Any other name may hold all keys, or a version of any key.
  */
 export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
   return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);

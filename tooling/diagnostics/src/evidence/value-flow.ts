@@ -2,9 +2,14 @@
  * Tracks written values through the messages between nodes: which node had which value, since when, and from
  * whom. field-roles.ts explains how values are recognised in an unknown protocol.
  *
- * A message *carries* a value if its receiver can learn the value from it. Explanations state this as fact, so
- * the answer has three cases: a message carries the value, is unrelated, or contains the number with an unknown
- * meaning. "No message carried it" holds only if no message of the third kind is left.
+ * A message *carries* a value if its receiver can learn the value from it. Explanations state this as fact,
+ * so the answer has three cases: a message carries the value, is unrelated, or contains the number with an
+ * unknown meaning. "No message carried it" holds only if no message of the third kind is left. For the value
+ * 5:
+ *
+ *     {"type":"gossip","values":[4,5]}    carries it: nodes learn their values from this field
+ *     {"type":"ping","seq":5}             is unrelated: `seq` has held numbers that no client wrote
+ *     {"type":"hint","x":5}               is doubtful: `x` is too rare to tell
  */
 import { getOrAdd, lazily, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
@@ -47,7 +52,9 @@ export interface Spread {
   listsAllCarriersTo(nodes: Iterable<string>): boolean;
 }
 
-/** The messages that contain a value's number outside unrelated fields. Each set is in the order of sending. */
+/**
+ * The messages that contain a value's number outside unrelated fields. Each set is in the order of sending.
+ */
 interface Matches {
   readonly all: Set<SendEvent>;
   /** The messages that have the number in a carrier field. The others are *doubtful*. */
@@ -81,13 +88,18 @@ export class ValueFlow {
     this.nodes = [...new Set([...run.operationEvents.values()].flatMap(({ node }) => node ?? []))];
   }
 
-  /** Whether the known carriers explain every value that a node had. Only then does their absence prove anything. */
+  /**
+   * Whether the known carriers explain every value that a node had. Only then does their absence prove
+   * anything.
+   */
   get isProtocolUnderstood(): boolean {
     const { isComplete, hasCarriers } = this.#getRoles();
     return isComplete && hasCarriers;
   }
 
-  /** The values that a client's request writes or that a message between nodes carries, in the body's order. */
+  /**
+   * The values that a client's request writes or that a message between nodes carries, in the body's order.
+   */
   carriedBy(message: SendEvent): readonly WrittenValue[] {
     return getOrAdd(this.#carriedByMessageId, message.id, () =>
       isClient(message.src)
@@ -102,7 +114,9 @@ export class ValueFlow {
     return this.#findValues(message, ["carrier", "reference"]);
   }
 
-  /** Whether messages of this type carry values, even if this one has none: `{"type":"gossip","values":[]}`. */
+  /**
+   * Whether messages of this type carry values, even if this one has none: `{"type":"gossip","values":[]}`.
+   */
   hasCarrierType(message: SendEvent): boolean {
     return isBetweenNodes(message) && this.#getCarrierTypes().has(typeOf(message));
   }

@@ -2,6 +2,7 @@
 import { getOrAdd, type Run } from "@gossip-glomers/checkers";
 import { isClient, isVector, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { ValueFlow } from "./value-flow.ts";
+import type { WrittenValue } from "./written-values.ts";
 
 /** The first delivery of a value to a node. */
 export interface Arrival {
@@ -24,13 +25,8 @@ export interface ValueRoutes {
 
 export function traceValueRoutes(run: Run): ValueRoutes {
   const flow = ValueFlow.of(run);
-  const { journal, writtenValues, nodes } = flow;
-  const arrivalsByIndex = writtenValues.all.map((value): readonly Arrival[] =>
-    nodes
-      .flatMap((node) => flow.firstReceiptsAt(node).get(value) ?? [])
-      .sort((a, b) => a.position - b.position)
-      .map(({ message, position }) => ({ node: message.dest, at: journal.timeAt(position), message })),
-  );
+  const { writtenValues } = flow;
+  const arrivalsByIndex = writtenValues.all.map((value) => listArrivals(flow, value));
   const carriedBy = (message: SendEvent): readonly number[] =>
     isClient(message.src) ? [] : flow.carriedBy(message).map(({ value }) => value);
   const carriersByValue = new Map<number, readonly SendEvent[]>();
@@ -48,13 +44,20 @@ export function traceValueRoutes(run: Run): ValueRoutes {
   };
 }
 
+function listArrivals(flow: ValueFlow, value: WrittenValue): readonly Arrival[] {
+  const receipts = flow.nodes.flatMap((node) => flow.firstReceiptsAt(node).get(value) ?? []);
+  return receipts
+    .sort((a, b) => a.position - b.position)
+    .map(({ message, position }) => ({ node: message.dest, at: flow.journal.timeAt(position), message }));
+}
+
 /** Maps each node to the values in its last successful read. */
 export function findLastReads(run: Run): ReadonlyMap<string, ReadonlySet<unknown>> {
   const lastByNode = new Map<string, readonly unknown[]>();
   for (const op of run.history) {
     const node = run.operationEvents.get(op.index)?.node;
-    if (op.type === "ok" && op.f === "read" && isVector(op.value) && node !== undefined)
-      lastByNode.set(node, op.value);
+    const isSuccessfulRead = op.type === "ok" && op.f === "read";
+    if (isSuccessfulRead && isVector(op.value) && node !== undefined) lastByNode.set(node, op.value);
   }
   return new Map([...lastByNode].map(([node, values]) => [node, new Set(values)]));
 }

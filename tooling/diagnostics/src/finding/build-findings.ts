@@ -52,7 +52,12 @@ interface FindingOptions {
   readonly omittedCount?: number;
 }
 
-/** Returns one finding for all cases, or none if there is no case. */
+/**
+ * Returns one finding for all cases, or none if there is no case.
+ *
+ * @param kind the stable name under which `--json` reports the finding
+ * @param cases the clearest first
+ */
 export function buildFindings(
   run: Run,
   kind: string,
@@ -69,9 +74,7 @@ export function buildFindings(
   const needsCount = otherCount > 0 && !headlineIncludesCount(headline);
   const countNote = needsCount ? [phrase("more-findings", { count: otherCount })] : [];
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
-  // If the word limit leaves nothing, the story keeps the cause and does without the advice.
-  const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
-  const storyBecause = withAdvice.length > 0 ? withAdvice : because;
+  const storyBecause = appendAdviceIfItFits(because, advice);
 
   const steps = buildSteps(run, first);
   const quotes = [...warnOfOtherRequests(run, steps, first.steps ?? []), ...ownQuotes];
@@ -127,6 +130,12 @@ export function buildFindingsByNode<Anomaly>(
   });
 }
 
+/** A story has a word limit, which the summary has not. The cause matters more than the advice. */
+function appendAdviceIfItFits(because: readonly Phrase[], advice: Advice): readonly Phrase[] {
+  const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
+  return withAdvice.length > 0 ? withAdvice : because;
+}
+
 /** A bug in the explanation of one case must not cost the reader the other cases. */
 function evaluateCase(source: FindingCase | LazyCase): FindingCase {
   try {
@@ -139,6 +148,7 @@ function evaluateCase(source: FindingCase | LazyCase): FindingCase {
   }
 }
 
+/** Every field is a getter, so that a further case is explained only if somebody reads it. */
 function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
   return {
     get label() {
@@ -164,12 +174,14 @@ function getLabel({ label, headline }: FindingCase): Phrase {
   return label ?? headline;
 }
 
+/** If the headline names a key, the context that is added to the steps is limited to that key. */
 function buildSteps(run: Run, { steps = [], claims = [] }: FindingCase): readonly Step[] {
   const [headline] = claims;
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
   return completeSteps(run, steps, key);
 }
 
+/** Adds the sentence, and the source line that sent the message if the trace has it. */
 function renderStep(run: Run, step: Step): StoryStep {
   const rendered = { ...step, sentence: render(step.phrase) };
   const isReply = step.role === "answer" && step.operation !== undefined;

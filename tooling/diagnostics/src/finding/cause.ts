@@ -1,7 +1,15 @@
+/**
+ * The result type of every recogniser. A recogniser looks for one bug, and returns undefined unless the trace
+ * shows it:
+ *
+ *     if (!run.drops.has(copy.id)) return undefined;
+ *     const claim: Claim = { kind: "txn-write-lost", node, to, key, value, messages: [copy.id] };
+ *     return cause(claim, phrase("advice-resend-after-loss"));
+ */
 import type { Claim } from "../wording/claim.ts";
 import type { Advice } from "../wording/phrase.ts";
 
-/** The result of a recogniser: why an anomaly happened, and what may fix it. */
+/** Why an anomaly happened, and what may fix it. */
 export interface Cause {
   /** In reading order. The last message that they cite is marked as the root cause. */
   readonly claims: readonly Claim[];

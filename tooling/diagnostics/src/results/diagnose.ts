@@ -1,10 +1,9 @@
 /**
- * Adds findings to the verdict on a run.
+ * Adds findings to the verdict on a run. This is the entry point of the package.
  *
- * In results.edn they stand apart under `:findings`, after Maelstrom's own parts, and are absent when there
- * is nothing to say: then the file is Maelstrom's to the letter.
+ * In results.edn they stand apart under `:findings`, after Maelstrom's own parts. If there are none, the
+ * field is absent, and the file is exactly as Maelstrom would write it.
  */
-
 import {
   type CheckOptions,
   lazily,
@@ -42,44 +41,64 @@ export interface Results {
 
 /** Explains a verdict. It never changes the verdict's validity. */
 export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): Results {
-  const findings = lazily(() =>
-    triage(run, [
-      ...attempt(run, () => explainVerdict(run, verdict.nodeFaults)),
-      ...attempt(run, () => explainLoggedRaces(run)),
-      ...attempt(run, () => explainRepeatedErrors(run)),
-      ...attempt(run, () => explainReplies(run, options)),
-      ...attempt(run, () => explainCommits(run)),
-      ...attempt(run, () => explainStorm(run)),
-      ...attempt(run, () => explainOutage(run)),
-      ...[...verdict.parts.values()].flatMap((part) => attempt(run, () => explainVerdict(run, part))),
-      ...(verdict.disagreement === null
-        ? []
-        : explainDisagreement(run, verdict.disagreement, options.maelstromCompat)),
-    ]).map((finding) => (questionAnsweredBy(finding) === null ? addPreemption(run, finding) : finding)),
-  );
+  const getFindings = lazily(() => listFindings(run, verdict, options));
+  return {
+    valid: verdict.valid,
+    get findings() {
+      return getFindings();
+    },
+    datum: buildResultsDatum(run, verdict, getFindings),
+  };
+}
+
+function listFindings(run: Run, verdict: RunVerdict, options: CheckOptions): readonly Finding[] {
+  const explanations: (() => readonly Finding[])[] = [
+    () => explainVerdict(run, verdict.nodeFaults),
+    // These look at the trace alone, whatever the checkers have found.
+    () => explainLoggedRaces(run),
+    () => explainRepeatedErrors(run),
+    () => explainReplies(run, options),
+    () => explainCommits(run),
+    () => explainStorm(run),
+    () => explainOutage(run),
+  ];
+  for (const part of verdict.parts.values()) explanations.push(() => explainVerdict(run, part));
+
+  const findings = explanations.flatMap((explain) => explainSafely(run, explain));
+  if (verdict.disagreement !== null) {
+    findings.push(...explainDisagreement(run, verdict.disagreement, options.maelstromCompat));
+  }
+  return triage(run, findings).map((finding) => {
+    // A crash, a storm or another answer to one of triage's questions is a cause already.
+    const needsCause = questionAnsweredBy(finding) === null;
+    return needsCause ? addPreemption(run, finding) : finding;
+  });
+}
+
+/** The fields are in the order of results.edn: Maelstrom's parts, the findings, and the validity. */
+function buildResultsDatum(
+  run: Run,
+  verdict: RunVerdict,
+  getFindings: () => readonly Finding[],
+): DatumRecord {
   const { "valid?": validity, ...parts } = resultsDatum(withReadableError(run, verdict));
   const datum: DatumRecord = { ...parts, findings: undefined, "valid?": validity };
   // A getter in the literal would come last: V8 puts those behind all fields that follow a spread.
   Object.defineProperty(datum, "findings", {
     enumerable: true,
-    get: () => (findings().length === 0 ? undefined : findings().map(findingDatum)),
+    get: () => omitIfEmpty(getFindings().map(toFindingDatum)),
   });
-  return {
-    valid: verdict.valid,
-    get findings() {
-      return findings();
-    },
-    datum,
-  };
+  return datum;
 }
 
 /** The verdict stands even if explaining it fails. */
-function attempt(run: Run, explain: () => readonly Finding[]): readonly Finding[] {
+function explainSafely(run: Run, explain: () => readonly Finding[]): readonly Finding[] {
   try {
     return explain();
   } catch (error) {
     if (error instanceof MalformedOperationError) return explainMalformedOperation(run, error);
     const text = error instanceof Error ? error.message : String(error);
+    // "untold" means "not explained". Like every kind, it is part of the JSON output.
     return buildFindings(run, "untold", "warning", [
       { headline: phrase("findings-unexplained"), because: [phrase("detail-error-message", { text })] },
     ]);
@@ -97,7 +116,7 @@ function withReadableError(run: Run, verdict: RunVerdict): RunVerdict {
   return { ...verdict, parts: new Map(verdict.parts).set("workload", { ...workload, result }) };
 }
 
-function findingDatum(finding: Finding): DatumRecord {
+function toFindingDatum(finding: Finding): DatumRecord {
   const { kind, severity, summary, at, node, operations, messages, details } = finding;
   return {
     kind: keyword(kind),
@@ -105,12 +124,12 @@ function findingDatum(finding: Finding): DatumRecord {
     summary,
     at,
     node,
-    operations: present(operations),
-    messages: present(messages),
-    details: present(details),
+    operations: omitIfEmpty(operations),
+    messages: omitIfEmpty(messages),
+    details: omitIfEmpty(details),
   };
 }
 
-function present(items: readonly Datum[]): Datum | undefined {
+function omitIfEmpty(items: readonly Datum[]): Datum | undefined {
   return items.length === 0 ? undefined : items;
 }

@@ -16,11 +16,13 @@ export function hasSameDiagnosis(original: Diagnosis, candidate: Diagnosis): boo
   return cause === null || cause === identifyCause(candidate);
 }
 
+/** Returns a string that is equal for equal causes, or null if the story states no cause. Advice is none. */
 function identifyCause({ kind, story }: Diagnosis): string | null {
   const { headline, because } = story.phrases;
   const firstClaim = because.find(({ id }) => Object.hasOwn(CLAIM_WORDING, id));
+  // A crash is identified by its line.
   if (firstClaim?.id === "raised-at") return `${firstClaim.params.file}:${firstClaim.params.line}`;
-  // Without a frame, the reasons for an exit are only the circumstances. The headline has the error.
+  // For these kinds the headline has the error or the wrong field, and the claims are only circumstances.
   if (kind === "exited" || kind === "malformed-reply") return identifyHeadline(headline);
   return firstClaim?.id ?? null;
 }

@@ -2,13 +2,17 @@
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
+/** A diagram with more steps no longer fits a screen together with its explanation. */
 export const MAX_STEPS = 12;
 
-/** Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence. */
+/**
+ * Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence.
+ */
 export function selectSteps(steps: readonly Step[]): readonly Step[] {
   const byIdentity = new Map<string, Step>();
   for (const step of steps) {
     const identity = identify(step);
+    // The earlier step wins in each field, and a later one only adds fields, such as a mark.
     byIdentity.set(identity, { ...step, ...byIdentity.get(identity) });
   }
   return [...byIdentity.values()].slice(0, MAX_STEPS);

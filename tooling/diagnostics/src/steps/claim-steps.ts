@@ -1,3 +1,4 @@
+/** Turns the messages that the claims of a cause cite into the steps of its story. */
 import type { Run } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
@@ -20,6 +21,7 @@ export function claimSteps(run: Run, claims: readonly Claim[]): readonly Step[] 
   return last === undefined ? [] : [...steps, { ...last, isGuilty: true }];
 }
 
+/** An overwrite is described by its effect, because the body of the write does not show what was lost. */
 function citedStep(run: Run, claim: Claim, message: SendEvent): Step {
   const isOverwrite = claim.kind === "overwrote-value" || claim.kind === "overwrote-newer-value";
   if (isOverwrite && message.id === claim.messages?.at(-1)) {

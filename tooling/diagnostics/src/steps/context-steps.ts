@@ -3,7 +3,11 @@
  *
  * If no message is the root cause, the mistake is inside a node. A reader who sees what that node sent and
  * received before its wrong reply often finds the mistake unaided. So a story has evidence even if no cause
- * was recognised.
+ * was recognised. For example, a story with a wrong read of 3 gains the step in the middle:
+ *
+ *     c1 asks n0 to read key 0
+ *     lin-kv tells n0 that key 0 is 5
+ *     n0 answers 3
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
@@ -24,6 +28,7 @@ import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { restartStepsWithin } from "./fault-steps.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
+// Context shares the twelve steps of a story with the operations, and the wrong reply gets the most of it.
 const MAX_MESSAGES_PER_WRONG_REPLY = 4;
 const MAX_MESSAGES_PER_OTHER_REPLY = 2;
 const MAX_LAST_RECEIVED = 2;
@@ -37,10 +42,12 @@ export function completeSteps(run: Run, steps: readonly Step[], key?: string): r
   const context = [...restartStepsWithin(run, steps), ...quoteMessagesOfNode(run, steps, key)];
   const arranged = annotateLateArrivals(sortSteps(selectSteps([...steps, ...context])));
   if (arranged.some(({ isGuilty }) => isGuilty)) return arranged;
+  // Without a message to blame, the wrong reply itself is marked as the root cause.
   const firstWrong = arranged.find(({ isWrong }) => isWrong);
   return arranged.map((step) => (step === firstWrong ? { ...step, isGuilty: true } : step));
 }
 
+/** Prefers the node's own calls. Failing that, and if the story shows no message at all, what it received. */
 function quoteMessagesOfNode(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
   const hasExternalCause = steps.some(({ role, isGuilty }) => role !== "answer" && isGuilty === true);
   if (hasExternalCause) return [];
@@ -58,18 +65,19 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
   const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
   // If the story follows its data from a peer to the node, the services play no part in it.
   const showsReplication = steps.some((step) => isReplicationTo(run, step, wrong.node));
-  return [wrong, ...others].flatMap((step) => {
-    if (step.operation === undefined) return [];
+  const quoted: Step[] = [];
+  for (const step of [wrong, ...others]) {
+    if (step.operation === undefined) continue;
     const { request, reply } = exchangeOf(run, step.operation);
-    if (request === undefined || reply === undefined) return [];
-    const messages = findCalls(run, request, reply, key).filter(
-      ({ src }) => !(showsReplication && isService(src)),
-    );
+    if (request === undefined || reply === undefined) continue;
+    let messages = findCalls(run, request, reply, key);
+    if (showsReplication) messages = messages.filter(({ src }) => !isService(src));
     // Errors say the most, so they are sorted to the end, which is the part that is kept.
     messages.sort((a, b) => Number(containsError(a.body)) - Number(containsError(b.body)));
     const limit = step === wrong ? MAX_MESSAGES_PER_WRONG_REPLY : MAX_MESSAGES_PER_OTHER_REPLY;
-    return messages.slice(-limit).map((message) => quotedStep(run, message, key));
-  });
+    for (const message of messages.slice(-limit)) quoted.push(quotedStep(run, message, key));
+  }
+  return quoted;
 }
 
 /** Whether a step is a peer's message to `node`, other than a client's request that the peer passed on. */
@@ -89,12 +97,15 @@ function findCalls(run: Run, request: SendEvent, reply: SendEvent, key?: string)
 
   const found: SendEvent[] = [];
   for (const call of journal.sentBetween(request.dest, journal.arrivalPosition(request), end)) {
-    const result = isClient(call.dest) ? undefined : journal.replyTo(call);
-    if (result === undefined || journal.arrivalPosition(result) > end) continue;
+    if (isClient(call.dest) || call.dest === call.src) continue;
+    const result = journal.replyTo(call);
+    const wasAnsweredInTime = result !== undefined && journal.arrivalPosition(result) <= end;
+    if (!wasAnsweredInTime) continue;
+
     if (isService(call.dest)) {
       // The step of a service's reply repeats the request, so the request needs no step.
       if (!key || mayStoreKey(abbreviateJson(bodyField(call, "key")), key)) found.push(result);
-    } else if (call.dest !== call.src && (isAboutKey(call) || isAboutKey(result))) {
+    } else if (isAboutKey(call) || isAboutKey(result)) {
       found.push(call);
       // The peer's own calls are followed, but only one level deep.
       if (isClient(request.src)) found.push(...findCalls(run, call, result, key));
@@ -117,14 +128,15 @@ function quoteLastReceived(run: Run, steps: readonly Step[], key?: string): read
       lastBySenderAndType.set(`${message.src} ${typeOf(message)}`, message);
   }
   // Most requests about a key are for other clients, but the node may have reused an old reply.
-  const isRelevant = (message: SendEvent) =>
-    !key || (journal.requestOf(message) !== undefined && mentions(message, Number(key)));
+  const isReplyAboutKey = (message: SendEvent) =>
+    journal.requestOf(message) !== undefined && mentions(message, Number(key));
   return [...lastBySenderAndType.values()]
-    .filter((message) => hasFields(message) && isRelevant(message))
+    .filter((message) => hasFields(message) && (!key || isReplyAboutKey(message)))
     .slice(-MAX_LAST_RECEIVED)
     .map((message) => quotedStep(run, message));
 }
 
+/** A message with nothing but a type, such as a bare acknowledgement, is not worth a step. */
 function hasFields(message: SendEvent): boolean {
   return excerptBody(message).fields.length > 0;
 }
@@ -154,11 +166,14 @@ export function warnOfOtherRequests(
   }
   if (callPositions.length === 0) return [];
 
-  const spansCall = ({ message, position }: Delivery): boolean => {
+  const isOtherRequestDuringCall = ({ message, position }: Delivery): boolean => {
     const isFromOtherClient = isClient(message.src) && message.src !== client;
-    const reply = isFromOtherClient ? journal.replyTo(message) : undefined;
+    if (!isFromOtherClient) return false;
+    const reply = journal.replyTo(message);
     if (reply === undefined) return false;
     return callPositions.some((call) => position < call && call < journal.sendPosition(reply));
   };
-  return journal.deliveriesTo(node).some(spansCall) ? [phrase("detail-other-requests", { node })] : [];
+  return journal.deliveriesTo(node).some(isOtherRequestDuringCall)
+    ? [phrase("detail-other-requests", { node })]
+    : [];
 }

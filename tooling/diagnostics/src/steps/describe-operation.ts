@@ -10,7 +10,10 @@ export interface RequestedMicroOp {
   readonly value: Operand;
 }
 
+/** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
 const MAX_SHOWN_MICRO_OPS = 4;
+
+/** The text of an error shares its line with the rest of the step. */
 const MAX_ERROR_WORDS = 12;
 
 /**
@@ -19,27 +22,40 @@ const MAX_ERROR_WORDS = 12;
  * @param isThirdPerson selects `writes 3 to key 0`
  */
 export function describeRequest({ f, value }: Pick<Operation, "f" | "value">, isThirdPerson = false): Phrase {
-  if (isKeyAndValue(value)) {
-    const [key, argument] = value;
-    const access = { key: operand(key), isThirdPerson };
-    if (f === "read") return phrase("request-read", access);
-    if (f === "write") return phrase("request-write", { ...access, value: operand(argument) });
-    if (f === "cas" && isVector(argument))
-      return phrase("request-cas", { ...access, from: operand(argument[0]), to: operand(argument[1]) });
-  }
+  return (
+    describeRegisterRequest(f, value, isThirdPerson) ??
+    describeMicroOps(value, isThirdPerson) ??
+    describeOtherRequest(f, value, isThirdPerson)
+  );
+}
 
-  const [name, key, argument] = getFirstMicroOp(value);
-  if (name instanceof Keyword && isVector(value)) {
-    if (name.name === "poll") return phrase("request-other", { f: "poll", value: null, isThirdPerson });
-    if (name.name === "send") {
-      // A completed send has `[offset message]` in place of its message.
-      const message = isVector(argument) ? argument[1] : argument;
-      return phrase("request-send", { key: operand(key), value: operand(message), isThirdPerson });
-    }
-    const microOps = value.slice(0, MAX_SHOWN_MICRO_OPS).map(describeMicroOp);
-    return phrase("request-transaction", { microOps, isThirdPerson });
-  }
+function describeRegisterRequest(f: string, value: Datum, isThirdPerson: boolean): Phrase | undefined {
+  if (!isKeyAndValue(value)) return undefined;
+  const [key, argument] = value;
+  const access = { key: operand(key), isThirdPerson };
+  if (f === "read") return phrase("request-read", access);
+  if (f === "write") return phrase("request-write", { ...access, value: operand(argument) });
+  if (f !== "cas" || !isVector(argument)) return undefined;
+  return phrase("request-cas", { ...access, from: operand(argument[0]), to: operand(argument[1]) });
+}
 
+/**
+ * Describes a transaction, or a Kafka send or poll, which the history records as a transaction of one step.
+ */
+function describeMicroOps(value: Datum, isThirdPerson: boolean): Phrase | undefined {
+  const [f, key, argument] = getFirstMicroOp(value);
+  if (!(f instanceof Keyword) || !isVector(value)) return undefined;
+  if (f.name === "poll") return phrase("request-other", { f: "poll", value: null, isThirdPerson });
+  if (f.name === "send") {
+    // A completed send has `[offset message]` in place of its message.
+    const message = isVector(argument) ? argument[1] : argument;
+    return phrase("request-send", { key: operand(key), value: operand(message), isThirdPerson });
+  }
+  const microOps = value.slice(0, MAX_SHOWN_MICRO_OPS).map(describeMicroOp);
+  return phrase("request-transaction", { microOps, isThirdPerson });
+}
+
+function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): Phrase {
   // Named arguments come from a workload file. Its operations read the same in every finding.
   if (isRecord(value))
     return phrase("request-call", { call: truncateLine(printCall(f, value)), isThirdPerson });

@@ -62,6 +62,7 @@ export function nemesisSteps(run: Run, operation: Operation): readonly Step[] {
     const nodes = [...value.keys()].map(String);
     return nodes.map((node) => ({ role, phrase: phrase(id, { node }), at, node, operation: index }));
   }
+  // A partition that has taken effect has the value `[:isolated grudge]`.
   if (Array.isArray(value) && value[1] instanceof Map) return partitionSteps(value[1], operation);
   if (!endsPartition(run, operation)) return [];
   return [{ role: "healed", phrase: phrase("step-healed"), at, operation: index }];
@@ -81,12 +82,14 @@ function partitionSteps(grudge: Grudge, { time, index }: Operation): readonly St
 
 /** Maelstrom heals the network at the end of every run, even if there is no partition. */
 function endsPartition(run: Run, stop: Operation): boolean {
+  if (stop.f !== "stop-partition" && stop.f !== "stop-one-way") return false;
   // A null value marks an invocation, which has had no effect yet.
-  if (stop.value === null || (stop.f !== "stop-partition" && stop.f !== "stop-one-way")) return false;
+  if (stop.value === null) return false;
   const startF = stop.f.replace("stop", "start");
-  const previous = run.history.findLast(
-    ({ f, value, index }) => index < stop.index && value !== null && (f === stop.f || f === startF),
-  );
+  const previous = run.history.findLast(({ f, value, index }) => {
+    const isSameFault = f === stop.f || f === startF;
+    return isSameFault && index < stop.index && value !== null;
+  });
   return previous?.f === startF && nemesisSteps(run, previous).length > 0;
 }
 

@@ -34,7 +34,9 @@ export function appendDeliveryOutcome({ drops, deliveries }: Run, messageId: num
   return phrase(drops.has(messageId) ? "step-but-lost" : "step-but-late", { step });
 }
 
-/** The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved. */
+/**
+ * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved.
+ */
 function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phrase | null {
   const request = isService(message.src) ? Journal.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isService(request.dest)) return null;
@@ -45,6 +47,7 @@ function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phr
     serviceKey: bodyValue(request.body.key),
     key: key ?? null,
   };
+  // These are functions because each case below needs only one of them, and a value may be large.
   const getValue = () => ({ ...access, value: bodyValue(readField(message, "value")) });
   const getUpdate = () => ({
     ...access,
@@ -75,6 +78,8 @@ function expectsExistingValue(run: Run, request: SendEvent): boolean {
 function readField(message: SendEvent, field: string): ExactJson {
   const raw = bodyField(message, field);
   const parsed = parseEmbeddedJson(raw) ?? null;
-  const isLossy = typeof raw === "string" && printExactJson(parsed).length < raw.replace(/\s/g, "").length;
+  if (typeof raw !== "string") return parsed;
+  // Apart from whitespace, the JSON gets shorter only if parsing has dropped something.
+  const isLossy = printExactJson(parsed).length < raw.replace(/\s/g, "").length;
   return isLossy ? raw : parsed;
 }

@@ -1,6 +1,6 @@
 /**
- * Turns events of a run into the steps of a story. This file has the basic ones: a client's request, its reply,
- * and a message between nodes. Each comes with a default phrase, which an explanation may override:
+ * Turns events of a run into the steps of a story. This file has the basic ones: a client's request, its
+ * reply, and a message between nodes. Each comes with a default phrase, which an explanation may override:
  *
  *     const steps = [
  *       requestStep(run, add, { gives: ["n0"] }),
@@ -26,7 +26,9 @@ import { describeError, describeReply, describeRequest } from "./describe-operat
 
 type OverridableField = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
 
-/** The other fields come from the run. They are forbidden, so that a spread cannot overwrite them by accident. */
+/**
+ * The other fields come from the run. They are forbidden, so that a spread cannot overwrite them by accident.
+ */
 export type StepOverrides = Partial<Pick<Step, OverridableField>> & {
   readonly [Field in Exclude<keyof Step, OverridableField>]?: never;
 };
@@ -57,17 +59,16 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
 /** `n0 answers 7`, or `n0 gives no answer`. */
 export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
   const event = run.operationEvents.get(completion.index);
-  // An operation may make several RPCs, such as a poll and its commit. If a later one failed, the step shows
-  // that.
+  // An operation may make several RPCs, such as a poll and its commit. If a later one failed, that is shown.
   const followUp = findFailedFollowUp(run, completion);
   const replyId = followUp === undefined ? event?.reply : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
   const node = reply?.src ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
-  // A history without a trace has no replies at all, so the operation must also have timed out or be
-  // indeterminate.
-  const isUnanswered = replyId === undefined && (completion.type === "info" || isTimeout(run, completion));
+  // A history without a trace has no replies at all, so a missing reply alone does not show silence.
+  const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
+  const isUnanswered = replyId === undefined && hasNoOutcome();
   return {
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
@@ -107,7 +108,9 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   return phrase("step-replies", { node, reply: describeReply(completion) });
 }
 
-/** `n0 sends n1 "gossip"`, and why it did not arrive. A client's message becomes the step of its operation. */
+/**
+ * `n0 sends n1 "gossip"`, and why it did not arrive. A client's message becomes the step of its operation.
+ */
 export function messageStep(run: Run, messageOrId: SendEvent | number, overrides: StepOverrides = {}): Step {
   const message = typeof messageOrId === "number" ? run.messages.get(messageOrId) : messageOrId;
   if (message === undefined) throw new Error(`messageStep: the run has no message ${messageOrId}`);

@@ -59,6 +59,7 @@ interface Conjugation {
   readonly isThirdPerson: boolean;
 }
 
+/** The cut links of more nodes do not fit a line. */
 const MAX_LISTED_RECEIVERS = 3;
 
 export const STEP_WORDING = {

@@ -11,6 +11,7 @@ export type BodyExcerpt = {
   readonly fields: readonly Field[];
 };
 
+/** With its sender, receiver and type, a quoted message then takes one or two lines of a diagram. */
 const MAX_FIELDS_CHARS = 64;
 
 export function excerptBody(message: SendEvent): BodyExcerpt {

@@ -1,6 +1,10 @@
 /**
  * A claim is a phrase that states a fact about the run. Tests verify each claim against the raw trace.
  *
+ *     { kind: "txn-write-lost", node: "n0", to: "n1", key: "7", value: "5", messages: [41] }
+ *
+ * renders as "n0 sent 5 to n1, but the message was lost", and its proof checks message 41.
+ *
  * Each folder declares its claims in a table from kind to wording, and this file joins the tables. A kind
  * without a proof in test/proofs does not compile there.
  */

@@ -33,6 +33,7 @@ export function compareNodeNames(a: string, b: string): number {
   return Number(a > b) - Number(a < b);
 }
 
+/** More names would use up the words of a headline. */
 const MAX_LISTED_NODES = 3;
 
 /** `n0`, `n0 and n3`, `n0, n1 and n2`. More nodes are counted: `19 nodes`, or `19 of 25 nodes`. */

@@ -6,6 +6,9 @@ const MAX_LINE_CHARS = 1_000;
 /** Limits an excerpt of a text that has few spaces, such as JSON. */
 const MAX_AVERAGE_WORD_CHARS = 12;
 
+/** Everything up to the last colon and space that comes before any quoted string or JSON. */
+const ERROR_PREFIX = /^[^"{[]*: /;
+
 /** Cuts a very long line, and says how much is missing. */
 export function truncateLine(line: string): string {
   if (line.length <= MAX_LINE_CHARS) return line;
@@ -27,7 +30,8 @@ export function firstWords(text: string, maxWords = 5): string {
 /** Like `firstWords`, but a long error first loses its prefix: `invalid read_ok: /value must be present`. */
 export function abbreviateError(text: string, maxWords?: number): string {
   const excerpt = firstWords(text, maxWords);
-  return excerpt.endsWith("…") ? firstWords(text.replace(/^[^"{[]*: /, "… "), maxWords) : excerpt;
+  const wasCut = excerpt.endsWith("…");
+  return wasCut ? firstWords(text.replace(ERROR_PREFIX, "… "), maxWords) : excerpt;
 }
 
 /** Like `abbreviateError`, but in quotation marks, unless the text has some itself. */

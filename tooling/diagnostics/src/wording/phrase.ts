@@ -16,6 +16,7 @@ export type Params = {
     : Record<never, never>;
 };
 
+/** The phrases with one of these ids, as a union in which the id determines the params. */
 export type PhraseOf<Ids extends PhraseId> = {
   readonly [Id in Ids]: { readonly id: Id; readonly params: Params[Id] };
 }[Ids];
@@ -23,8 +24,10 @@ export type PhraseOf<Ids extends PhraseId> = {
 /** A sentence, or a part of one, as plain JSON. Its params may contain other phrases. */
 export type Phrase = PhraseOf<PhraseId>;
 
+/** The rest of the arguments of `phrase`: none for an id without params, and otherwise the params. */
 type ParamsArgument<Id extends PhraseId> = [keyof Params[Id]] extends [never] ? [] : [params: Params[Id]];
 
+/** `phrase("step-confirms", { node: "n0" })` renders as "n0 confirms it". */
 export function phrase<Id extends PhraseId>(id: Id, ...params: ParamsArgument<Id>): Phrase;
 export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; params: unknown } {
   return { id, params };
