@@ -1,8 +1,11 @@
 /**
  * Pairs the clients' requests with their replies, and splits them by key.
  *
- * The history omits the offset from which a poll starts, and all commits. So these are read from the
- * messages.
+ * The history omits the offset from which a poll starts, and all commits, so these are read from the
+ * messages. This poll becomes two exchanges, one for each key:
+ *
+ *     c1 -> n0   {"type":"poll","offsets":{"7":2,"9":0}}        key 7: offset 2, pairs [[2,15]]
+ *     n0 -> c1   {"type":"poll_ok","msgs":{"7":[[2,15]]}}       key 9: offset 0, no pairs
  */
 import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
@@ -14,6 +17,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 
+/** Stands for "no committed offset" in comparisons. */
 const BEFORE_FIRST_OFFSET = -1;
 
 const EXCHANGE_TYPES = ["send", "poll", "commit_offsets", "list_committed_offsets"] as const;
@@ -29,10 +33,7 @@ export interface Exchange {
   readonly request: SendEvent;
   /** Undefined if there was no reply, or an error. The request may have taken effect anyway. */
   reply?: SendEvent;
-  /**
-   * The request's offset for a poll or a commit, and the reply's for a send or a listing. Null if it has
-   * none.
-   */
+  /** From the request for a poll or a commit, and from the reply for a send or a listing. Null if absent. */
   offset: number | null;
   /** The `[offset, value]` pairs that a poll returned. A faulty node may return any JSON instead. */
   pairs: readonly ExactJson[];
@@ -101,10 +102,11 @@ function parseRequest(request: SendEvent): readonly Exchange[] {
     key: String(key),
     node: request.dest,
     request,
-    offset: typeof offset === "number" ? offset : null,
+    offset: toOffset(offset),
     pairs: NO_PAIRS,
   });
 
+  // A send names one `key`, a listing has `keys`, and polls and commits have `offsets` by key.
   if (type === "send") return [createExchange(bodyField(request, "key"))];
   const keys = bodyField(request, "keys");
   if (isExactList(keys)) return keys.map((key) => createExchange(key));
@@ -118,13 +120,26 @@ function addReply(exchange: Exchange, message: SendEvent): void {
   if (typeOf(message) !== `${type}_ok`) return;
   exchange.reply = message;
 
-  if (type === "poll") {
-    const pairs = readObject(message, "msgs")[key];
-    if (isExactList(pairs)) exchange.pairs = pairs;
-  } else if (type !== "commit_offsets") {
-    const offset = type === "send" ? bodyField(message, "offset") : readObject(message, "offsets")[key];
-    exchange.offset = typeof offset === "number" ? offset : null;
+  switch (type) {
+    case "poll": {
+      const pairs = readObject(message, "msgs")[key];
+      if (isExactList(pairs)) exchange.pairs = pairs;
+      break;
+    }
+    case "send":
+      exchange.offset = toOffset(bodyField(message, "offset"));
+      break;
+    case "list_committed_offsets":
+      exchange.offset = toOffset(readObject(message, "offsets")[key]);
+      break;
+    case "commit_offsets":
+      // The reply has no content, so the exchange keeps the offset of its request.
+      break;
   }
+}
+
+function toOffset(field: ExactJson | undefined): number | null {
+  return typeof field === "number" ? field : null;
 }
 
 function readObject(message: SendEvent, field: string): ExactRecord {

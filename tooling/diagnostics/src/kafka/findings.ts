@@ -11,7 +11,7 @@
  *
  * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
-import type { Identity, KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
+import type { Identity, KafkaAnalysis, LogAnalysis, LogCase, Run } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";
@@ -32,7 +32,7 @@ import { findPollPattern } from "./poll-patterns.ts";
 import { wasPolled } from "./records.ts";
 import { explainStalePolls } from "./stale-polls.ts";
 
-/** Further cases of a finding are only counted. */
+/** Each explanation searches the trace, and nobody reads more than these. Further cases are only counted. */
 const MAX_EXPLAINED_CASES = 20;
 
 /** The cases of one finding. They are explained on demand. */
@@ -49,12 +49,15 @@ export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
     ...(failure === undefined ? [] : explainMaelstromFailure(analysis, failure)),
     ...(hasAnomalies ? explainAnomalies(kafka) : explainUncheckedPolls(analysis)),
   ];
+  return [...replaceSymptomsByPattern(analysis.run, findings), ...explainHugeOffsets(analysis)];
+}
 
-  // The pattern replaces its symptoms, and takes over the kind of the first.
-  const symptom = findings.find(isError);
-  const pattern = symptom && findPollPattern(analysis.run);
-  const explained = pattern ? buildFindings(analysis.run, symptom.kind, "error", [pattern]) : findings;
-  return [...explained, ...explainHugeOffsets(analysis)];
+/** If every poll has the same mistake, one finding says so. It takes over the kind of the first error. */
+function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): readonly Finding[] {
+  const firstError = findings.find(isError);
+  if (firstError === undefined) return findings;
+  const pattern = findPollPattern(run);
+  return pattern === undefined ? findings : buildFindings(run, firstError.kind, "error", [pattern]);
 }
 
 /** Maelstrom checks neither where a poll starts, nor whether it ever catches up. */
@@ -65,29 +68,31 @@ function explainUncheckedPolls(analysis: LogAnalysis): readonly Finding[] {
 
 function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
   const { log: analysis, anomalies } = kafka;
+  // The most fundamental anomalies come first. The groups of one tier are equally fundamental.
+  const tiers: readonly (readonly CaseGroup[])[] = [
+    [groupAnomalies(kafka, ["inconsistent-offsets"], explainSharedOffset)],
+    [groupAnomalies(kafka, ["duplicate"], explainDuplicate)],
+    [groupAnomalies(kafka, ["int-nonmonotonic-poll", "nonmonotonic-poll"], explainNonmonotonicPoll)],
+    groupMissingRecords(kafka),
+    [groupAnomalies(kafka, ["G1a"], explainAbortedRead)],
+    [groupAnomalies(kafka, ["nonmonotonic-send"], explainNonmonotonicSend)],
+  ];
+
   const findings: Finding[] = [];
   const reportedKeys = new Set<Identity>();
-
-  /** Reports the groups, without the keys that earlier calls have reported. */
-  function report(...groups: readonly CaseGroup[]): void {
-    const excludedKeys = new Set(reportedKeys);
-    for (const { kind, severity, cases } of groups) {
-      // A group must add a key. Otherwise the one before it has said enough.
-      if (cases.every(({ key }) => reportedKeys.has(key))) continue;
-      const remaining = cases.filter(({ key }) => !excludedKeys.has(key));
-      const explained = remaining.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
-      const omittedCount = remaining.length - explained.length;
+  for (const tier of tiers) {
+    const keysOfEarlierTiers = new Set(reportedKeys);
+    for (const { kind, severity, cases } of tier) {
+      const addsKey = cases.some(({ key }) => !reportedKeys.has(key));
+      if (!addsKey) continue;
+      // In a key with a more fundamental anomaly, this one is probably its symptom.
+      const ownCases = cases.filter(({ key }) => !keysOfEarlierTiers.has(key));
+      const explained = ownCases.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
+      const omittedCount = ownCases.length - explained.length;
       findings.push(...buildFindings(analysis.run, kind, severity, explained, { omittedCount }));
-      for (const { key } of remaining) reportedKeys.add(key);
+      for (const { key } of ownCases) reportedKeys.add(key);
     }
   }
-
-  report(groupAnomalies(kafka, ["inconsistent-offsets"], explainSharedOffset));
-  report(groupAnomalies(kafka, ["duplicate"], explainDuplicate));
-  report(groupAnomalies(kafka, ["int-nonmonotonic-poll", "nonmonotonic-poll"], explainNonmonotonicPoll));
-  report(...groupMissingRecords(kafka));
-  report(groupAnomalies(kafka, ["G1a"], explainAbortedRead));
-  report(groupAnomalies(kafka, ["nonmonotonic-send"], explainNonmonotonicSend));
   // Most other anomalies also cause a dependency cycle, so a cycle is reported only if it is the sole error.
   if (!findings.some(isError)) findings.push(...explainDependencyGraph(analysis, anomalies));
   return findings.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));

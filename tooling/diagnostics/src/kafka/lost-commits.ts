@@ -1,9 +1,12 @@
 /**
- * Warns of a node that acknowledges a commit, and later lists no offset for that key, or one below all that
- * were ever committed there.
+ * Warns of a node that forgets a commit which it acknowledged itself.
  *
- * A node is compared only with itself, because no deadline is set for replicating a commit. Listed offsets
- * may also decrease, because two consumers of a key can commit in any order.
+ *     c1 -> n0   commit_offsets {"7":4}        n0 -> c1   commit_offsets_ok
+ *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
+ *
+ * Two consumers of a key can commit in any order, so a listed offset may decrease. It is wrong only if it is
+ * below every earlier commit. A node is compared only with itself, because no deadline is set for replicating
+ * a commit. stale-commits.ts covers the commits on other nodes.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { buildCase } from "../finding/build-case.ts";
@@ -38,12 +41,18 @@ function findLostCommits(run: Run, key: string): readonly LostCommit[] {
   );
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
-    const commit = lowestFirst.find(
-      ({ node, reply }) => node === listing.node && reply.id < listing.request.id,
-    );
-    if (commit !== undefined && listsLessThan(listing, commit)) lost.push({ commit, listing });
+    const lowest = lowestFirst.find((commit) => wasAcknowledgedAtSameNodeBefore(commit, listing));
+    if (lowest !== undefined && listsLessThan(listing, lowest)) lost.push({ commit: lowest, listing });
   }
   return lost;
+}
+
+/** Message ids count up in the order of sending. */
+function wasAcknowledgedAtSameNodeBefore(
+  commit: AcknowledgedExchange,
+  listing: AcknowledgedExchange,
+): boolean {
+  return commit.node === listing.node && commit.reply.id < listing.request.id;
 }
 
 function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): FindingCase {

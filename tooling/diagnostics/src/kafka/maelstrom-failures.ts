@@ -1,4 +1,15 @@
-/** Explains the histories on which Maelstrom's own analysis throws, or does not finish. */
+/**
+ * Explains the histories on which Maelstrom's own analysis throws, or does not finish.
+ *
+ *     kind                what the nodes did
+ *     phantom             a poll returned a value that no client sent
+ *     negative-offset     a record has an offset below 0
+ *     only-empty-polls    every poll of some key returned [] for it
+ *     nothing-polled      no successful poll had any key
+ *     huge-offset         a record has an offset of a million or more, such as a timestamp
+ *
+ * The checker detects the first four. The last is only a warning, which this file detects.
+ */
 import {
   findObserver,
   type LogAnalysis,
@@ -11,7 +22,7 @@ import type { Finding } from "../finding.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { buildRecordCase, nameReplier } from "./record-case.ts";
-import { keyParam, recordParams } from "./records.ts";
+import { keyParam, type LogRecord, recordParams } from "./records.ts";
 
 interface FailureReport {
   readonly severity: Finding["severity"];
@@ -34,8 +45,9 @@ export function explainMaelstromFailure(
 ): readonly Finding[] {
   const { kind } = failure;
   const { severity, advice } = REPORTS[kind];
+  let { cases } = failure;
   // If a key has records and its polls are empty, the missing records get a finding of their own.
-  const cases = failure.cases.filter(({ key }) => kind !== "only-empty-polls" || !analysis.writerOf.has(key));
+  if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
   const allAdvice = [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });
@@ -59,17 +71,30 @@ export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
 }
 
 function buildFailureCase(analysis: LogAnalysis, kind: MaelstromFailureKind, logCase: LogCase): FindingCase {
-  const { key, values, offsets = [], operations } = logCase;
+  const { key, values, operations } = logCase;
   const record = { key, value: values[0] ?? null };
-  const headlines: { readonly [Kind in MaelstromFailureKind]: Claim } = {
-    phantom: {
-      kind: "unsent-record-polled",
-      ...recordParams(record),
-      node: nameReplier(analysis, operations[0]),
-    },
-    "negative-offset": { kind: "record-has-offset", ...recordParams(record), offset: offsets[0] ?? 0 },
-    "only-empty-polls": { kind: "key-always-polled-empty", key: keyParam(key) },
-    "nothing-polled": { kind: "no-key-polled" },
-  };
-  return buildRecordCase(analysis, { headline: headlines[kind], record, operations });
+  const headline = describeFailure(analysis, kind, logCase, record);
+  return buildRecordCase(analysis, { headline, record, operations });
+}
+
+function describeFailure(
+  analysis: LogAnalysis,
+  kind: MaelstromFailureKind,
+  { offsets = [], operations }: LogCase,
+  record: LogRecord,
+): Claim {
+  switch (kind) {
+    case "phantom":
+      return {
+        kind: "unsent-record-polled",
+        ...recordParams(record),
+        node: nameReplier(analysis, operations[0]),
+      };
+    case "negative-offset":
+      return { kind: "record-has-offset", ...recordParams(record), offset: offsets[0] ?? 0 };
+    case "only-empty-polls":
+      return { kind: "key-always-polled-empty", key: keyParam(record.key) };
+    case "nothing-polled":
+      return { kind: "no-key-polled" };
+  }
 }

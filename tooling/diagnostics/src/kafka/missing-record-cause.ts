@@ -1,6 +1,21 @@
 /**
- * Recognises why a poll lacks a record, by finding the first broken link on the record's way to the poll. The
- * record never reached the polled node, or reached it too late, or the node had it and left it out.
+ * Recognises why a poll lacks a record, by finding the first broken link on the record's way to the poll.
+ *
+ * In this run, n1 gets the record at offset 4 too late, but does not wait for it:
+ *
+ *     n0 -> n1   copy of offset 4, delayed
+ *     n0 -> n1   copy of offset 5, delivered
+ *     c2 -> n1   poll from offset 4, answered with offset 5
+ *
+ *     the broken link                                          claim
+ *     the record was on its way, and the poll went past it     poll-passed-pending-record
+ *     every message with the record was lost                   record-lost-in-transit
+ *     the node had no copy, and asked nobody                   poll-served-locally
+ *     a service returned an outdated value                     see causes/service-reads.ts
+ *     the node had the record, and left it out                 record-left-out
+ *
+ * An off-by-one in every poll (all-polls-start-late) is stated in addition. If the trace shows none of these,
+ * there is no cause, and the story only quotes the messages.
  */
 import { exchangeOf, perRun, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
@@ -32,6 +47,7 @@ export interface Omission {
   readonly nextOffset: number | undefined;
 }
 
+/** An omission, with the nodes that executed the send and the poll. */
 interface TracedOmission extends Omission {
   readonly sendHandling: Handling;
   readonly pollHandling: Handling;
@@ -55,6 +71,11 @@ export function explainOmission(run: Run, omission: Omission): Cause | undefined
   return { ...brokenLink, claims: [...brokenLink.claims, ...offByOne.claims], advice: offByOne.advice };
 }
 
+/**
+ * The nodes keep their logs in a key-value service.
+ *
+ * @param storingCall the update that put the record there
+ */
 function explainAtService(run: Run, omission: TracedOmission, storingCall: ServiceCall): Cause | undefined {
   const { record, pollHandling } = omission;
   const journal = Journal.of(run);
@@ -64,9 +85,12 @@ function explainAtService(run: Run, omission: TracedOmission, storingCall: Servi
 
   const read = listHandlerReads(run, pollHandling).findLast(({ key }) => key === storingCall.key);
   if (read === undefined) return explainUnreplicatedRecord(run, omission);
-  return callContains(read, Number(record.value)) ? undefined : explainStaleServiceRead(read);
+  // If the service returned the record, the node dropped it afterwards. The quoted messages show that.
+  if (callContains(read, Number(record.value))) return undefined;
+  return explainStaleServiceRead(read);
 }
 
+/** The nodes keep their logs in memory, and copy records to each other. */
 function explainAmongNodes(run: Run, omission: TracedOmission): Cause | undefined {
   const { record, sendHandling, pollHandling } = omission;
   // A node that fetched the log from a peer only passed on what it got. The quoted messages show that.
@@ -75,15 +99,16 @@ function explainAmongNodes(run: Run, omission: TracedOmission): Cause | undefine
   );
   if (hasFetchedLog) return undefined;
 
+  const isSameNode = sendHandling.node === pollHandling.node;
   const isSendStillOpen = sendHandling.handlerReplyPosition > pollHandling.handlerReplyPosition;
-  if (sendHandling.node === pollHandling.node && isSendStillOpen)
+  if (isSameNode && isSendStillOpen)
     return explainPollPastGap(omission, "acknowledged", sendHandling.request);
 
   const receipt = findFirstReceipt(run, record, pollHandling.node);
   if (receipt === undefined)
     return explainLostCarriers(run, omission) ?? explainUnreplicatedRecord(run, omission);
-  if (receipt.position >= Journal.of(run).arrivalPosition(pollHandling.request))
-    return explainPollPastGap(omission, "received", receipt.message);
+  const arrivedAfterPoll = receipt.position >= Journal.of(run).arrivalPosition(pollHandling.request);
+  if (arrivedAfterPoll) return explainPollPastGap(omission, "received", receipt.message);
   return explainOmittedRecord(run, omission, receipt);
 }
 
@@ -112,6 +137,7 @@ function explainPollPastGap(
   return { claims: [claim], advice: phrase("advice-hold-back-later-records"), isInternal: true };
 }
 
+/** The node that took the send did pass the record on, but the network dropped every attempt. */
 function explainLostCarriers(run: Run, omission: TracedOmission): Cause | undefined {
   const { record, sendHandling, pollHandling } = omission;
   const carriers = listCarriers(run, record, sendHandling.node, pollHandling.node);
@@ -132,8 +158,8 @@ function explainLostCarriers(run: Run, omission: TracedOmission): Cause | undefi
 function explainUnreplicatedRecord(run: Run, omission: TracedOmission): Cause | undefined {
   const { record, poll, sendHandling, pollHandling } = omission;
   const { request, reply } = exchangeOf(run, poll.index);
-  if (request === undefined || reply === undefined || sendHandling.node === pollHandling.node)
-    return undefined;
+  if (request === undefined || reply === undefined) return undefined;
+  if (sendHandling.node === pollHandling.node) return undefined;
   if (findFirstReceipt(run, record, pollHandling.node) !== undefined) return undefined;
   return explainLocalPoll(run, request, reply);
 }
@@ -153,7 +179,8 @@ function explainOmittedRecord(run: Run, omission: TracedOmission, receipt: Deliv
 
 /** The poll asked for exactly the record's offset, and polls always start one after the requested offset. */
 function explainExclusiveStart(run: Run, { record, poll }: Omission): Cause | undefined {
-  if (findPoll(run, poll.index, String(record.key))?.offset !== record.offset) return undefined;
+  const requestedOffset = findPoll(run, poll.index, String(record.key))?.offset;
+  if (requestedOffset !== record.offset) return undefined;
   const { count, areAllLate } = surveyNonEmptyPolls(run);
   if (!areAllLate || count < MIN_LATE_POLLS) return undefined;
   return cause({ kind: "all-polls-start-late", count }, phrase("advice-poll-includes-offset"));

@@ -1,6 +1,12 @@
 /**
- * Explains records that a poll should have returned. Maelstrom may count one such record as a skip, a lost
- * write and an unseen message, but it is one fault, and is reported once.
+ * Explains records that a poll should have returned.
+ *
+ *     c1 -> n0   send 15 to key 7, which gets offset 4
+ *     c2 -> n1   poll of key 7 from offset 3, answered with offsets 3 and 5
+ *
+ * Maelstrom may count that record as a skip, a lost write and an unseen message, but it is one fault, and is
+ * reported once. This file finds the poll to show, and missing-record-cause.ts finds out why it lacks the
+ * record.
  */
 import {
   type CasesByType,
@@ -44,8 +50,11 @@ export function listMissingRecords(
   }
 
   for (const type of ["int-poll-skip", "poll-skip", "lost-write"]) {
-    for (const { key, values, operations } of anomalies.get(type) ?? [])
-      add(type, { key, value: values[0] ?? null }, type === "lost-write" ? undefined : operations.at(-1));
+    for (const { key, values, operations } of anomalies.get(type) ?? []) {
+      // A skip ends with the poll that skipped. A lost write names no such poll.
+      const skippingPoll = type === "lost-write" ? undefined : operations.at(-1);
+      add(type, { key, value: values[0] ?? null }, skippingPoll);
+    }
   }
   for (const [key, values] of unseen?.messages ?? []) {
     for (const value of values) add("unseen", { key, value });
@@ -60,11 +69,13 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
   const cases: (() => FindingCase)[] = [];
   for (const { key, offset, pairs, request } of listPolls(analysis.run)) {
     const firstOffset = readOffset(pairs[0]);
-    if (offset === null || firstOffset === undefined || firstOffset <= offset) continue;
-    const position = analysis.orders.get(key)?.log.find((candidate) => candidate.offset === offset);
-    const record = findSentRecord(analysis, { key, value: position?.values[0] ?? null });
-    if (record !== undefined && record.send.time < request.at)
-      cases.push(() => explainMissingRecord(analysis, record));
+    const startsLate = offset !== null && firstOffset !== undefined && firstOffset > offset;
+    if (!startsLate) continue;
+    // Offsets may have gaps, so a late start is wrong only if there was a record to return.
+    const entry = analysis.orders.get(key)?.log.find((candidate) => candidate.offset === offset);
+    const record = findSentRecord(analysis, { key, value: entry?.values[0] ?? null });
+    const wasSentBeforePoll = record !== undefined && record.send.time < request.at;
+    if (wasSentBeforePoll) cases.push(() => explainMissingRecord(analysis, record));
   }
   const advice = phrase("advice-maelstrom-does-not-notice");
   return buildFindings(analysis.run, "poll-skips-first", "warning", cases, { advice });
@@ -75,37 +86,41 @@ export function explainMissingRecord(
   record: SentRecord & Partial<MissingRecord>,
 ): FindingCase {
   const { run } = analysis;
-  const neverPolled: Claim = { kind: "record-never-polled", ...recordParams(record) };
   const omission = findOmission(analysis, record);
-  const uncommittedPoll = wasPolled(analysis, record) ? undefined : findPollOfRecord(run, record);
+  const isInSuccessfulPoll = wasPolled(analysis, record);
+  // A poll may have returned the record, and then have failed in its commit.
+  const uncommittedPoll = isInSuccessfulPoll ? undefined : findPollOfRecord(run, record);
   const wasSkipped = omission?.nextOffset !== undefined || record.skippingPoll !== undefined;
   if (uncommittedPoll !== undefined && !wasSkipped)
     return explainUncommittedPoll(run, record, uncommittedPoll);
 
   // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
   const poll = omission?.poll ?? record.skippingPoll;
-  if (poll === undefined) {
-    const failedPolls = run.history.filter(({ type, f }) => type === "info" && f === "poll");
-    return buildRecordCase(analysis, {
-      headline: neverPolled,
-      record,
-      operations: [record.send, ...failedPolls.slice(0, MAX_SHOWN_FAILED_POLLS)],
-      // Only the end of the run shows that no client got the record.
-      at: run.history.at(-1)?.time ?? record.send.time,
-    });
-  }
+  if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
 
-  const skipped: Claim = {
-    kind: "record-skipped",
-    ...recordParams(record),
-    client: nameClient(analysis, poll),
-  };
+  const wasEverReturned = isInSuccessfulPoll || uncommittedPoll !== undefined;
+  const headline: Claim = wasEverReturned
+    ? { kind: "record-skipped", ...recordParams(record), client: nameClient(analysis, poll) }
+    : { kind: "record-never-polled", ...recordParams(record) };
   return buildRecordCase(analysis, {
-    headline: wasPolled(analysis, record) || uncommittedPoll !== undefined ? skipped : neverPolled,
+    headline,
     record,
     operations: [record.send, poll],
     cause: omission && explainOmission(run, omission),
     at: record.send.time,
+  });
+}
+
+/** No successful poll is known to have asked for the record. */
+function explainRecordWithoutPoll(analysis: LogAnalysis, record: SentRecord): FindingCase {
+  const { history } = analysis.run;
+  const failedPolls = history.filter(({ type, f }) => type === "info" && f === "poll");
+  return buildRecordCase(analysis, {
+    headline: { kind: "record-never-polled", ...recordParams(record) },
+    record,
+    operations: [record.send, ...failedPolls.slice(0, MAX_SHOWN_FAILED_POLLS)],
+    // Only the end of the run shows that no client got the record.
+    at: history.at(-1)?.time ?? record.send.time,
   });
 }
 
@@ -119,7 +134,8 @@ function findOmission({ run, completed }: LogAnalysis, record: SentRecord): Omis
     // The history does not have what a failed poll returned.
     if (poll.type !== "ok") continue;
     const exchange = findPoll(run, poll.index, String(record.key));
-    if (exchange === undefined || (exchange.offset ?? 0) > record.offset) continue;
+    const asksForRecord = exchange !== undefined && (exchange.offset ?? 0) <= record.offset;
+    if (!asksForRecord) continue;
     const polled = messagesOf(polls, record.key) ?? [];
     if (polled.some(({ value }) => value === record.value)) continue;
 
@@ -128,7 +144,8 @@ function findOmission({ run, completed }: LogAnalysis, record: SentRecord): Omis
       .filter((offset) => offset > record.offset);
     if (laterOffsets.length > 0) return { record, poll, nextOffset: Math.min(...laterOffsets) };
 
-    if (exchange.request.at >= record.send.time) lastOmission = { record, poll, nextOffset: undefined };
+    const followsSend = exchange.request.at >= record.send.time;
+    if (followsSend) lastOmission = { record, poll, nextOffset: undefined };
   }
   return lastOmission;
 }

@@ -1,9 +1,15 @@
 /**
- * Recognises why offsets conflict. The recognisers for nodes that take their offsets from a key-value service
- * are in offset-service-causes.ts.
+ * Recognises why offsets conflict. offset-conflicts.ts states the symptoms, and calls one function for each:
+ *
+ *     symptom                                          function
+ *     two sends return one offset                      explainReusedOffset
+ *     a poll shows a record at another offset          explainMovedOffset
+ *     polls show one record at two offsets             explainRepeatedAppend
+ *
+ * The recognisers for nodes that take their offsets from a key-value service are in offset-service-causes.ts.
  */
 import { exchangeOf, type Identity, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Operation, SendEvent } from "@gossip-glomers/history";
+import type { Nanoseconds, Operation, SendEvent } from "@gossip-glomers/history";
 import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { isBetweenNodes, Journal } from "../evidence/journal.ts";
@@ -29,14 +35,14 @@ export function explainReusedOffset(run: Run, records: readonly SentRecord[]): C
   const [first, second] = sends.sort((a, b) => a.startPosition - b.startPosition);
   if (first === undefined || second === undefined) return undefined;
 
-  if (first.calls.length > 0 || second.calls.length > 0) {
-    const explainEither = (explain: (send: HandledSend) => Cause | undefined) =>
-      explain(second) ?? explain(first);
-    return (
-      explainEither(explainCounterMovedBack) ??
-      explainEither(explainLostUpdate) ??
-      explainEither(explainOffsetOfFailedCas)
-    );
+  const usesService = first.calls.length > 0 || second.calls.length > 0;
+  if (usesService) {
+    for (const recognise of [explainCounterMovedBack, explainLostUpdate, explainOffsetOfFailedCas]) {
+      // The later send is the one that reused the offset, so its mistake is the more likely.
+      const recognised = recognise(second) ?? recognise(first);
+      if (recognised !== undefined) return recognised;
+    }
+    return undefined;
   }
   // A node that consulted a peer may have got its offset from there.
   if (!workedAlone(run, first) || !workedAlone(run, second)) return undefined;
@@ -51,8 +57,8 @@ export function explainMovedOffset(
   observation: Observation,
 ): Cause | undefined {
   const send = traceSend(run, record);
-  const node = findHandling(run, observation.poll)?.node;
-  if (send === undefined || node === undefined) return undefined;
+  const polledNode = findHandling(run, observation.poll)?.node;
+  if (send === undefined || polledNode === undefined) return undefined;
 
   const recognised =
     explainRenumberedPoll(run, record, observation) ??
@@ -60,36 +66,33 @@ export function explainMovedOffset(
     explainLostUpdate(send);
   if (recognised !== undefined) return recognised;
 
-  if (node === send.handling.node)
-    return { claims: [], advice: phrase("advice-store-at-returned-offset", { node }) };
-  const hasCopy = send.calls.length === 0 && findFirstReceipt(run, record, node) !== undefined;
-  return hasCopy ? { claims: [], advice: phrase("advice-store-copies-at-own-offset", { node }) } : undefined;
+  // No message shows the mistake, so there is only a question about how the polled node stores records.
+  const params = { node: polledNode };
+  if (polledNode === send.handling.node) {
+    return { claims: [], advice: phrase("advice-store-at-returned-offset", params) };
+  }
+  const usesService = send.calls.length > 0;
+  if (usesService || findFirstReceipt(run, record, polledNode) === undefined) return undefined;
+  return { claims: [], advice: phrase("advice-store-copies-at-own-offset", params) };
 }
 
-/** Recognises a record that was stored twice because its node forwarded it twice to the same peer. */
+/**
+ * Recognises a record that was stored twice because its node forwarded it twice to the same peer:
+ *
+ *     n0 -> n1   append 15 to key 7, whose reply is lost or late
+ *     n0 -> n1   append 15 to key 7
+ *
+ * Both messages must have arrived, and the first must have been sent before the client's send completed.
+ */
 export function explainRepeatedAppend(run: Run, record: SentRecord): Cause | undefined {
-  const { key, value, send } = record;
-  const { request } = exchangeOf(run, send.index);
-  if (request === undefined || typeof value !== "number") return undefined;
-  const journal = Journal.of(run);
-  const candidates = journal
-    .sentBetween(request.dest, journal.arrivalPosition(request), Number.POSITIVE_INFINITY)
-    .filter((message) => isBetweenNodes(message) && run.deliveries.has(message.id))
-    .filter((message) => journal.requestOf(message) === undefined)
-    .filter((message) => mentions(message, String(key)) && mentions(message, value));
-  const [first] = candidates;
-  if (first === undefined || first.at > send.time) return undefined;
-
-  // A retry may have a new request id. But once the send is over, a different message is more likely about
-  // another record that has the same numbers.
-  const isRetry = (message: SendEvent) =>
-    fingerprintMessage(message) === fingerprintMessage(first) ||
-    (message.at <= send.time && message.dest === first.dest && typeOf(message) === typeOf(first));
-  const retry = candidates.slice(1).find(isRetry);
+  const completedAt = record.send.time;
+  const [first, ...later] = listDeliveredForwards(run, record);
+  if (first === undefined || first.at > completedAt) return undefined;
+  const retry = later.find((message) => isRetryOf(message, first, completedAt));
   if (retry === undefined) return undefined;
 
   // The first reply shows why the node retried: it was lost, or late.
-  const firstReply = journal.replyTo(first);
+  const firstReply = Journal.of(run).replyTo(first);
   const claim: Claim = {
     kind: "record-forwarded-again",
     ...recordParams(record),
@@ -100,6 +103,29 @@ export function explainRepeatedAppend(run: Run, record: SentRecord): Cause | und
   return cause(claim, phrase("advice-deduplicate-appends"));
 }
 
+/**
+ * The requests to peers with the record's key and value that its node sent after the client's had arrived.
+ */
+function listDeliveredForwards(run: Run, { key, value, send }: SentRecord): readonly SendEvent[] {
+  const { request } = exchangeOf(run, send.index);
+  if (request === undefined || typeof value !== "number") return [];
+  const journal = Journal.of(run);
+  return journal
+    .sentBetween(request.dest, journal.arrivalPosition(request), Number.POSITIVE_INFINITY)
+    .filter((message) => isBetweenNodes(message) && run.deliveries.has(message.id))
+    .filter((message) => journal.requestOf(message) === undefined)
+    .filter((message) => mentions(message, String(key)) && mentions(message, value));
+}
+
+function isRetryOf(message: SendEvent, first: SendEvent, sendCompletedAt: Nanoseconds): boolean {
+  if (fingerprintMessage(message) === fingerprintMessage(first)) return true;
+  // A retry may differ, for example in a request id. But once the send is over, a different message is more
+  // likely about another record that has the same numbers.
+  if (message.at > sendCompletedAt) return false;
+  return message.dest === first.dest && typeOf(message) === typeOf(first);
+}
+
+/** Returns undefined for a history without a trace. */
 function traceSend(run: Run, record: SentRecord): HandledSend | undefined {
   const handling = findHandling(run, record.send);
   if (handling === null) return undefined;
@@ -107,13 +133,19 @@ function traceSend(run: Run, record: SentRecord): HandledSend | undefined {
   return { record, handling, startPosition, calls: listHandlerCalls(run, handling) };
 }
 
+/** Whether the handler replied without a round trip to any peer. */
 function workedAlone(run: Run, { handling, startPosition }: HandledSend): boolean {
   return listRoundTripPeers(run, handling.node, startPosition, handling.handlerReplyPosition).length === 0;
 }
 
-/** One node chose an offset for the second record before it had stored the first. */
+/**
+ * A race inside one node: it chose an offset for the second record before it had stored the first.
+ *
+ *     c1 -> n0   send 15        c2 -> n0   send 16        n0 -> c1   offset 4        n0 -> c2   offset 4
+ */
 function explainOverlappingSends(first: HandledSend, second: HandledSend): Cause | undefined {
-  if (second.startPosition >= first.handling.handlerReplyPosition) return undefined;
+  const overlap = second.startPosition < first.handling.handlerReplyPosition;
+  if (!overlap) return undefined;
   const claim: Claim = {
     kind: "sends-overlapped",
     ...recordParams(first.record),
@@ -123,7 +155,11 @@ function explainOverlappingSends(first: HandledSend, second: HandledSend): Cause
   return cause(claim, phrase("advice-offset-and-store-atomically"));
 }
 
-/** Two nodes each took an offset from a counter of their own. */
+/**
+ * Two nodes each took an offset from a counter of their own:
+ *
+ *     c1 -> n0   send 15, answered with offset 4        c2 -> n1   send 16, answered with offset 4
+ */
 function explainIndependentCounters(first: HandledSend, second: HandledSend): Cause | undefined {
   // Nodes that forward sends do try to coordinate. The quoted messages show where that fails.
   if (first.handling.forwards.length > 0 || second.handling.forwards.length > 0) return undefined;
@@ -135,7 +171,10 @@ function explainIndependentCounters(first: HandledSend, second: HandledSend): Ca
   return cause(claim, phrase("advice-one-source-of-offsets"));
 }
 
-/** A poll that starts below the requested offset numbers its records by their index in the reply. */
+/**
+ * A poll from offset 3 is answered with `[[0,15],[1,16]]`: the node numbers the records by their index in the
+ * reply.
+ */
 function explainRenumberedPoll(run: Run, { key }: SentRecord, { poll }: Observation): Cause | undefined {
   const claim = describeEarlyStart(run, key, poll);
   return claim && cause(claim, phrase("advice-show-own-offset"));

@@ -1,13 +1,15 @@
 /**
  * Explains logs whose offsets conflict: two records share an offset, or one record has two.
  *
- * Both often have the same origin, a poll that shows a record at another offset than its send returned. That
- * is the clearer symptom, so it becomes the headline wherever it occurs.
+ * Both often have the same origin, a *moved* record. The send of 15 returns offset 4, but a poll shows
+ * `[5,15]`. Then 15 has two offsets, and shares offset 5 with the next record. The move is the clearer
+ * symptom, so it becomes the headline wherever it occurs. The causes are in offset-causes.ts.
  */
 import { type LogAnalysis, type LogCase, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainMovedOffset, explainRepeatedAppend, explainReusedOffset } from "./offset-causes.ts";
 import { buildRecordCase, nameReplier } from "./record-case.ts";
@@ -19,29 +21,28 @@ export interface Observation {
   readonly offset: number;
 }
 
-/** Explains a case of `inconsistent-offsets`. */
+interface Collision {
+  readonly rival: SentRecord;
+  readonly cause: Cause;
+}
+
+/** Explains a case of `inconsistent-offsets`: several records at one offset. */
 export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): FindingCase {
-  const { key, values, offsets: [offset = 0] = [] } = logCase;
+  const { key, values } = logCase;
+  const offset = logCase.offsets?.[0] ?? 0;
   const records = values.flatMap((value) => findSentRecord(analysis, { key, value }) ?? []);
   records.sort((a, b) => a.send.time - b.send.time);
-  // A record whose send returned another offset explains the conflict best.
-  const intruders = records.filter((record) => record.offset !== offset);
-  for (const record of [...intruders, ...records]) {
-    const observations = listObservations(analysis, record).filter((seen) => seen.offset !== record.offset);
-    const observation = observations.find((seen) => seen.offset === offset) ?? observations[0];
-    const moved = observation && explainMovedRecord(analysis, record, observation);
-    if (moved !== undefined) return moved;
-  }
+  const moved = explainAnyMovedRecord(analysis, records, offset);
+  if (moved !== undefined) return moved;
 
-  const operations = logCase.operations.toSorted((a, b) => a.time - b.time);
-  const areAllAcknowledged =
-    intruders.length === 0 &&
-    records.length === values.length &&
-    records.every(({ send }) => send.type === "ok");
-  const handlers = areAllAcknowledged
+  // The headline says that nodes gave out the offset only if every one of the sends returned it.
+  const gotOffset = (record: SentRecord) => record.send.type === "ok" && record.offset === offset;
+  const didAllSendsGetOffset = records.length === values.length && records.every(gotOffset);
+  const handlers = didAllSendsGetOffset
     ? records.flatMap((record) => nameSendHandler(analysis, record) ?? [])
     : [];
-  const shown = records.filter(({ send }) => operations.includes(send));
+  const operations = logCase.operations.toSorted((a, b) => a.time - b.time);
+  const shownRecords = records.filter(({ send }) => operations.includes(send));
   return buildRecordCase(analysis, {
     headline: {
       kind: "offset-shared",
@@ -52,12 +53,33 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
     },
     record: records[0] ?? { key, value: values[0] ?? null },
     operations,
-    cause: explainReusedOffset(analysis.run, shown),
+    cause: explainReusedOffset(analysis.run, shownRecords),
     label: phrase("label-offset", { key: keyParam(key), offset }),
   });
 }
 
-/** Explains a case of `duplicate`. */
+/**
+ * Explains the first of the records at a shared offset that a poll shows elsewhere than its send returned.
+ */
+function explainAnyMovedRecord(
+  analysis: LogAnalysis,
+  records: readonly SentRecord[],
+  sharedOffset: number,
+): FindingCase | undefined {
+  // A record whose send returned another offset has moved into the shared one, so it explains the conflict
+  // best.
+  const intruders = records.filter((record) => record.offset !== sharedOffset);
+  for (const record of [...intruders, ...records]) {
+    const elsewhere = listObservations(analysis, record).filter(({ offset }) => offset !== record.offset);
+    const observation = elsewhere.find(({ offset }) => offset === sharedOffset) ?? elsewhere[0];
+    if (observation === undefined) continue;
+    const moved = explainMovedRecord(analysis, record, observation);
+    if (moved !== undefined) return moved;
+  }
+  return undefined;
+}
+
+/** Explains a case of `duplicate`: one record at several offsets. */
 export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, offsets = [], operations } = logCase;
   const record = { key, value: values[0] ?? null };
@@ -66,8 +88,10 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   const [first] = observations;
   // A record that polls never show at the offset that its send returned was not stored twice. It has moved.
   const hasMoved = sent !== undefined && observations.every(({ offset }) => offset !== sent.offset);
-  const moved = hasMoved && first !== undefined ? explainMovedRecord(analysis, sent, first) : undefined;
-  if (moved !== undefined) return moved;
+  if (hasMoved && first !== undefined) {
+    const moved = explainMovedRecord(analysis, sent, first);
+    if (moved !== undefined) return moved;
+  }
 
   return buildRecordCase(analysis, {
     headline: { kind: "record-duplicated", ...recordParams(record), offsetCount: offsets.length },
@@ -89,18 +113,27 @@ function explainMovedRecord(
   if (node === null || record.send.type !== "ok") return undefined;
 
   const ownCause = explainMovedOffset(analysis.run, record, observation);
-  const isExplained = ownCause !== undefined && ownCause.claims.length > 0;
-  // If another node gave the same offset to another record, one of the two had to move.
-  const rival = isExplained ? undefined : findRival(analysis, record);
-  const reuse = rival && explainReusedOffset(analysis.run, [record, rival]);
+  // A cause without claims is only a question. An offset that two nodes gave out is a better explanation.
+  const hasEvidence = ownCause !== undefined && ownCause.claims.length > 0;
+  const collision = hasEvidence ? undefined : findCollision(analysis, record);
   const params = recordParams(record);
   return buildRecordCase(analysis, {
     headline: { kind: "record-moved", ...params, node, sentOffset: record.offset, polledOffset },
     record,
-    operations: rival && reuse ? [record.send, rival.send, poll] : [record.send, poll],
-    cause: reuse ?? ownCause,
+    operations: collision === undefined ? [record.send, poll] : [record.send, collision.rival.send, poll],
+    cause: collision?.cause ?? ownCause,
     label: phrase("label-record-at-offset", { ...params, offset: polledOffset }),
   });
+}
+
+/**
+ * Finds out why another node gave the record's offset to another record, so that one of the two had to move.
+ */
+function findCollision(analysis: LogAnalysis, record: SentRecord): Collision | undefined {
+  const rival = findRival(analysis, record);
+  if (rival === undefined) return undefined;
+  const cause = explainReusedOffset(analysis.run, [record, rival]);
+  return cause === undefined ? undefined : { rival, cause };
 }
 
 function listObservations(analysis: LogAnalysis, { key, value }: LogRecord): readonly Observation[] {

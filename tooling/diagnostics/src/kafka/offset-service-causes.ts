@@ -32,10 +32,15 @@ interface Reservation {
   readonly length: number;
 }
 
-/** The send won its offset with a cas, but only because a plain write had lowered the counter. */
+/**
+ * The send won its offset with a cas, but only because a plain write had lowered the counter:
+ *
+ *     n0: cas 4 to 5, ok        n1: write 4, which it had read earlier        n1: cas 4 to 5, ok
+ */
 export function explainCounterMovedBack(send: HandledSend): Cause | undefined {
   for (const { call: cas, length } of listReservationsOfOffset(send, "cas")) {
-    const write = cas.isOk ? findWriteBelow(cas, length) : undefined;
+    if (!cas.isOk) continue;
+    const write = findLoweringWrite(cas, length);
     const overwritten = write?.previousUpdate;
     if (write === undefined || overwritten === undefined) continue;
     const claim: Claim = {
@@ -54,32 +59,47 @@ export function explainCounterMovedBack(send: HandledSend): Cause | undefined {
   return undefined;
 }
 
-/** The send read the counter or the log, and wrote it back although it had changed meanwhile. */
+/**
+ * The send read the counter or the log, and wrote it back although it had changed meanwhile:
+ *
+ *     n0: read 4        n1: read 4        n0: write 5        n1: write 5
+ */
 export function explainLostUpdate(send: HandledSend): Cause | undefined {
   for (const { call: write } of listReservationsOfOffset(send, "write")) {
-    const { previousUpdate, lastRead } = write;
-    if (!write.isOk || previousUpdate === undefined || lastRead === undefined) continue;
-    const hasChanged =
-      previousUpdate.reply.id > lastRead.reply.id && !isSameDatum(previousUpdate.value, lastRead.value);
-    const claim = hasChanged ? describeOverwrite(write) : undefined;
+    if (!write.isOk || !overwritesUnreadValue(write)) continue;
+    const claim = describeOverwrite(write);
     if (claim !== undefined) return cause(claim, phrase("advice-cas-would-notice"));
   }
   return undefined;
 }
 
-/** The send returned an offset for which its last cas had failed. */
+/** Whether the key got another value between the node's last read and this write. */
+function overwritesUnreadValue({ previousUpdate, lastRead }: ServiceCall): boolean {
+  if (previousUpdate === undefined || lastRead === undefined) return false;
+  const wasUpdatedAfterRead = previousUpdate.reply.id > lastRead.reply.id;
+  return wasUpdatedAfterRead && !isSameDatum(previousUpdate.value, lastRead.value);
+}
+
+/**
+ * The send returned an offset for which its last cas had failed:
+ *
+ *     n1: cas 4 to 5, error 22        n1 -> c2   offset 4
+ */
 export function explainOffsetOfFailedCas(send: HandledSend): Cause | undefined {
   const attempts = listReservationsOfOffset(send, "cas").map(({ call }) => call);
   const failed = attempts.findLast(({ isOk }) => !isOk);
   if (failed === undefined) return undefined;
   const wasWonLater = attempts.some(({ isOk, request }) => isOk && request.id > failed.reply.id);
-  return wasWonLater
-    ? undefined
-    : cause(describeFailedCas(failed), phrase("advice-offset-from-successful-cas"));
+  if (wasWonLater) return undefined;
+  return cause(describeFailedCas(failed), phrase("advice-offset-from-successful-cas"));
 }
 
 /**
- * The send retried a failed cas and stored the record further on, but returned the offset of the failed one.
+ * The send retried a failed cas and stored the record further on, but returned the offset of the failed one:
+ *
+ *     n1: cas 4 to 5, error 22        n1: cas 5 to 6, ok        n1 -> c2   offset 4
+ *
+ * The retry must be as far ahead of the failed cas as the polled offset is ahead of the returned one.
  */
 export function explainOffsetOfFirstAttempt(
   run: Run,
@@ -94,10 +114,7 @@ export function explainOffsetOfFirstAttempt(
   for (const failed of listReservationsOfOffset(send, "cas")) {
     if (failed.call.isOk) continue;
     const retry = successes.find(
-      ({ call, length }) =>
-        call.key === failed.call.key &&
-        call.request.id > failed.call.reply.id &&
-        length === failed.length + distance,
+      ({ call, length }) => isLaterCallToSameKey(call, failed.call) && length === failed.length + distance,
     );
     if (retry === undefined) continue;
     const succeeded: Claim = {
@@ -131,6 +148,7 @@ function listReservationsOfOffset(send: HandledSend, type: "write" | "cas"): rea
   return listReservations(send, type).filter(({ length }) => length === offset || length === offset + 1);
 }
 
+/** A counter reserves its new value. A list reserves its length, but only if it ends with the record. */
 function readReservedLength({ value: stored }: ServiceCall, { value }: SentRecord): number | undefined {
   if (typeof stored === "number") return stored;
   if (!isExactList(stored) || typeof value !== "number") return undefined;
@@ -139,13 +157,20 @@ function readReservedLength({ value: stored }: ServiceCall, { value }: SentRecor
 }
 
 /** Finds the last write before a cas that lowered its counter from `length` or more. */
-function findWriteBelow(cas: ServiceCall, length: number): ServiceCall | undefined {
+function findLoweringWrite(cas: ServiceCall, length: number): ServiceCall | undefined {
   for (let update = cas.previousUpdate; update !== undefined; update = update.previousUpdate) {
     const before = update.previousUpdate?.value;
     if (typeof update.value !== "number" || typeof before !== "number") return undefined;
-    if (update.value < length && before >= length) return update.type === "write" ? update : undefined;
+    const isLowering = before >= length && update.value < length;
+    // A cas that lowers the counter knew the higher value, which is another mistake than a late write.
+    if (isLowering) return update.type === "write" ? update : undefined;
   }
   return undefined;
+}
+
+/** Message ids count up in the order of sending. */
+function isLaterCallToSameKey(call: ServiceCall, earlier: ServiceCall): boolean {
+  return call.key === earlier.key && call.request.id > earlier.reply.id;
 }
 
 function describeFailedCas({ node, service, value, reply }: ServiceCall): Claim {

@@ -1,10 +1,10 @@
 /**
- * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies have
- * no recognisers, because their steps already show the mistake.
+ * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies
+ * have no recognisers, because their steps already show the mistake.
  */
 import type { CasesByType, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import { cause } from "../finding/cause.ts";
+import { type Cause, cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -12,31 +12,47 @@ import { describeEarlyStart } from "./offset-causes.ts";
 import { buildRecordCase, labelRecord, nameClient, nameReplier } from "./record-case.ts";
 import { keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
 
+/** Stands for the record in an anomaly that concerns no single one. */
 const WHOLE_RUN: LogRecord = { key: null, value: null };
 
-/** A client got a record after a later one, or got the same record again. */
+/**
+ * A client got a record after a later one, or got the same record again. The anomaly has one operation if a
+ * single reply is out of order, such as `[[5,16],[4,15]]`, and otherwise two consecutive polls.
+ */
 export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase): FindingCase {
-  const { key, values, size: distance, operations } = logCase;
+  const { key, values, operations } = logCase;
   const [previousValue = null, value = null] = values;
   const poll = operations.at(-1);
-  const params = { ...recordParams({ key, value }), client: poll ? nameClient(analysis, poll) : "a client" };
-  const headline: Claim =
-    distance === 0
-      ? { kind: "record-polled-again", ...params }
-      : { kind: "record-polled-out-of-order", ...params, previousValue: valueParam(previousValue) };
-  const isWithinOnePoll = operations.length === 1 && distance !== 0;
-  const earlyStart = poll && describeEarlyStart(analysis.run, key, poll);
-  const ignoredOffset = earlyStart && cause(earlyStart, phrase("advice-poll-starts-at-offset"));
+  const client = poll === undefined ? "a client" : nameClient(analysis, poll);
+  const params = { ...recordParams({ key, value }), client };
+  const headline: Claim = isRepetition(logCase)
+    ? { kind: "record-polled-again", ...params }
+    : { kind: "record-polled-out-of-order", ...params, previousValue: valueParam(previousValue) };
   return buildRecordCase(analysis, {
     headline,
     // Without a value, the steps show the order of the offsets instead of one record.
     record: { key, value: null },
     operations,
-    cause: isWithinOnePoll ? { claims: [], advice: phrase("advice-sort-by-offset") } : ignoredOffset,
+    cause: findCauseOfDisorder(analysis, logCase),
     label: labelRecord({ key, value }),
   });
 }
 
+/** The size of a nonmonotonic poll is how far back in the log it went. */
+function isRepetition({ size }: LogCase): boolean {
+  return size === 0;
+}
+
+function findCauseOfDisorder({ run }: LogAnalysis, logCase: LogCase): Cause | undefined {
+  const { key, operations } = logCase;
+  const isUnsortedReply = operations.length === 1 && !isRepetition(logCase);
+  if (isUnsortedReply) return { claims: [], advice: phrase("advice-sort-by-offset") };
+  const poll = operations.at(-1);
+  const earlyStart = poll === undefined ? undefined : describeEarlyStart(run, key, poll);
+  return earlyStart === undefined ? undefined : cause(earlyStart, phrase("advice-poll-starts-at-offset"));
+}
+
+/** A client's later send to a key got an offset that is not above that of its earlier one. */
 export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, operations } = logCase;
   return buildRecordCase(analysis, {
@@ -61,6 +77,7 @@ export function explainAbortedRead(analysis: LogAnalysis, { key, values, operati
 /** Reports the smallest dependency cycle, or that the graph is empty because no poll returned a record. */
 export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesByType): readonly Finding[] {
   const types = [...anomalies.keys()];
+  // G1c is a cycle of information flow. Its variants have a suffix, such as G1c-realtime.
   const type = types.find((name) => name.startsWith("G1c")) ?? types[0] ?? "";
   const cases = anomalies.get(type) ?? [];
   const [smallest] = cases.toSorted((a, b) => a.size - b.size);

@@ -1,9 +1,15 @@
 /**
- * Recognises mistakes that affect every send or poll of a run, by comparing all polled pairs with the offsets that
- * the sends returned. Maelstrom reports such a slip as dozens of unrelated anomalies.
+ * Recognises mistakes that affect every send or poll of a run. Maelstrom reports such a slip as dozens of
+ * unrelated anomalies. If 15 and 16 are sent to an empty log, a correct poll returns `[[0,15],[1,16]]`:
  *
- * A pattern must hold without exception. To add one, write a function that returns its case, and call it in
- * `findPollPattern`.
+ *     mistake                            the sends return    the poll returns
+ *     the offset never grows             0 and 0             anything
+ *     polls do not find the log          0 and 1             []
+ *     offset and value are swapped       0 and 1             [[15,0],[16,1]]
+ *     polls count from another start     0 and 1             [[1,15],[2,16]]
+ *
+ * A pattern must hold without exception, because it replaces all other findings. To add one, write a function
+ * that returns its case, and call it in `findPollPattern`.
  */
 import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
 import { isExactList } from "@gossip-glomers/history";
@@ -39,6 +45,7 @@ interface Example {
 
 interface PairExample extends Example, PolledPair {}
 
+/** Looks up the request with which a client sent a value to a key. */
 type FindSend = (key: string, value: number) => Exchange | undefined;
 
 export function findPollPattern(run: Run): FindingCase | undefined {
@@ -58,9 +65,10 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   if (offset === null || sends.some((send) => send.offset !== offset)) return undefined;
   const logs = [...groupBy(sends, ({ node, key }) => `${node} ${key}`).values()];
   const [first, ...later] = logs.find((log) => log.length >= MIN_EXAMPLES) ?? [];
+  if (first === undefined) return undefined;
   // Sends that overlap may share an offset because of a race, which is another mistake.
-  const second = later.find(({ request }) => first !== undefined && request.id > first.reply.id);
-  if (first === undefined || second === undefined) return undefined;
+  const second = later.find(({ request }) => request.id > first.reply.id);
+  if (second === undefined) return undefined;
 
   return buildCase({
     headline: { kind: "all-sends-got-one-offset", count: sends.length, offset },
@@ -97,6 +105,7 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   });
 }
 
+/** Whether the polled node had itself acknowledged the record, at or after the requested offset. */
 function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
   if (send.offset === null || send.node !== poll.node) return false;
   return send.reply.id < poll.request.id && send.offset >= (poll.offset ?? 0);
@@ -113,8 +122,10 @@ function explainSwappedPairs(
     // If the pair is swapped, its `offset` holds the value that was sent, and its `value` holds the offset.
     const send = findSend(pair.poll.key, pair.offset);
     if (send === undefined) return undefined;
+    // A send without a reply has no offset to compare with.
     if (!isAcknowledged(send)) continue;
     if (send.offset !== pair.value) return undefined;
+    // A pair such as [3,3] fits either way, so it is no evidence.
     const isAlsoRightAsItIs = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
     if (!isAlsoRightAsItIs) examples.push({ ...pair, send });
   }

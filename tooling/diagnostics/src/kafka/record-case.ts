@@ -1,5 +1,8 @@
 /**
  * Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause.
+ *
+ * A poll may return hundreds of records, so its step shows only what matters for this one, as in "n1 answers
+ * c2's poll from offset 3 with offsets 3 and 5".
  */
 import { type LogAnalysis, type Message, messagesOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
@@ -40,14 +43,15 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
   const operationSteps = operations
     .slice(0, MAX_SHOWN_OPERATIONS)
     .flatMap((operation) => buildOperationSteps(analysis, operation, record, operation === last));
-  const causeSteps = claimSteps(analysis.run, cause.claims);
+  const citedSteps = claimSteps(analysis.run, cause.claims);
+  const causeSteps = cause.isInternal ? citedSteps.map(withoutRootCauseMark) : citedSteps;
 
   // Without its `messages`, the finding lists those of all operations, including the ones that have no step.
   const { messages: _, ...findingCase } = buildCase({
     headline,
     claims: cause.claims,
     advice: cause.advice,
-    steps: [...operationSteps, ...(cause.isInternal ? causeSteps.map(withoutRootCauseMark) : causeSteps)],
+    steps: [...operationSteps, ...causeSteps],
     label: anomaly.label ?? labelRecord(record),
     at: anomaly.at ?? last?.time ?? 0,
     operations: operations.map(({ index }) => index),
@@ -84,7 +88,8 @@ function buildOperationSteps(
 ): readonly Step[] {
   const { run } = analysis;
   const marks = isWrong ? { isWrong } : {};
-  if (operation.f !== "poll" || operation.type !== "ok" || record.key === null)
+  const isSuccessfulPoll = operation.f === "poll" && operation.type === "ok";
+  if (!isSuccessfulPoll || record.key === null)
     return [requestStep(run, operation), replyStep(run, operation, marks)];
 
   // The step of a poll's reply repeats the requested offset, so the request needs no step.

@@ -15,9 +15,7 @@ export interface LogRecord {
 }
 
 export interface SentRecord extends LogRecord {
-  /**
-   * The offset that the send returned. If its outcome is unknown, the offset at which polls show the record.
-   */
+  /** The offset that the send returned or, if its outcome is unknown, the one at which polls show it. */
   readonly offset: number;
   /** The completion of the send. */
   readonly send: Operation;
@@ -28,6 +26,7 @@ export interface RecordParams {
   readonly value: Operand;
 }
 
+/** Clients' keys and values are short, but a faulty poll may return any JSON, and a headline has to fit. */
 const MAX_PARAM_CHARS = 20;
 
 /** Returns undefined if no client sent the record, or if its offset is unknown. */

@@ -1,4 +1,8 @@
-/** Traces how a record reached, or failed to reach, the node that served a poll. */
+/**
+ * Traces how a record reached, or failed to reach, the node that served a poll.
+ *
+ * The nodes' protocol is unknown. evidence/value-flow.ts infers which of their messages carry records.
+ */
 import type { Run } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
 import { type Delivery, Journal } from "../evidence/journal.ts";
@@ -30,25 +34,30 @@ export function mentionsRecord(run: Run, message: SendEvent, record: LogRecord):
   return written !== undefined && ValueFlow.of(run).mentionedIn(message).includes(written);
 }
 
-/** The update with which the sender's node put a record into a key-value service. */
+/** Finds the update with which the node that got the send put its record into a key-value service. */
 export function findStoringCall(run: Run, { key, value, send }: SentRecord): ServiceCall | undefined {
-  const { node, request: requestId = 0 } = run.operationEvents.get(send.index) ?? {};
+  const { node, request: sendRequestId = 0 } = run.operationEvents.get(send.index) ?? {};
   if (typeof value !== "number") return undefined;
   const updates = listServiceCalls(run).filter(
     (call) => call.type !== "read" && namesKey(String(key), call.key),
   );
-  return updates.find((update) => {
-    if (!update.isOk || update.node !== node || update.request.id < requestId) return false;
-    if (!callContains(update, value) || callContains(update.previousUpdate, value)) return false;
-    // A bare number may also be an offset counter. It is a record only if its key is never updated again.
-    const isOnlyUpdate = () =>
-      update.previousUpdate === undefined && updates.every((other) => other.previousUpdate !== update);
-    return typeof update.value === "object" || isOnlyUpdate();
-  });
+  for (const update of updates) {
+    const mayBeForSend = update.node === node && update.request.id >= sendRequestId;
+    if (!update.isOk || !mayBeForSend) continue;
+    const addsValue = callContains(update, value) && !callContains(update.previousUpdate, value);
+    if (!addsValue) continue;
+    // A list or an object is a log. A bare number may also be an offset counter, unless it never changes.
+    if (typeof update.value === "object" || isOnlyUpdateOfKey(update, updates)) return update;
+  }
+  return undefined;
+}
+
+function isOnlyUpdateOfKey(update: ServiceCall, updates: readonly ServiceCall[]): boolean {
+  return update.previousUpdate === undefined && !updates.some((other) => other.previousUpdate === update);
 }
 
 /**
- * Recognises a node that served a poll from its own state: it sent nothing to any peer or service meanwhile.
+ * Recognises a node that served a poll from its own state: it sent nothing to a peer or service meanwhile.
  */
 export function explainLocalPoll(run: Run, request: SendEvent, reply: SendEvent): Cause | undefined {
   const node = request.dest;

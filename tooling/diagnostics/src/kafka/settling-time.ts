@@ -1,8 +1,15 @@
+/**
+ * Decides how long a node may lag behind the others before stale-polls.ts and stale-commits.ts warn of it.
+ */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { findMaxLatency } from "../evidence/latency.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 
+/** Nodes usually gossip several times a second, so this leaves room for one that saves messages. */
 const SLOW_GOSSIP_ROUND_NS: Nanoseconds = 3e9;
+
+/** Five round trips: enough to forward an update, store it in a service, and fetch it from there. */
 const MAX_HOPS = 10;
 
 /**
@@ -10,9 +17,6 @@ const MAX_HOPS = 10;
  * the run's longest network delays. Returns null for a run with faults, in which any delay is excusable.
  */
 export function estimateSettlingTime(run: Run): Nanoseconds | null {
-  if (run.drops.size > 0 || allFaultSteps(run).length > 0) return null;
-  let longestDelay = 0;
-  for (const { id, at } of run.messages.values())
-    longestDelay = Math.max(longestDelay, (run.deliveries.get(id) ?? at) - at);
-  return SLOW_GOSSIP_ROUND_NS + MAX_HOPS * longestDelay;
+  const hasFaults = run.drops.size > 0 || allFaultSteps(run).length > 0;
+  return hasFaults ? null : SLOW_GOSSIP_ROUND_NS + MAX_HOPS * findMaxLatency(run);
 }

@@ -2,7 +2,13 @@
  * Warns of a node that still lists an old offset long after a higher one was committed. Either it keeps only
  * the first commit of a key, or it never learns of the commits on other nodes.
  *
+ *     1 s   c1 -> n1   commit_offsets {"7":2}
+ *     6 s   c1 -> n0   commit_offsets {"7":9}
+ *     12 s  c2 -> n1   list_committed_offsets ["7"], answered with {"7":2}
+ *
  * Maelstrom sets no deadline for replicating a commit, so the warning is given only for a run without faults.
+ * A slow consumer may also commit a lower offset later, so every commit of the listed offset must be the
+ * older.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
@@ -52,12 +58,11 @@ function findStaleListings(
     const commitsOfListedOffset = commits.filter(
       ({ offset, request }) => offset === listing.offset && request.id < listing.reply.id,
     );
-    const commit = acknowledged.find(
-      (candidate) =>
-        candidate.reply.at + settlingTime <= listing.request.at &&
-        listsLessThan(listing, candidate) &&
-        commitsOfListedOffset.every((listed) => supersedes(candidate, listed, settlingTime)),
-    );
+    const commit = acknowledged.find((candidate) => {
+      const hadTimeToReplicate = candidate.reply.at + settlingTime <= listing.request.at;
+      if (!hadTimeToReplicate || !listsLessThan(listing, candidate)) return false;
+      return commitsOfListedOffset.every((listed) => supersedes(candidate, listed, settlingTime));
+    });
     if (commit !== undefined) stale.push({ listing, commit });
   }
   return stale;
@@ -65,6 +70,7 @@ function findStaleListings(
 
 /** Consumers commit in any order, so a commit replaces another only if it was clearly made later. */
 function supersedes(commit: Exchange, earlier: Exchange, settlingTime: Nanoseconds): boolean {
+  // Different nodes can agree on the order of two commits only if the first has had time to spread.
   const margin = earlier.node === commit.node ? 0 : settlingTime;
   return earlier.reply !== undefined && earlier.reply.at + margin < commit.request.at;
 }

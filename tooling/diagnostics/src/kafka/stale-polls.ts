@@ -1,6 +1,9 @@
 /**
  * Warns of a node whose polls never catch up with the records that other nodes acknowledged.
  *
+ *     1 s   c1 -> n0   send 15 to key 7, which gets offset 4
+ *     9 s   c2 -> n1   poll of key 7 from offset 4, answered with nothing
+ *
  * Maelstrom is satisfied if any one poll returns a record, so a node that serves polls from an outdated copy
  * passes. A correct node may lag too, and may return only a part of what it has. So all of this must hold:
  *
@@ -50,6 +53,7 @@ function findStalePoll(
   settlingTime: Nanoseconds,
 ): StalePoll | undefined {
   const poll = polls.at(-1);
+  // A reply with records of any key may have been cut off at a size limit.
   if (poll === undefined || nonEmptyReplies.has(poll.reply)) return undefined;
   const overdue = listAcknowledged(run, "send", poll.key).filter(({ node, offset, reply }) => {
     const isAskedFor = offset !== null && offset >= (poll.offset ?? 0);

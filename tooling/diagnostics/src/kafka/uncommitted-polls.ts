@@ -1,6 +1,9 @@
 /**
  * Explains records that count as unseen although a poll returned them.
  *
+ *     c2 -> n0   poll of key 7, answered with [[4,15]]
+ *     c2 -> n0   commit_offsets {"7":4}, which fails or gets no reply
+ *
  * A client commits what it has polled, as part of the same operation. If the commit fails, the history has a
  * failed poll without records. So the mistake is in the commit, and not in the poll.
  */
@@ -17,7 +20,7 @@ import { recordParams, type SentRecord, valueParam } from "./records.ts";
 /** Finds the first poll whose reply has the record, whatever became of its operation. */
 export function findPollOfRecord(run: Run, record: SentRecord): AcknowledgedExchange | undefined {
   return listAcknowledged(run, "poll", String(record.key)).find(
-    (poll) => listOffsets(poll, record).length > 0,
+    (poll) => listOffsetsOfRecord(poll, record).length > 0,
   );
 }
 
@@ -31,7 +34,10 @@ export function explainUncommittedPoll(
     node: poll.reply.src,
     client: poll.request.src,
     fromOffset: poll.offset,
-    content: phrase("polled-record", { value: valueParam(record.value), offsets: listOffsets(poll, record) }),
+    content: phrase("polled-record", {
+      value: valueParam(record.value),
+      offsets: listOffsetsOfRecord(poll, record),
+    }),
   });
   const steps = [replyStep(run, record.send), messageStep(run, poll.reply, { phrase: pollReply })];
   const completion = [...run.operationEvents.values()].find(
@@ -48,7 +54,7 @@ export function explainUncommittedPoll(
   });
 }
 
-function listOffsets({ pairs }: AcknowledgedExchange, { value }: SentRecord): readonly number[] {
+function listOffsetsOfRecord({ pairs }: AcknowledgedExchange, { value }: SentRecord): readonly number[] {
   return pairs
     .filter((pair) => isExactList(pair) && pair[1] === value)
     .flatMap((pair) => readOffset(pair) ?? []);

@@ -1,4 +1,9 @@
-/** Proofs of the causes of anomalies in Kafka-style logs. */
+/**
+ * Proofs of the causes of anomalies in Kafka-style logs.
+ *
+ * Each proof restates its claim (src/kafka/claims.ts) as a naive search of the raw trace. See proofs.ts for
+ * how they are run, and kafka-trace.ts for the sends and polls that they search.
+ */
 import type { KAFKA_CAUSE_CLAIMS } from "../../src/kafka/claims.ts";
 import type { BodyValue } from "../../src/wording/phrase.ts";
 import { findSend, listPolls, listSends, type RawPoll, type RawSend, returnsValue } from "./kafka-trace.ts";
@@ -34,6 +39,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return wasReturned && wasSent && polledPair.json !== expected.json;
   },
 
+  // Two nodes each returned the same offset for the key, without having asked anybody.
   "offsets-assigned-independently": ({ nodes, key }, raw) => {
     const [offsets = [], otherOffsets = []] = nodes.map((node) =>
       listSends(raw, key)
@@ -43,6 +49,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return nodes.length === 2 && offsets.some((offset) => otherOffsets.includes(offset));
   },
 
+  // The next record reached the node after the first had, and before the first was acknowledged.
   "sends-overlapped": (claim, raw) => {
     const send = findSend(raw, claim);
     const nextSend = findSend(raw, { key: claim.key, value: claim.nextValue });
@@ -73,9 +80,10 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
   "counter-moved-back": (claim, raw) => {
     const { casReply, write } = raw.cited(claim, "overwrittenReply", "casReply", "write");
     const cas = findRequest(raw, casReply);
-    if (cas === undefined || cas.src !== claim.casNode || !equalsParam(cas.body.to, claim.casValue))
-      return false;
-    if (write.src !== claim.node || !equalsParam(write.body.value, claim.to)) return false;
+    if (cas === undefined) return false;
+    const isCasQuoted = cas.src === claim.casNode && equalsParam(cas.body.to, claim.casValue);
+    const isWriteQuoted = write.src === claim.node && equalsParam(write.body.value, claim.to);
+    if (!isCasQuoted || !isWriteQuoted) return false;
 
     const updates = raw
       .to(claim.service)
@@ -84,7 +92,8 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
     const writeIndex = updates.indexOf(write);
     const overwritten = updates[writeIndex - 1];
-    if (overwritten === undefined || updates.indexOf(cas) < writeIndex) return false;
+    const doesCasFollowWrite = updates.indexOf(cas) >= writeIndex;
+    if (overwritten === undefined || !doesCasFollowWrite) return false;
     const before = overwritten.body.to ?? overwritten.body.value;
     return equalsParam(before, claim.from) && write.body.value < before;
   },
@@ -100,8 +109,8 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
   "later-cas-succeeded": (claim, raw) => {
     const { failure, success, sendReply } = raw.cited(claim, "failure", "success", "sendReply");
     const cas = findRequest(raw, success);
-    if (cas === undefined || cas.src !== failure.dest || cas.sendPosition < failure.sendPosition)
-      return false;
+    const isRetry = cas?.src === failure.dest && cas.sendPosition >= failure.sendPosition;
+    if (!isRetry) return false;
     const isSuccess = success.body.type === "cas_ok" && equalsParam(cas.body.to, claim.to);
     return isSuccess && sendReply.body.offset === claim.offset;
   },
@@ -125,6 +134,7 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return request.dest === claim.node && wasPending && wentPastRecord;
   },
 
+  // A poll without the record was open at the node `age` after the record had arrived there.
   "record-left-out": (claim, raw) => {
     const { node, key, value, age } = claim;
     const receiptTimes = listArrivals(raw, node, findSend(raw, claim)).map((position) =>
@@ -156,13 +166,11 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
 
   "poll-served-locally": (claim, raw) => {
     const { request, reply } = raw.cited(claim, "request", "reply");
-    const askedAnybody = raw.messages.some(
-      ({ src, dest, sendPosition }) =>
-        src === claim.node &&
-        !isClient(dest) &&
-        request.arrivalPosition < sendPosition &&
-        sendPosition < reply.sendPosition,
-    );
+    const askedAnybody = raw.messages
+      .filter(({ src, dest }) => src === claim.node && !isClient(dest))
+      .some(
+        ({ sendPosition }) => request.arrivalPosition < sendPosition && sendPosition < reply.sendPosition,
+      );
     return request.body.type === "poll" && request.dest === claim.node && !askedAnybody;
   },
 
@@ -198,17 +206,18 @@ function isDue({ offset, reply }: RawSend, poll: RawPoll): boolean {
   return offset !== undefined && offset >= poll.fromOffset && wasSentBefore(reply, poll.request.sendPosition);
 }
 
+/** Whether the poll had arrived at a position, and was not answered yet. */
 function isOpenAt({ request, reply }: RawPoll, position: number): boolean {
   return request.arrivalPosition <= position && position < reply.sendPosition;
 }
 
 /** Whether a peer or a service answered a request that the node made while it handled a send. */
 function gotReplyMeanwhile(raw: RawTrace, { request, reply }: RawSend): boolean {
-  return raw.messages.some((call) => {
-    if (call.src !== request.dest || isClient(call.dest) || call.sendPosition < request.arrivalPosition)
-      return false;
-    return (raw.replyTo(call)?.arrivalPosition ?? NEVER) < (reply?.sendPosition ?? NEVER);
-  });
+  const repliedAt = reply?.sendPosition ?? NEVER;
+  return raw.messages
+    .filter(({ src, dest }) => src === request.dest && !isClient(dest))
+    .filter(({ sendPosition }) => sendPosition >= request.arrivalPosition)
+    .some((call) => (raw.replyTo(call)?.arrivalPosition ?? NEVER) < repliedAt);
 }
 
 function equalsParam(value: unknown, param: BodyValue): boolean {

@@ -1,4 +1,9 @@
-/** Proofs of the symptoms of Kafka-style logs. Those of their causes are in kafka-causes.ts. */
+/**
+ * Proofs of the symptoms of Kafka-style logs. Those of their causes are in kafka-causes.ts.
+ *
+ * Each proof restates its claim (src/kafka/claims.ts) as a naive search of the raw trace. See proofs.ts for
+ * how they are run, and kafka-trace.ts for the sends and polls that they search.
+ */
 import type { KAFKA_CLAIMS } from "../../src/kafka/claims.ts";
 import type { RecordParams } from "../../src/kafka/records.ts";
 import { listArrivals } from "./kafka-causes.ts";
@@ -14,7 +19,7 @@ import {
   returnsValue,
 } from "./kafka-trace.ts";
 import type { ProofsOf } from "./proof.ts";
-import { listCompletions, NEVER, type RawTrace } from "./raw-trace.ts";
+import { type Citing, listCompletions, NEVER, type RawTrace } from "./raw-trace.ts";
 
 export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   "all-sends-got-one-offset": ({ count, offset }, raw) => {
@@ -24,6 +29,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
 
   "all-polls-empty": (_, raw) => listPolls(raw).every(({ records }) => records.length === 0),
 
+  // Each polled pair, read as [value, offset], agrees with a send.
   "all-pairs-swapped": (_, raw) =>
     listPolls(raw).every(({ key, records }) =>
       records.every(({ offset, value }) => mayHaveOffset(raw, { key, value: String(offset) }, Number(value))),
@@ -42,9 +48,8 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     const values = new Set([...sends, ...polled].map(({ value }) => value));
     const mayHaveHandled = (node: string, send: RawSend) =>
       listArrivals(raw, node, send).some((position) => position < (send.reply?.sendPosition ?? NEVER));
-    return (
-      values.size === recordCount && nodes.every((node) => sends.some((send) => mayHaveHandled(node, send)))
-    );
+    const areNodesInvolved = nodes.every((node) => sends.some((send) => mayHaveHandled(node, send)));
+    return values.size === recordCount && areNodesInvolved;
   },
 
   "record-duplicated": (claim, raw) => listAllOffsets(raw, claim).size === claim.offsetCount,
@@ -57,12 +62,11 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   "record-skipped": (claim, raw) => {
     const offset = findOffset(raw, claim);
     if (offset === undefined) return false;
-    return listPollsOfClient(raw, claim).some(
-      (poll) =>
-        poll.fromOffset <= offset &&
-        !returnsValue(poll, claim.value) &&
-        poll.records.some((record) => record.offset > offset),
-    );
+    return listPollsOfClient(raw, claim).some((poll) => {
+      const asksForRecord = poll.fromOffset <= offset;
+      const goesPastRecord = poll.records.some((record) => record.offset > offset);
+      return asksForRecord && goesPastRecord && !returnsValue(poll, claim.value);
+    });
   },
 
   "record-never-polled": (claim, raw) =>
@@ -141,13 +145,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     ),
 
   "commit-forgotten": (claim, raw) => {
-    const { commit, commitReply, listing, listingReply } = raw.cited(
-      claim,
-      "commit",
-      "commitReply",
-      "listing",
-      "listingReply",
-    );
+    const { commit, commitReply, listing, listingReply } = citedCommitAndListing(raw, claim);
     if (commit.dest !== claim.node || listingReply.src !== claim.node) return false;
     if (commit.body.offsets[claim.key] !== claim.offset) return false;
     const wasCommittedBefore = commitReply.sendPosition < listing.sendPosition;
@@ -157,13 +155,7 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   },
 
   "stale-commit-listed": (claim, raw) => {
-    const { commit, commitReply, listing, listingReply } = raw.cited(
-      claim,
-      "commit",
-      "commitReply",
-      "listing",
-      "listingReply",
-    );
+    const { commit, commitReply, listing, listingReply } = citedCommitAndListing(raw, claim);
     if (listingReply.src !== claim.node) return false;
     if (commit.body.offsets[claim.key] !== claim.committedOffset) return false;
     const listedOffset = listingReply.body.offsets?.[claim.key] ?? null;
@@ -171,6 +163,10 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     return listedOffset === claim.listedOffset && age === claim.age;
   },
 };
+
+function citedCommitAndListing(raw: RawTrace, claim: Citing) {
+  return raw.cited(claim, "commit", "commitReply", "listing", "listingReply");
+}
 
 /** Whether a record was sent, and its send returned this offset or none. */
 function mayHaveOffset(raw: RawTrace, record: RecordParams, offset: number): boolean {
