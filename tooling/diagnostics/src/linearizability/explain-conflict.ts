@@ -1,8 +1,14 @@
 /**
  * Explains a register on which successful operations contradict each other.
  *
- * To add a cause, write a function in causes/ that returns a `Cause`, declare its claim in claims.ts, prove the
- * claim in test/proofs/linearizability/, and call the function in `diagnoseConflict`.
+ * 1. minimal-conflict.ts reduces the key's history to a *conflict*, such as "5 was written, and then 3 was
+ *    read".
+ * 2. The recognisers in causes/ look for what led to it, in this order: a failed update that was applied, a
+ *    mistake at a service, a restart or an answer from a local copy.
+ * 3. describe-conflict.ts words the headline, and supplies the broken rule if there is no cause.
+ *
+ * To add a cause, write a function in causes/ that returns a `Cause`, declare its claim in claims.ts, prove
+ * the claim in test/proofs/linearizability/, and call the function in `diagnoseConflict`.
  */
 import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
@@ -24,7 +30,7 @@ import {
 } from "./describe-conflict.ts";
 import { findMinimalConflict, findUnreachablePair } from "./minimal-conflict.ts";
 import { findMissedUpdate } from "./missed-update.ts";
-import { listRegisterCalls, type RegisterCall } from "./operations.ts";
+import { listRegisterCalls, mayHaveWritten, type RegisterCall } from "./operations.ts";
 import { listCauseSteps, listConflictSteps } from "./steps.ts";
 
 /** If no small conflict is found, the diagram shows this many of the latest confirmed updates. */
@@ -52,8 +58,10 @@ export function explainConflict(run: Run, key: Datum, unlinearizableIndex: numbe
   if (unlinearizable === undefined) {
     return { headline: phrase("key-not-linearizable", { key: formatValue(key) }), hasCause: false };
   }
-  const calls = findMinimalConflict(possible, unlinearizable) ??
-    findUnreachablePair(possible, unlinearizable) ?? [unlinearizable];
+  const smallConflict =
+    findMinimalConflict(possible, unlinearizable) ?? findUnreachablePair(possible, unlinearizable);
+  // The unlinearizable operation comes last.
+  const calls = smallConflict ?? [unlinearizable];
   const failure = findFailureThatResolves(run, history, calls);
   if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
 
@@ -65,9 +73,9 @@ export function explainConflict(run: Run, key: Datum, unlinearizableIndex: numbe
 function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ExplainedConflict {
   const calls = [...conflict.partners, conflict.unlinearizable];
   // If the headline says that every update to the value failed, the diagram shows the last of them.
-  const extra = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;
-  const witnesses = [...listWitnesses(conflict), conflict.unlinearizable];
-  const shown = extra === undefined || witnesses.includes(extra) ? witnesses : [extra, ...witnesses];
+  const relevantUpdate = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;
+  const shown = [...listWitnesses(conflict), conflict.unlinearizable];
+  if (relevantUpdate !== undefined && !shown.includes(relevantUpdate)) shown.unshift(relevantUpdate);
   const explained = buildCase({
     headline: describeConflict(run, conflict),
     claims: cause?.claims ?? stateNoRewrite(conflict),
@@ -95,8 +103,8 @@ function listWitnesses(conflict: Conflict): readonly RegisterCall[] {
 }
 
 /**
- * Finds a kill between two operations that saw different values, at the node that executed the later one. This
- * needs no proof of which update was lost, which timed-out updates often make impossible.
+ * Finds a kill between two operations that saw different values, at the node that executed the later one.
+ * This needs no proof of which update was lost, which timed-out updates often make impossible.
  */
 function diagnoseRestart(run: Run, conflict: Conflict): Diagnosis | undefined {
   const latestFirst = [conflict.unlinearizable, ...listWitnesses(conflict).toReversed()];
@@ -113,6 +121,9 @@ function diagnoseRestart(run: Run, conflict: Conflict): Diagnosis | undefined {
   return undefined;
 }
 
+/**
+ * Returns the first cause that fits. The latest operations are examined first, as the likeliest to be wrong.
+ */
 function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
   const { history, partners, unlinearizable } = conflict;
   const latestFirst = [unlinearizable, ...partners.toReversed()];
@@ -124,13 +135,15 @@ function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
   // If the trace proves one result stale, that and the missed update are clearer than the whole conflict.
   for (const stale of latestFirst) {
     const update = findMissedUpdate(history, stale);
-    const cause = update && explainStaleResult(run, stale, update);
-    if (update === undefined || cause === undefined) continue;
+    if (update === undefined) continue;
+    const cause = explainStaleResult(run, stale, update);
+    if (cause === undefined) continue;
     return { conflict: { history, partners: [update], unlinearizable: stale }, cause, wrong: stale };
   }
 
   const [partner] = partners;
   if (partner === undefined) return diagnoseLargeConflict(run, conflict);
+  // Among three or more results, nothing says which one is stale.
   if (partners.length > 1) return undefined;
   // Of two results that contradict each other, either may be the stale one.
   return (
@@ -145,23 +158,23 @@ function diagnoseLargeConflict(run: Run, conflict: Conflict): Diagnosis | undefi
   const update = history.findLast(
     ({ f, completedAt }) => f !== "read" && completedAt < unlinearizable.invokedAt,
   );
-  if (
-    update === undefined ||
-    isNeverWritten(conflict) ||
-    isSameDatum(update.newValue, unlinearizable.expected)
-  )
-    return undefined;
+  if (update === undefined || isNeverWritten(conflict)) return undefined;
+  const isUpdateSeen = isSameDatum(update.newValue, unlinearizable.expected);
+  if (isUpdateSeen) return undefined;
   return diagnosePair(run, { history, partners: [update], unlinearizable }, unlinearizable, update);
 }
 
+/** Tests the hypothesis that `stale` missed the update whose value `fresh` wrote or found. */
 function diagnosePair(
   run: Run,
   conflict: Conflict,
   stale: RegisterCall,
   fresh: RegisterCall,
 ): Diagnosis | undefined {
+  // A write finds no value, so it cannot be stale.
+  if (stale.expected === undefined) return undefined;
   const update = findUpdateBehind(conflict.history, fresh);
-  if (update === undefined || update === stale || stale.expected === undefined) return undefined;
+  if (update === undefined || update === stale) return undefined;
   // A node that executed both may have got the old value back from another update, which is a different bug.
   if (nameHandler(run, update.end) === nameHandler(run, stale.end)) return undefined;
   const cause = explainStaleResult(run, stale, update);
@@ -179,14 +192,15 @@ function explainStaleResult(
   );
 }
 
-/** Returns the operation itself if it is an update, or else the last update that may have written its result. */
+/**
+ * Returns the operation itself if it is an update, or else the last update that may have written its result.
+ */
 function findUpdateBehind(history: readonly RegisterCall[], call: RegisterCall): RegisterCall | undefined {
   if (call.written !== undefined) return call;
   return history.findLast(
-    ({ outcome, written, invokedAt }) =>
-      outcome !== "fail" &&
-      invokedAt < call.completedAt &&
-      written !== undefined &&
-      isSameDatum(written, call.expected),
+    (update) =>
+      mayHaveWritten(update) &&
+      update.invokedAt < call.completedAt &&
+      isSameDatum(update.written, call.expected),
   );
 }

@@ -4,8 +4,8 @@
  * For each key that is not linearizable, the checker names the first operation that no order explains. There
  * are two kinds of violation:
  *
- * - A *conflict*: successful operations contradict each other. `explain-conflict.ts` shows the fewest that do,
- *   and looks for a cause.
+ * - A *conflict*: successful operations contradict each other. `explain-conflict.ts` shows the fewest that
+ *   do, and looks for a cause.
  * - A wrong *observation*. An observation is a reply that reports the register's state, but that Maelstrom
  *   ignores: error 20, error 22 or a read of null. `observations.ts` explains these.
  */
@@ -113,22 +113,24 @@ function listConflictCases(run: Run, violations: readonly Violation[]): LazyCase
   const lead = withCause ?? conflicts[0];
   if (lead === undefined) return [];
 
-  const cases: LazyCase[] = [() => describeLeadConflict(lead.register, lead.explain())];
+  const cases: LazyCase[] = [() => labelLeadConflict(lead.register, lead.explain())];
   for (const conflict of conflicts) {
-    if (conflict !== lead) cases.push(() => describeConflict(conflict.register, conflict.explain()));
+    if (conflict !== lead) cases.push(() => labelConflict(conflict.register, conflict.explain()));
   }
   return cases;
 }
 
-function describeConflict(register: RegisterResult, explained: FindingCase): FindingCase {
+function labelConflict(register: RegisterResult, explained: FindingCase): FindingCase {
   const key = formatValue(register.key);
   const label = phrase("label-key-and-headline", { key, headline: explained.headline });
   return { ...explained, label, details: [] };
 }
 
-/** A finding shows only the details of its first case, so only that key is tested for sequential consistency. */
-function describeLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
-  const described = describeConflict(register, explained);
+/**
+ * A finding shows only the details of its first case, so only that key is tested for sequential consistency.
+ */
+function labelLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
+  const described = labelConflict(register, explained);
   if (!isSequentiallyConsistent(register.ops)) return described;
   const key = formatValue(register.key);
   return { ...described, details: [phrase("detail-sequentially-consistent", { key })] };

@@ -1,9 +1,10 @@
 /**
- * Finds a few operations on a register that contradict each other: 3 was written, then 5, and then 3 was read.
+ * Finds a few operations on a register that contradict each other: 3 was written, then 5, and then 3 was
+ * read.
  *
- * The checker proves that the whole history has no linearization, but its proof would fill pages. A *conflict*
- * is a small set of operations that has no linearization even if any other operation may *supply* a value that
- * one of them found. The search tries all small sets of recent operations, smallest first.
+ * The checker proves that the whole history has no linearization, but its proof would fill pages. A
+ * *conflict* is a small set of operations that has no linearization even if any other operation may *supply*
+ * a value that one of them found. The search tries all small sets of recent operations, smallest first.
  *
  * That test is generous: it lets a cas supply its value whatever the register held. A timed-out cas stays a
  * supplier for ever, so `findUnreachablePair` adds a test for pairs that respects each cas's precondition.
@@ -34,10 +35,8 @@ export function findMinimalConflict<Op extends RegisterOp>(
   unlinearizable: Op,
 ): readonly Op[] | null {
   const earlier = ops.filter((op) => op !== unlinearizable && op.invokedAt < unlinearizable.completedAt);
-  const recent = earlier
-    .filter(({ completedAt }) => Number.isFinite(completedAt))
-    .sort((a, b) => b.invokedAt - a.invokedAt)
-    .slice(0, Math.max(...WINDOW_SIZES));
+  // An operation of unknown outcome contradicts nothing. It can only be a supplier.
+  const recent = takeMostRecent(earlier.filter(({ completedAt }) => Number.isFinite(completedAt)));
   const suppliers = indexSuppliers(
     [...earlier, unlinearizable],
     findFirstInvocation([...recent, unlinearizable]),
@@ -45,6 +44,7 @@ export function findMinimalConflict<Op extends RegisterOp>(
 
   for (const [count, windowSize] of WINDOW_SIZES.entries()) {
     const candidates = recent.slice(0, windowSize);
+    // Several single partners may conflict with the operation, so the clearest is tried first.
     if (count === 1)
       candidates.sort((a, b) => rankPartner(a, unlinearizable) - rankPartner(b, unlinearizable));
     for (const partners of combinations(candidates, count)) {
@@ -66,17 +66,22 @@ export function findUnreachablePair<Op extends RegisterOp>(
   if (unlinearizable.expected === undefined) return null;
   const target = identityOf(unlinearizable.expected);
   const others = ops.filter((op) => op !== unlinearizable && op.invokedAt < unlinearizable.completedAt);
-  const partner = others
-    .filter(({ completedAt }) => completedAt < unlinearizable.invokedAt)
-    .sort((a, b) => b.invokedAt - a.invokedAt)
-    .slice(0, Math.max(...WINDOW_SIZES))
-    .sort((a, b) => rankPartner(a, unlinearizable) - rankPartner(b, unlinearizable))
-    .find((candidate) => {
-      const start = candidate.written === undefined ? candidate.expected : candidate.written;
-      const later = others.filter((op) => op !== candidate && op.completedAt > candidate.invokedAt);
-      return start !== undefined && !findReachableValues(start, later).has(target);
-    });
-  return partner === undefined ? null : [partner, unlinearizable];
+  const candidates = takeMostRecent(
+    others.filter(({ completedAt }) => completedAt < unlinearizable.invokedAt),
+  );
+  candidates.sort((a, b) => rankPartner(a, unlinearizable) - rankPartner(b, unlinearizable));
+  for (const partner of candidates) {
+    const valueLeft = partner.written === undefined ? partner.expected : partner.written;
+    if (valueLeft === undefined) continue;
+    const possiblyLater = others.filter((op) => op !== partner && op.completedAt > partner.invokedAt);
+    if (!findReachableValues(valueLeft, possiblyLater).has(target)) return [partner, unlinearizable];
+  }
+  return null;
+}
+
+/** Returns the operations of the widest window, the latest first. */
+function takeMostRecent<Op extends RegisterOp>(ops: readonly Op[]): Op[] {
+  return ops.toSorted((a, b) => b.invokedAt - a.invokedAt).slice(0, Math.max(...WINDOW_SIZES));
 }
 
 /** The values to which `ops`, in any order, can take a register that holds `start`. */
@@ -97,7 +102,7 @@ export function hasLinearization(subset: readonly RegisterOp[], ops: readonly Re
   return canLinearize(subset, indexSuppliers(ops, findFirstInvocation(subset)));
 }
 
-/** The clearest partner completed before `unlinearizable` began, and is an update rather than a read. */
+/** Lower is clearer. The clearest partner completed before `unlinearizable` began, and is an update. */
 function rankPartner({ completedAt, written }: RegisterOp, unlinearizable: RegisterOp): number {
   const overlapPenalty = completedAt > unlinearizable.invokedAt ? 2 : 0;
   const readPenalty = written === undefined ? 1 : 0;
@@ -144,7 +149,9 @@ interface SearchState {
   readonly value: Datum | undefined;
   /** The position of the latest linearization point. */
   readonly position: number;
-  /** The operations that cannot serve as a supplier, because they are in the subset or have served already. */
+  /**
+   * The operations that cannot serve as a supplier, because they are in the subset or have served already.
+   */
   readonly used: readonly RegisterOp[];
 }
 
@@ -152,23 +159,25 @@ interface SearchState {
 function canLinearize(subset: readonly RegisterOp[], suppliers: Suppliers): boolean {
   function canComplete(state: SearchState): boolean {
     if (state.remaining.length === 0) return true;
-    return state.remaining.some((op) =>
-      listStatesBefore(op, state, suppliers).some((before) => {
+    for (const op of state.remaining) {
+      for (const before of listStatesBefore(op, state, suppliers)) {
         const after = linearize(op, before);
-        return after !== null && canComplete(after);
-      }),
-    );
+        if (after !== null && canComplete(after)) return true;
+      }
+    }
+    return false;
   }
   return canComplete({ remaining: subset, value: undefined, position: 0, used: subset });
 }
 
 /** The states in which `op` finds what it expects: the current one, or one after each possible supplier. */
 function listStatesBefore({ expected }: RegisterOp, state: SearchState, suppliers: Suppliers): SearchState[] {
-  if (expected === undefined || (state.value !== undefined && isSameDatum(expected, state.value)))
-    return [state];
+  if (expected === undefined) return [state];
+  if (state.value !== undefined && isSameDatum(expected, state.value)) return [state];
   const states: SearchState[] = [];
   for (const supplier of suppliers.get(identityOf(expected)) ?? []) {
-    const after = state.used.includes(supplier) ? null : linearize(supplier, state);
+    if (state.used.includes(supplier)) continue;
+    const after = linearize(supplier, state);
     if (after !== null) states.push({ ...after, used: [...state.used, supplier] });
   }
   return states;

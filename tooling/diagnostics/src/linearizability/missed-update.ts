@@ -1,11 +1,14 @@
 /**
  * Proves from the trace that one result is stale.
  *
- * Clients see only that two updates overlap. But if one node executed both, as a primary does, the order of its
- * replies shows which came last.
+ *     c1 -> n0   write 3        c2 -> n0   write 5        n0 confirms 3, and then 5
+ *     c3 -> n1   read, which begins after both were confirmed, and returns 3
+ *
+ * Clients see only that the two writes overlap, so 3 might be the later. But if one node executed both, as a
+ * primary does, the order of its replies shows that 5 came last, and that the read missed it.
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
-import type { RegisterCall } from "./operations.ts";
+import { mayHaveWritten, type RegisterCall } from "./operations.ts";
 
 /**
  * Returns an update that was confirmed before `call` began, and that came after every update which may have
@@ -19,11 +22,7 @@ export function findMissedUpdate(
 ): RegisterCall | undefined {
   if (call.expected === undefined) return undefined;
   const updates = history.filter(
-    (other) =>
-      other !== call &&
-      other.written !== undefined &&
-      other.outcome !== "fail" &&
-      other.invokedAt < call.completedAt,
+    (other) => other !== call && mayHaveWritten(other) && other.invokedAt < call.completedAt,
   );
   const suppliers = updates.filter(({ written }) => isSameDatum(written, call.expected));
   if (suppliers.length === 0) return undefined;
@@ -33,10 +32,15 @@ export function findMissedUpdate(
   );
 }
 
+/**
+ * Whether `a` surely took effect before `b`: by real time, or by the replies of the node that executed both.
+ */
 function precedes(a: RegisterCall, b: RegisterCall): boolean {
   if (a.completedAt < b.invokedAt) return true;
+  // An update whose outcome is unknown may take effect at any later time.
+  if (a.outcome !== "ok") return false;
   const first = a.findHandling();
   const second = b.findHandling();
-  if (a.outcome !== "ok" || first === null || second === null) return false;
+  if (first === null || second === null) return false;
   return first.node === second.node && first.handlerReplyPosition < second.handlerReplyPosition;
 }

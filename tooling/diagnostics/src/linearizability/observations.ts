@@ -1,9 +1,15 @@
 /**
- * Explains a register that is not linearizable only because of *observations*: replies that Maelstrom ignores,
- * although they report the register's state. These are error 20 (the key does not exist), error 22 (the
- * precondition failed) and a read of null.
+ * Explains a register that is not linearizable only because of *observations*: replies that Maelstrom
+ * ignores, although they report the register's state. These are error 20 (the key does not exist), error 22
+ * (the precondition failed) and a read of null.
  *
- * This file works with the checker's own operations, whose positions are indices in the history.
+ *     example                                                    explanation
+ *     write 3 is confirmed, and then a read gets error 20        explainMissingKey
+ *     write 3 is confirmed, and then cas 3 to 4 gets error 22    explainRejectedCas
+ *     anything else                                              explainContradiction
+ *
+ * In the first two, the *witness* is the earlier operation that shows what the key held. This file works with
+ * the checker's own operations, whose positions are indices in the history.
  */
 import {
   type ClientRegisterOp,
@@ -15,7 +21,7 @@ import {
   searchLinearization,
 } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
-import { explainRestart } from "../causes/restart.ts";
+import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -29,12 +35,15 @@ import { phrase } from "../wording/phrase.ts";
 import { explainEarlyConfirmation, hasServedZero } from "./causes/missing-key.ts";
 import { listRegisterCalls } from "./operations.ts";
 
-/** The number of recent observations that are tested for being part of a contradiction. */
+/**
+ * Each observation that is tested for being part of a contradiction costs a search, so only the latest are.
+ */
 const MAX_TESTED_OBSERVATIONS = 10;
 
-/** The budget of each such test is this many steps, plus one for each operation. */
+/** Each such search gets this many steps, plus one for each operation. It only improves an explanation. */
 const TEST_BUDGET_STEPS = 20_000;
 
+/** With two observations, these take eight steps of the diagram, which leaves room for faults and calls. */
 const MAX_SHOWN_WRITES = 2;
 
 /**
@@ -59,30 +68,24 @@ function explainMissingKey(
   { key, ops }: RegisterResult,
   unlinearizable: ClientRegisterOp,
 ): FindingCase | null {
-  if (unlinearizable.expected !== null || !isObservation(unlinearizable)) return null;
+  const reportsMissingKey = isObservation(unlinearizable) && unlinearizable.expected === null;
+  if (!reportsMissingKey) return null;
   // Other databases allow a write of nil, after which the register is empty again.
   if (ops.some(({ written }) => written === null)) return null;
-  const earlier = ops.filter(
+  const showingValue = ops.filter(
     (op) => op.completedAt < unlinearizable.invokedAt && (valueAfter(op) ?? null) !== null,
   );
-  const witness = earlier.findLast(({ written }) => written !== undefined) ?? earlier.at(-1);
+  // An update is better evidence than a read, whose result might itself be wrong.
+  const witness = showingValue.findLast(({ written }) => written !== undefined) ?? showingValue.at(-1);
   if (witness === undefined) return null;
 
   const node = nameReplier(run, unlinearizable);
-  const restart = explainRestart(run, node, witness.end.time, unlinearizable.end.time);
   const zeroWrite = hasServedZero(run, node) ? undefined : findZeroWrite(ops, witness, unlinearizable);
-  const update = listRegisterCalls(run).find(({ end }) => end.index === witness.end.index);
-  const hasOtherCause = restart !== undefined || zeroWrite !== undefined;
-  const early =
-    update === undefined || hasOtherCause ? undefined : explainEarlyConfirmation(run, update, node);
-  const guess =
-    zeroWrite === undefined
-      ? explainReadWithoutServiceCall(run, unlinearizable.end)?.advice
-      : phrase("advice-zero-treated-as-missing");
+  const cause = findCauseOfMissingKey(run, witness, unlinearizable, zeroWrite !== undefined);
   const crashes = faultSteps(run, witness.end.time, unlinearizable.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
   );
-  const witnesses = [...new Set([witness, zeroWrite ?? witness])];
+  const witnesses = zeroWrite === undefined || zeroWrite === witness ? [witness] : [witness, zeroWrite];
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",
@@ -92,14 +95,43 @@ function explainMissingKey(
       isNull: unlinearizable.end.type === "ok",
       messages: citeRequests(run, witness, unlinearizable),
     },
-    claims: [
-      ...(restart?.claims ?? []),
-      describeWitness(run, witness, unlinearizable),
-      ...(early?.claims ?? []),
-    ],
-    advice: restart?.advice ?? early?.advice ?? guess,
-    ...listEvidence(run, witnesses, unlinearizable, [...(restart?.faultSteps ?? []), ...crashes]),
+    claims: cause.claims,
+    advice: cause.advice,
+    ...listEvidence(run, witnesses, unlinearizable, [...(cause.faultSteps ?? []), ...crashes]),
   });
+}
+
+/**
+ * Returns the first cause that fits, together with the claim about the witness.
+ *
+ * @param mayMistakeZero whether the key held 0, and the node was never seen to return that value
+ */
+function findCauseOfMissingKey(
+  run: Run,
+  witness: ClientRegisterOp,
+  unlinearizable: ClientRegisterOp,
+  mayMistakeZero: boolean,
+): CauseWithFaults {
+  const keyExisted = describeWitness(run, witness, unlinearizable);
+  const restart = explainRestartBetween(run, witness, unlinearizable);
+  if (restart !== undefined) return { ...restart, claims: [...restart.claims, keyExisted] };
+  if (mayMistakeZero) return { claims: [keyExisted], advice: phrase("advice-zero-treated-as-missing") };
+
+  const update = listRegisterCalls(run).find(({ end }) => end.index === witness.end.index);
+  const earlyConfirmation = update && explainEarlyConfirmation(run, update, nameReplier(run, unlinearizable));
+  if (earlyConfirmation !== undefined) {
+    return { claims: [keyExisted, ...earlyConfirmation.claims], advice: earlyConfirmation.advice };
+  }
+  return { claims: [keyExisted], advice: explainReadWithoutServiceCall(run, unlinearizable.end)?.advice };
+}
+
+/** Recognises that the node which replied to `later` had been restarted since `earlier` completed. */
+function explainRestartBetween(
+  run: Run,
+  earlier: ClientRegisterOp,
+  later: ClientRegisterOp,
+): CauseWithFaults | undefined {
+  return explainRestart(run, nameReplier(run, later), earlier.end.time, later.end.time);
 }
 
 /** Finds a reason to think that the key held 0: the witness itself, or a confirmed update since. */
@@ -107,15 +139,13 @@ function findZeroWrite(
   ops: readonly ClientRegisterOp[],
   witness: ClientRegisterOp,
   unlinearizable: ClientRegisterOp,
-) {
+): ClientRegisterOp | undefined {
   if (valueAfter(witness) === 0) return witness;
-  return ops.findLast(
-    ({ written, invokedAt, completedAt }) =>
-      written === 0 &&
-      completedAt >= witness.completedAt &&
-      Number.isFinite(completedAt) &&
-      invokedAt < unlinearizable.completedAt,
-  );
+  return ops.findLast(({ written, invokedAt, completedAt }) => {
+    const isConfirmedZero = written === 0 && Number.isFinite(completedAt);
+    const mayBeBetween = completedAt >= witness.completedAt && invokedAt < unlinearizable.completedAt;
+    return isConfirmedZero && mayBeBetween;
+  });
 }
 
 /** A cas was rejected although the key held its `from` throughout. */
@@ -124,33 +154,29 @@ function explainRejectedCas(
   { key, ops }: RegisterResult,
   unlinearizable: ClientRegisterOp,
 ): FindingCase | null {
-  const { excluded } = unlinearizable;
-  if (excluded === undefined) return null;
+  // Error 22 says that the key did not hold the `from` of the cas. The checker calls that value `excluded`.
+  const { excluded: casFrom } = unlinearizable;
+  if (casFrom === undefined) return null;
   const witness = ops.findLast((op) => {
     const value = valueAfter(op);
-    return op.completedAt < unlinearizable.invokedAt && value !== undefined && isSameDatum(value, excluded);
+    const leavesCasFrom = value !== undefined && isSameDatum(value, casFrom);
+    return leavesCasFrom && op.completedAt < unlinearizable.invokedAt;
   });
   if (witness === undefined) return null;
-  const mayHaveChanged = ops.some(
-    ({ written, invokedAt, completedAt }) =>
-      written !== undefined &&
-      !isSameDatum(written, excluded) &&
-      completedAt > witness.invokedAt &&
-      invokedAt < unlinearizable.completedAt,
-  );
+  const mayHaveChanged = ops.some(({ written, invokedAt, completedAt }) => {
+    const writesOtherValue = written !== undefined && !isSameDatum(written, casFrom);
+    const mayBeBetween = completedAt > witness.invokedAt && invokedAt < unlinearizable.completedAt;
+    return writesOtherValue && mayBeBetween;
+  });
   if (mayHaveChanged) return null;
-  const restart = explainRestart(
-    run,
-    nameReplier(run, unlinearizable),
-    witness.end.time,
-    unlinearizable.end.time,
-  );
+
+  const restart = explainRestartBetween(run, witness, unlinearizable);
   return buildCase({
     headline: {
       kind: "register-matching-cas-rejected",
       node: nameReplier(run, unlinearizable),
       key: formatValue(key),
-      value: formatValue(excluded),
+      value: formatValue(casFrom),
       messages: citeRequests(run, witness, unlinearizable),
     },
     claims: [...(restart?.claims ?? []), describeWitness(run, witness, unlinearizable)],
@@ -165,37 +191,23 @@ function explainContradiction(
   { key, ops }: RegisterResult,
   unlinearizable: ClientRegisterOp,
 ): FindingCase {
-  // The history is cut off at the unlinearizable reply. Operations that were open then become indeterminate.
-  const prefix = ops
-    .filter(({ invokedAt }) => invokedAt < unlinearizable.completedAt)
-    .map((op) =>
-      op.completedAt > unlinearizable.completedAt ? { ...op, completedAt: Number.POSITIVE_INFINITY } : op,
-    );
+  const prefix = cutOffAtReply(ops, unlinearizable);
   const completed = prefix.filter((op) => op !== unlinearizable && Number.isFinite(op.completedAt));
-  const budget = { configurations: TEST_BUDGET_STEPS + prefix.length };
-  const conflicting = completed
-    .filter(isObservation)
-    .slice(-MAX_TESTED_OBSERVATIONS)
-    .findLast((observation) => {
-      const others = prefix.filter((op) => op !== observation);
-      return searchLinearization(others, budget).valid === true;
-    });
+  const conflicting = findConflictingObservation(prefix, completed);
 
   const shown = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
   const lastWrite = shown.findLast(({ completedAt }) => completedAt < unlinearizable.invokedAt);
-  const restart =
-    lastWrite &&
-    explainRestart(run, nameReplier(run, unlinearizable), lastWrite.end.time, unlinearizable.end.time);
+  const restart = lastWrite && explainRestartBetween(run, lastWrite, unlinearizable);
   const claims: Claim[] = [];
   if (conflicting !== undefined) {
     shown.push(conflicting);
-    claims.push({ kind: "register-conflicting-observation", ...nameReply(run, conflicting) });
+    claims.push({ kind: "register-conflicting-observation", ...citeReply(run, conflicting) });
   }
   return buildCase({
     headline: {
       kind: "register-reply-fits-no-order",
       key: formatValue(key),
-      ...nameReply(run, unlinearizable),
+      ...citeReply(run, unlinearizable),
     },
     claims: [...claims, ...(restart?.claims ?? [])],
     advice: phrase("errors-are-observations"),
@@ -203,6 +215,32 @@ function explainContradiction(
   });
 }
 
+/** The history as it was when `last` completed. Operations that were open then become indeterminate. */
+function cutOffAtReply(
+  ops: readonly ClientRegisterOp[],
+  last: ClientRegisterOp,
+): readonly ClientRegisterOp[] {
+  return ops
+    .filter(({ invokedAt }) => invokedAt < last.completedAt)
+    .map((op) => (op.completedAt > last.completedAt ? { ...op, completedAt: Number.POSITIVE_INFINITY } : op));
+}
+
+/** Finds the latest observation among `candidates` without which `history` would be linearizable. */
+function findConflictingObservation(
+  history: readonly ClientRegisterOp[],
+  candidates: readonly ClientRegisterOp[],
+): ClientRegisterOp | undefined {
+  const budget = { configurations: TEST_BUDGET_STEPS + history.length };
+  return candidates
+    .filter(isObservation)
+    .slice(-MAX_TESTED_OBSERVATIONS)
+    .findLast((observation) => {
+      const others = history.filter((op) => op !== observation);
+      return searchLinearization(others, budget).valid === true;
+    });
+}
+
+/** Returns the time, the operations and the steps of a case. */
 function listEvidence(
   run: Run,
   witnesses: readonly ClientRegisterOp[],
@@ -236,11 +274,13 @@ function describeWitness(run: Run, witness: ClientRegisterOp, unlinearizable: Cl
   };
 }
 
-function nameReply(run: Run, op: ClientRegisterOp) {
+function citeReply(run: Run, op: ClientRegisterOp) {
   return { node: nameReplier(run, op), f: op.end.f, messages: citeRequests(run, op) };
 }
 
-/** The node that replied to the client. A forwarder may have changed an error, so the handler is not named. */
+/**
+ * The node that replied to the client. A forwarder may have changed an error, so the handler is not named.
+ */
 function nameReplier(run: Run, { end }: ClientRegisterOp): string {
   const sender = exchangeOf(run, end.index).reply?.src;
   return sender ?? run.operationEvents.get(end.index)?.node ?? `process ${end.process}`;
@@ -250,6 +290,7 @@ function citeRequests(run: Run, ...ops: readonly ClientRegisterOp[]): readonly n
   return ops.flatMap(({ end }) => exchangeOf(run, end.index).request?.id ?? []);
 }
 
+/** The checker keeps a failed operation only if its error reports the state. */
 function isObservation({ end, expected }: ClientRegisterOp): boolean {
   return end.type === "fail" || (end.f === "read" && expected === null);
 }

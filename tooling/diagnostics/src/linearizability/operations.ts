@@ -1,4 +1,16 @@
-/** Clients' operations on registers, joined with what the trace shows of them. */
+/**
+ * Clients' operations on registers, joined with what the trace shows of them.
+ *
+ * The checker describes each operation by the value that it must find, and the value that it leaves:
+ *
+ *     operation          expected     written
+ *     read of 3          3            undefined
+ *     write of 5         undefined    5
+ *     cas from 3 to 5    3            5
+ *     cas from 3 to 3    3            undefined
+ *
+ * This folder calls writes and cas *updates*. An update *supplies* a value to an operation that expects it.
+ */
 import {
   type Call,
   effectOf,
@@ -75,6 +87,11 @@ function toRegisterCall(
 function readNewValue(f: string, argument: Datum): Datum {
   if (f === "read") return null;
   return f === "cas" && isVector(argument) ? (argument[1] ?? null) : argument;
+}
+
+/** Whether a call is an update that succeeded, or whose outcome is unknown. */
+export function mayHaveWritten({ written, outcome }: RegisterCall): boolean {
+  return written !== undefined && outcome !== "fail";
 }
 
 export function summarizeCall(

@@ -1,11 +1,14 @@
 /**
- * Decides whether a register's history is sequentially consistent (Lamport 1979): some order of all operations
- * explains every result and keeps each client's own order, although it may contradict real time.
+ * Decides whether a register's history is sequentially consistent (Lamport 1979): some order of all
+ * operations explains every result and keeps each client's own order, although it may contradict real time.
+ *
+ * If c1 writes 3 and then 5, and c2 later reads 3, the history is not linearizable. But it is sequentially
+ * consistent, because the read can be ordered between the writes. A finding mentions that as a detail.
  */
 import { type ClientRegisterOp, groupBy, identityOf, isSameDatum } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
 
-/** The search takes about 30 ms to visit this many states. */
+/** The search takes about 30 ms to visit this many states, which is as much as a detail is worth. */
 const MAX_STATES = 3_000;
 
 /** One client's operations, in its own order. */
@@ -29,7 +32,8 @@ export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): bool
     const progress = sessions.map((session, index) => skipReads(session, state.progress[index] ?? 0, value));
     const nextOps = sessions.map((session, index) => session[progress[index] ?? 0]);
     // An indeterminate operation may never have happened, and is the last of its session.
-    if (nextOps.every((op) => op === undefined || !Number.isFinite(op.completedAt))) return true;
+    const isComplete = nextOps.every((op) => op === undefined || !Number.isFinite(op.completedAt));
+    if (isComplete) return true;
 
     const fingerprint = `${identityOf(value)} ${progress.join()}`;
     if (visited.has(fingerprint)) continue;
@@ -46,10 +50,12 @@ export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): bool
 function skipReads(session: Session, start: number, value: Datum): number {
   for (let index = start; ; index++) {
     const op = session[index];
-    if (op === undefined || op.written !== undefined || !isEnabled(op, value)) return index;
+    const isReadOfValue = op !== undefined && op.written === undefined && isEnabled(op, value);
+    if (!isReadOfValue) return index;
   }
 }
 
+/** Whether an operation can take effect while the register holds `value`. */
 function isEnabled({ expected }: ClientRegisterOp, value: Datum): boolean {
   return expected === undefined || isSameDatum(expected, value);
 }

@@ -23,7 +23,7 @@ export function listCallSteps(
   return steps;
 }
 
-/** Returns the steps of several operations, those of the last one first. */
+/** Returns the steps of several operations. The last one comes first, so that a full diagram keeps it. */
 export function listConflictSteps(
   run: Run,
   calls: readonly RegisterCall[],
@@ -33,9 +33,9 @@ export function listConflictSteps(
     const overrides: StepOverrides = call === wrong ? { isWrong: true } : {};
     const { f, outcome, request } = call;
     const isOverlapped = calls.some((other) => other !== call && overlap(call, other));
-    if (f === "read" || outcome !== "ok" || request === undefined || !isOverlapped) {
+    const isConfirmedUpdate = f !== "read" && outcome === "ok";
+    if (!isConfirmedUpdate || !isOverlapped || request === undefined)
       return listCallSteps(run, call, overrides);
-    }
     // While several operations are pending, "n0 confirms it" would not say which.
     const confirmation = phrase("step-confirms-update", { node: request.dest, client: request.src });
     return listCallSteps(run, call, { ...overrides, phrase: confirmation });

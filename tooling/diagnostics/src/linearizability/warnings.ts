@@ -1,4 +1,15 @@
-/** Warns of replies that are wrong or suspicious, although the verdict accepts them. */
+/**
+ * Warns of replies that are wrong or suspicious, although the verdict accepts them.
+ *
+ *     kind                        what the node did
+ *     read-of-null                it answered a read with null, which Maelstrom always believes
+ *     missing-key                 it answered a read with error 20 after a write had been confirmed
+ *     impossible-read             it answered a read with error 22
+ *     done-yet-refused            it reported an update as failed, which its leader or a service had accepted
+ *     linearizable-without-cas    its reads and writes work, but no cas ever succeeded
+ *
+ * findings.ts decides which of these apply to a verdict. Knossos is the checker that Maelstrom uses.
+ */
 import {
   bodyField,
   formatValue,
@@ -65,6 +76,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
   const messages = citeRequests(update, read);
   const node = nameErrorSource(run, read);
   const age = read.invocation.time - update.end.time;
+  const mayMistakeZero = update.newValue === 0 && !hasServedZero(run, node);
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",
@@ -75,10 +87,9 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
       messages,
     },
     claims: [{ kind: "register-value-known-earlier", value, age, isRead: false, messages }],
-    advice:
-      update.newValue === 0 && !hasServedZero(run, node)
-        ? phrase("advice-zero-treated-as-missing")
-        : explainReadWithoutServiceCall(run, read.end)?.advice,
+    advice: mayMistakeZero
+      ? phrase("advice-zero-treated-as-missing")
+      : explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: [...listCallSteps(run, read, { isWrong: true }), ...listCallSteps(run, update)],
     at: read.end.time,
     operations: [update.end.index, read.end.index],
@@ -125,13 +136,17 @@ function nameErrorSource(run: Run, read: RegisterCall): string {
 /** A store that is built step by step has reads and writes first. Its author wants to know that they work. */
 export function warnOfMissingCas(run: Run): readonly Finding[] {
   const has = (type: string, f: string) => run.history.some((op) => op.type === type && op.f === f);
-  if (!has("invoke", "cas") || has("ok", "cas") || !has("ok", "read") || !has("ok", "write")) return [];
+  const hasCasAlwaysFailed = has("invoke", "cas") && !has("ok", "cas");
+  const doReadsAndWritesWork = has("ok", "read") && has("ok", "write");
+  if (!hasCasAlwaysFailed || !doReadsAndWritesWork) return [];
   return buildFindings(run, "linearizable-without-cas", "warning", [
     { headline: phrase("reads-and-writes-linearizable"), because: [phrase("no-cas-succeeded")] },
   ]);
 }
 
-/** Finds updates that failed and were applied anyway, in a run where no client happened to see their values. */
+/**
+ * Finds updates that failed and were applied anyway, in a run where no client happened to see their values.
+ */
 export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const call of listRegisterCalls(run)) {
@@ -145,7 +160,9 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   return buildFindings(run, "done-yet-refused", "warning", cases, { advice: phrase("no-client-noticed") });
 }
 
-/** An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests. */
+/**
+ * An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests.
+ */
 function appliesWhatItAccepts(run: Run, receiver: string): boolean {
   if (isService(receiver)) return true;
   return listRegisterCalls(run).some(

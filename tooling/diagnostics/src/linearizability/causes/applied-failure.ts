@@ -1,8 +1,16 @@
 /**
  * Finds updates that a node reported as failed, although another node or a service had applied them for it.
  *
- * A definite error promises that nothing changed. Nodes break that promise when they report a timeout as a
- * failure, or retry a cas and pass on the error that the second attempt gets.
+ * A definite error promises that nothing changed. Nodes break that promise in two usual ways:
+ *
+ *     a timeout is reported as a failure          a retry gets an error because the first attempt worked
+ *     c1 -> n1   write 3 to key 0                 c1 -> n1   cas key 0 from 2 to 3
+ *     n1 -> n0   write 3, accepted late           n1 -> n0   cas from 2 to 3, accepted late
+ *     n1 -> c1   error 11                         n1 -> n0   cas from 2 to 3, error 22
+ *                                                 n1 -> c1   error 22
+ *
+ * The evidence is an *attempt*: a request with the update that the node sent while it handled the client's,
+ * and that got a reply without an error.
  */
 import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
@@ -18,7 +26,9 @@ import { citeRequests, listRegisterCalls, type RegisterCall, summarizeCall } fro
 import { listCallSteps } from "../steps.ts";
 import { carriesUpdate, mayCarryUpdate, storesUpdate } from "./update-messages.ts";
 
-/** Errors that report the register's state: key-does-not-exist, key-already-exists and precondition-failed. */
+/**
+ * Errors that report the register's state: key-does-not-exist, key-already-exists and precondition-failed.
+ */
 const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
 
 /** A request by which the node passed the update on, and the reply to it. */
@@ -46,7 +56,8 @@ export function reportsState({ reply }: RegisterCall): boolean {
 /** Returns undefined unless the messages show that the failed update was accepted elsewhere. */
 export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailure | undefined {
   const { f, outcome, request, reply } = update;
-  if (outcome !== "fail" || f === "read" || request === undefined || reply === undefined) return undefined;
+  const isFailedUpdate = outcome === "fail" && f !== "read";
+  if (!isFailedUpdate || request === undefined || reply === undefined) return undefined;
   const attempts = listAttempts(run, update, request, reply);
   const accepted = attempts.find(
     (attempt) => !containsError(attempt.reply.body) && !mayServeAnotherClient(run, update, attempt.request),
@@ -65,6 +76,9 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
   return isCertain ? failure : undefined;
 }
 
+/**
+ * Lists the answered requests with the update that a node sent between the client's request and its reply.
+ */
 function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, clientReply: SendEvent) {
   const journal = Journal.of(run);
   const node = clientRequest.dest;
@@ -76,13 +90,17 @@ function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, 
   const attempts: Attempt[] = [];
   for (const request of sent) {
     if (isClient(request.dest) || request.dest === node) continue;
-    const isAttempt = isService(request.dest)
-      ? storesUpdate(request, update)
-      : mayCarryUpdate(request, update) && carriesUpdate(run, request, update);
-    const reply = isAttempt ? journal.replyTo(request) : undefined;
+    if (!passesUpdateOn(run, request, update)) continue;
+    const reply = journal.replyTo(request);
     if (reply !== undefined) attempts.push({ request, reply });
   }
   return attempts;
+}
+
+function passesUpdateOn(run: Run, request: SendEvent, update: RegisterCall): boolean {
+  if (isService(request.dest)) return storesUpdate(request, update);
+  // The strict test indexes the whole run, so the generous one goes first. It also rules out reads.
+  return mayCarryUpdate(request, update) && carriesUpdate(run, request, update);
 }
 
 /** Whether the node was handling the same update for another client when it sent `message`. */
@@ -112,13 +130,16 @@ export function findFailureThatResolves(
   conflict: readonly RegisterCall[],
 ): AppliedFailure | undefined {
   const possible = history.filter(({ outcome }) => outcome !== "fail");
+  // If the conflict already has an order without any failed update, adding one proves nothing.
   if (hasLinearization(conflict, possible)) return undefined;
   for (const update of history.toReversed()) {
     const observer = conflict.findLast(
       ({ expected, completedAt }) => update.invokedAt < completedAt && isSameDatum(expected, update.newValue),
     );
-    const failure = observer && findAppliedFailure(run, update);
-    if (observer === undefined || failure === undefined) continue;
+    if (observer === undefined) continue;
+    const failure = findAppliedFailure(run, update);
+    if (failure === undefined) continue;
+    // The update takes effect whatever the register holds, at any time after it was accepted.
     const asWrite = {
       expected: undefined,
       written: update.newValue,

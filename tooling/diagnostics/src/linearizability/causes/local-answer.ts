@@ -1,8 +1,13 @@
 /**
  * Explains a stale result by a node that answered from its own state, without asking anybody.
  *
- * Such a node can know of an update only if a message has brought it, so the explanation also says what became
- * of that message.
+ *     c1 -> n0   write 3 to key 0, which n0 confirms
+ *     n0 -> n1   a copy of the write, which is late, lost or never sent
+ *     c2 -> n1   read key 0, which n1 answers with the old value
+ *
+ * The evidence is that n0 had confirmed the update before the read reached n1, and that n1 made no round trip
+ * before it replied. Such a node can know of an update only if a message has brought it, so the explanation
+ * also says what became of that message.
  */
 import { formatValue, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
@@ -10,7 +15,7 @@ import { listRoundTripPeers } from "../../evidence/handler-activity.ts";
 import type { Handling } from "../../evidence/handling.ts";
 import { isBetweenNodes, Journal, type TracePosition } from "../../evidence/journal.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
-import type { Cause } from "../../finding/cause.ts";
+import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { citeRequests, type RegisterCall } from "../operations.ts";
@@ -20,89 +25,101 @@ import { carriesUpdate, mayCarryUpdate } from "./update-messages.ts";
 interface MissedUpdate {
   readonly stale: RegisterCall;
   readonly update: RegisterCall;
-  readonly reading: Handling;
-  readonly writing: Handling;
+  readonly staleHandling: Handling;
+  readonly updateHandling: Handling;
 }
 
 /** @param update an update of which the result of `stale` shows nothing */
 export function explainLocalAnswer(run: Run, stale: RegisterCall, update: RegisterCall): Cause | undefined {
-  const reading = stale.findHandling();
-  const writing = update.findHandling();
-  if (reading === null || writing === null || listServiceCalls(run).length > 0) return undefined;
+  // If the registers are kept in a service, service.ts explains the result.
+  if (listServiceCalls(run).length > 0) return undefined;
+  const staleHandling = stale.findHandling();
+  const updateHandling = update.findHandling();
+  if (staleHandling === null || updateHandling === null) return undefined;
 
-  const { node, handlerReplyPosition } = reading;
-  const askedAt = Journal.of(run).arrivalPosition(reading.request);
-  if (writing.handlerReplyPosition > askedAt) return undefined;
-  if (listRoundTripPeers(run, node, askedAt, handlerReplyPosition).length > 0) return undefined;
+  const { node, handlerReplyPosition } = staleHandling;
+  const askedAt = Journal.of(run).arrivalPosition(staleHandling.request);
+  const wasConfirmedBefore = updateHandling.handlerReplyPosition <= askedAt;
+  if (!wasConfirmedBefore) return undefined;
+  const hasAskedPeer = listRoundTripPeers(run, node, askedAt, handlerReplyPosition).length > 0;
+  if (hasAskedPeer) return undefined;
 
-  const missed = { stale, update, reading, writing };
-  const answeredAlone: Claim = {
+  const missed = { stale, update, staleHandling, updateHandling };
+  return node === updateHandling.node
+    ? explainMissAtSameNode(run, missed)
+    : explainMissAtOtherNode(run, missed);
+}
+
+/** The node executed the update itself, so its reads seem to use another copy than its updates. */
+function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefined {
+  if (missed.stale.f !== "read" || mayHaveBeenReverted(run, missed)) return undefined;
+  return cause(stateNoRoundTrip(missed), phrase("advice-reads-use-same-copy"));
+}
+
+function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefined {
+  const noRoundTrip = stateNoRoundTrip(missed);
+  const delivery = describeFailedDelivery(run, missed);
+  if (delivery === undefined) {
+    // The node may have had the update. A cas may then have gone wrong in its comparison instead.
+    if (missed.stale.f !== "read") return undefined;
+    return cause(noRoundTrip, phrase("advice-same-node-or-majority"));
+  }
+  const claims = [noRoundTrip, delivery];
+  // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
+  if (delivery.kind === "register-update-lost" && reachedMajority(run, missed)) {
+    return { claims, advice: phrase("advice-lagging-node-must-not-answer"), isInternal: true };
+  }
+  return { claims, advice: phrase("advice-same-node-or-majority") };
+}
+
+function stateNoRoundTrip({ stale, staleHandling }: MissedUpdate): Claim {
+  return {
     kind: "register-no-round-trip",
-    node,
+    node: staleHandling.node,
     f: stale.f,
     messages: citeRequests(stale),
   };
-  if (node === writing.node) {
-    if (stale.f !== "read" || mayHaveBeenReverted(run, missed)) return undefined;
-    return { claims: [answeredAlone], advice: phrase("advice-reads-use-same-copy") };
-  }
-
-  const fate = traceUpdate(run, missed);
-  if (fate === undefined) {
-    if (stale.f !== "read") return undefined;
-    return { claims: [answeredAlone], advice: phrase("advice-same-node-or-majority") };
-  }
-  // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
-  if (fate.kind === "register-update-lost" && reachedMajority(run, missed)) {
-    return {
-      claims: [answeredAlone, fate],
-      advice: phrase("advice-lagging-node-must-not-answer"),
-      isInternal: true,
-    };
-  }
-  return { claims: [answeredAlone, fate], advice: phrase("advice-same-node-or-majority") };
 }
 
 /** Whether a message may have brought the old value back to the node that had executed the update itself. */
-function mayHaveBeenReverted(run: Run, { stale, reading, writing }: MissedUpdate): boolean {
+function mayHaveBeenReverted(run: Run, { stale, staleHandling, updateHandling }: MissedUpdate): boolean {
   const oldValue = { key: stale.key, newValue: stale.expected ?? null };
   return Journal.of(run)
-    .deliveriesTo(reading.node)
-    .some(
-      ({ message, position }) =>
-        position > writing.handlerReplyPosition &&
-        position < reading.handlerReplyPosition &&
-        isBetweenNodes(message) &&
-        mayCarryUpdate(message, oldValue),
-    );
+    .deliveriesBetween(
+      staleHandling.node,
+      updateHandling.handlerReplyPosition,
+      staleHandling.handlerReplyPosition,
+    )
+    .some(({ message }) => isBetweenNodes(message) && mayCarryUpdate(message, oldValue));
 }
 
-/** The messages between nodes that were sent after the update had arrived, and before a position. */
+/** The messages between nodes that may have the update, from its arrival until a position. */
 function listPossibleCarriers(
   run: Run,
-  { update, writing }: MissedUpdate,
+  { update, updateHandling }: MissedUpdate,
   until: TracePosition,
 ): SendEvent[] {
   const journal = Journal.of(run);
-  const since = journal.arrivalPosition(writing.request);
+  const since = journal.arrivalPosition(updateHandling.request);
   return [...run.messages.values()].filter((message) => {
     const sentAt = journal.sendPosition(message);
-    return sentAt > since && sentAt < until && isBetweenNodes(message) && mayCarryUpdate(message, update);
+    const isInRange = since < sentAt && sentAt < until;
+    return isInRange && isBetweenNodes(message) && mayCarryUpdate(message, update);
   });
 }
 
 /** Says why the update did not reach the stale node in time. Returns undefined if it may have. */
-function traceUpdate(run: Run, missed: MissedUpdate): Claim | undefined {
-  const { stale, update, reading, writing } = missed;
+function describeFailedDelivery(run: Run, missed: MissedUpdate): Claim | undefined {
+  const { stale, update, staleHandling, updateHandling } = missed;
   const journal = Journal.of(run);
-  const to = reading.node;
-  const carriers = listPossibleCarriers(run, missed, reading.handlerReplyPosition)
+  const to = staleHandling.node;
+  const carriers = listPossibleCarriers(run, missed, staleHandling.handlerReplyPosition)
     .filter(({ dest }) => dest === to)
     .sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b));
   const requests = citeRequests(update, stale);
   if (carriers.length === 0) {
     const params = {
-      from: writing.node,
+      from: updateHandling.node,
       to,
       key: formatValue(update.key),
       value: formatValue(update.newValue),
@@ -110,12 +127,13 @@ function traceUpdate(run: Run, missed: MissedUpdate): Claim | undefined {
     return { kind: "register-update-not-sent", ...params, messages: requests };
   }
 
+  // A lost message counts as late, too: its arrival position is infinite.
   const isLate = (message: SendEvent) =>
-    journal.arrivalPosition(message) > journal.arrivalPosition(reading.request);
+    journal.arrivalPosition(message) > journal.arrivalPosition(staleHandling.request);
   let carrier = carriers.find((message) => carriesUpdate(run, message, update));
   // If every possible carrier was late, it does not matter which of them really had the update.
   if (carrier === undefined && carriers.every(isLate))
-    carrier = carriers.find(({ src }) => src === writing.node);
+    carrier = carriers.find(({ src }) => src === updateHandling.node);
   if (carrier === undefined || !isLate(carrier)) return undefined;
 
   const params = { from: carrier.src, to, type: typeOf(carrier), messages: [...requests, carrier.id] };
@@ -126,7 +144,7 @@ function traceUpdate(run: Run, missed: MissedUpdate): Claim | undefined {
 
 /** Whether most nodes may have had the update when it was confirmed. */
 function reachedMajority(run: Run, missed: MissedUpdate): boolean {
-  const { node, handlerReplyPosition: confirmedAt } = missed.writing;
+  const { node, handlerReplyPosition: confirmedAt } = missed.updateHandling;
   const informed = new Set([node]);
   for (const message of listPossibleCarriers(run, missed, confirmedAt)) {
     if (Journal.of(run).arrivalPosition(message) < confirmedAt) informed.add(message.dest);

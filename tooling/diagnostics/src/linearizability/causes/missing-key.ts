@@ -8,17 +8,26 @@ import { phrase } from "../../wording/phrase.ts";
 import { citeRequests, listRegisterCalls, type RegisterCall } from "../operations.ts";
 import { mayCarryUpdate } from "./update-messages.ts";
 
-/** Whether a node ever returned 0 for a read. If so, it can tell 0 from a missing key. */
+/**
+ * Whether a node ever returned 0 for a read. If so, it can tell 0 from a missing key, which a check such as
+ * `if (!value)` cannot.
+ */
 export function hasServedZero(run: Run, node: string): boolean {
-  return listRegisterCalls(run).some(
-    ({ f, outcome, expected, findHandling }) =>
-      f === "read" && outcome === "ok" && expected === 0 && findHandling()?.node === node,
-  );
+  return listRegisterCalls(run).some((call) => {
+    const isReadOfZero = call.f === "read" && call.outcome === "ok" && call.expected === 0;
+    return isReadOfZero && call.findHandling()?.node === node;
+  });
 }
 
 /**
  * Recognises an update that was confirmed first and replicated afterwards, as by a Raft leader that replies
- * before the entry is committed.
+ * before the entry is committed:
+ *
+ *     c1 -> n0   write 3 to key 0, which n0 confirms without a round trip
+ *     n0 -> n1   a message with the write, before or after that
+ *     c2 -> n1   read key 0, answered with error 20
+ *
+ * Without the second message the nodes may not replicate at all, and the advice would not fit.
  *
  * @param staleNode the node whose reply shows nothing of the update
  */
@@ -27,20 +36,20 @@ export function explainEarlyConfirmation(
   update: RegisterCall,
   staleNode: string,
 ): Cause | undefined {
+  if (update.written === undefined || listServiceCalls(run).length > 0) return undefined;
   const handling = update.findHandling();
-  if (handling === null || update.written === undefined || listServiceCalls(run).length > 0) return undefined;
+  if (handling === null) return undefined;
   const { node, request, handlerReplyPosition } = handling;
+  // If the node that replied is not the one that got the request, a peer had a part in the update.
   if (node === staleNode || node !== request.dest) return undefined;
 
   const journal = Journal.of(run);
   const askedAt = journal.arrivalPosition(request);
-  if (listRoundTripPeers(run, node, askedAt, handlerReplyPosition).length > 0) return undefined;
+  const hasWaitedForPeer = listRoundTripPeers(run, node, askedAt, handlerReplyPosition).length > 0;
+  if (hasWaitedForPeer) return undefined;
   const isReplicated = journal
-    .sentBy(node)
-    .some(
-      (message) =>
-        journal.sendPosition(message) > askedAt && isBetweenNodes(message) && mayCarryUpdate(message, update),
-    );
+    .sentBetween(node, askedAt, Number.POSITIVE_INFINITY)
+    .some((message) => isBetweenNodes(message) && mayCarryUpdate(message, update));
   if (!isReplicated) return undefined;
   return cause(
     { kind: "register-no-round-trip", node, f: update.f, messages: citeRequests(update) },

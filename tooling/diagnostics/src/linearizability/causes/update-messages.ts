@@ -3,6 +3,12 @@
  *
  * Keys and values are small numbers that repeat, so a term or a ballot may equal them by chance. A statement
  * that no message carried an update needs the generous test. One that a message did needs the strict test.
+ * For a write of 2 to key 1:
+ *
+ *     message                                   mayCarryUpdate    carriesUpdate
+ *     {"type":"copy","key":1,"value":2}         true              true
+ *     {"type":"vote","term":1,"index":2}        true              false
+ *     {"type":"copy","key":1,"value":4}         false             false
  */
 import { bodyField, isSameDatum, perRun, type Run } from "@gossip-glomers/checkers";
 import {
@@ -24,6 +30,7 @@ export interface Update {
 
 /** The generous test: the key and the value both occur somewhere in a message between nodes. */
 export function mayCarryUpdate(message: SendEvent, { key, newValue }: Update): boolean {
+  // A forwarded read has a key, and its msg_id may equal the value.
   if (bodyField(message, "type") === "read") return false;
   const tokens = listTokens(message.body);
   const keyIndex = tokens.indexOf(String(key));
@@ -37,18 +44,21 @@ function listTokens(json: ExactJson | undefined): readonly string[] {
   if (isExactList(value)) return value.flatMap(listTokens);
   if (isExactRecord(value))
     return Object.entries(value).flatMap(([name, field]) => [name, ...listTokens(field)]);
-  return [typeof value === "string" ? (/\d+$/.exec(value)?.[0] ?? value) : String(value)];
+  if (typeof value !== "string") return [String(value)];
+  const trailingNumber = /\d+$/.exec(value)?.[0];
+  return [trailingNumber ?? value];
 }
 
 /**
- * The strict test: the value stands with its key, in a field that holds nothing but clients' values throughout
- * the run. So `{"key":1,"value":0,"version":2}` carries the 0, but not the 2.
+ * The strict test: the value stands with its key, in a field that holds nothing but clients' values
+ * throughout the run. So `{"key":1,"value":0,"version":2}` carries the 0, but not the 2.
  */
 export function carriesUpdate(run: Run, message: SendEvent, update: Update): boolean {
   const { paths, foreignPaths } = classifyFields(run);
   let isCarried = false;
   paths.visitNumbers(message, (value, path, key) => {
-    isCarried ||= !foreignPaths.has(path) && key === String(update.key) && value === update.newValue;
+    const matchesUpdate = key === String(update.key) && value === update.newValue;
+    if (matchesUpdate && !foreignPaths.has(path)) isCarried = true;
   });
   return isCarried;
 }
@@ -70,8 +80,9 @@ const classifyFields = perRun((run) => {
 /** Whether a message asks a service to store the update. */
 export function storesUpdate(message: SendEvent, { key, newValue }: Update): boolean {
   const stored = bodyField(message, bodyField(message, "type") === "cas" ? "to" : "value");
+  if (stored === undefined) return false;
   const isForKey = isExactRecord(stored) || namesKey(key, String(bodyField(message, "key")));
-  return stored !== undefined && isForKey && isSameDatum(readRegister(stored, key), newValue);
+  return isForKey && isSameDatum(readRegister(stored, key), newValue);
 }
 
 /** A service holds either one register under each of its keys, or all of them in one object. */

@@ -1,4 +1,9 @@
-/** Proofs of the causes of a conflict on a register. */
+/**
+ * Proofs of the causes of a conflict on a register.
+ *
+ * Each proof restates its claim as a naive search of the raw trace. src/linearizability/claims.ts has the
+ * sentences, and lists the messages that each claim cites. See ../proofs.ts for how the proofs are run.
+ */
 import type { CauseClaims } from "../../../src/linearizability/claims.ts";
 import type { ClaimOf } from "../../../src/wording/claim.ts";
 import type { ProofsOf } from "../proof.ts";
@@ -26,21 +31,21 @@ function mentionsUpdate({ body }: RawMessage, { key, written }: RawCall): boolea
 
 /** Whether `node` sent a peer a message and then heard back, between two positions. */
 function makesRoundTrip(raw: RawTrace, node: string, start: number, end: number): boolean {
-  const incoming = raw
-    .to(node)
-    .filter(({ src, arrivalPosition }) => !isClient(src) && src !== node && arrivalPosition < end);
-  return incoming.some(
-    (back) =>
-      back.sendPosition > start &&
-      raw
-        .to(back.src)
-        .some(
-          ({ src, sendPosition, arrivalPosition }) =>
-            src === node && sendPosition > start && arrivalPosition < back.sendPosition,
-        ),
+  const outgoing = raw.messages.filter(
+    ({ src, dest, sendPosition }) => src === node && isPeerOf(node, dest) && sendPosition > start,
+  );
+  const incoming = raw.to(node).filter(({ arrivalPosition }) => arrivalPosition < end);
+  return outgoing.some((out) =>
+    incoming.some((back) => back.src === out.dest && out.arrivalPosition < back.sendPosition),
   );
 }
 
+/** Whether an address is another node or a service. */
+function isPeerOf(node: string, address: string): boolean {
+  return !isClient(address) && address !== node;
+}
+
+/** The claims about a *carrier*: the message between nodes that had the update. */
 type CarrierClaim = ClaimOf<"register-update-late" | "register-update-lost">;
 
 function readCarrierClaim(raw: RawTrace, claim: CarrierClaim) {
@@ -66,51 +71,40 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     // Behind a forwarder, the node handles the operation from some message's arrival until it next sends one.
     const forwards = raw
       .to(claim.node)
+      .filter(({ src }) => isNode(src))
       .filter(
-        ({ src, sendPosition, arrivalPosition }) =>
-          isNode(src) && sendPosition > request.arrivalPosition && arrivalPosition < end,
+        ({ sendPosition, arrivalPosition }) =>
+          sendPosition > request.arrivalPosition && arrivalPosition < end,
       );
     return forwards.some(({ arrivalPosition }) => {
       const next = raw.messages.find(
         ({ src, sendPosition }) => src === claim.node && sendPosition > arrivalPosition,
       );
-      return (
-        next !== undefined &&
-        next.sendPosition <= end &&
-        !makesRoundTrip(raw, claim.node, arrivalPosition, next.sendPosition)
-      );
+      if (next === undefined || next.sendPosition > end) return false;
+      return !makesRoundTrip(raw, claim.node, arrivalPosition, next.sendPosition);
     });
   },
 
   "register-update-not-sent": (claim, raw) => {
     const { update, stale } = citedCalls(raw, claim, "update", "stale");
+    const isUpdateQuoted = update.key === claim.key && update.written === claim.value;
+    const areNodesRight = mayHaveExecuted(raw, update, claim.from) && mayHaveExecuted(raw, stale, claim.to);
+    if (!isUpdateQuoted || !areNodesRight) return false;
+    // If key and value are equal, one occurrence of the number would be taken for both.
+    if (claim.key === claim.value) return true;
+
+    const isInBetween = ({ sendPosition }: RawMessage) =>
+      wasSentBefore(update.reply, sendPosition) && sendPosition < stale.request.arrivalPosition;
     const sentInBetween = raw
       .to(claim.to)
-      .filter(
-        ({ src, sendPosition }) =>
-          src === claim.from &&
-          wasSentBefore(update.reply, sendPosition) &&
-          sendPosition < stale.request.arrivalPosition,
-      );
-    // If key and value are equal, one occurrence of the number would be taken for both.
-    const wasSent =
-      claim.key !== claim.value && sentInBetween.some((message) => mentionsUpdate(message, update));
-    return (
-      update.key === claim.key &&
-      update.written === claim.value &&
-      mayHaveExecuted(raw, update, claim.from) &&
-      mayHaveExecuted(raw, stale, claim.to) &&
-      !wasSent
-    );
+      .filter((message) => message.src === claim.from && isInBetween(message));
+    return !sentInBetween.some((message) => mentionsUpdate(message, update));
   },
 
   "register-update-late": (claim, raw) => {
     const { staleRequest, carrier } = readCarrierClaim(raw, claim);
-    return (
-      citesCarrier(raw, claim) &&
-      wasDelivered(carrier) &&
-      carrier.arrivalPosition > staleRequest.arrivalPosition
-    );
+    const arrivedLate = wasDelivered(carrier) && carrier.arrivalPosition > staleRequest.arrivalPosition;
+    return citesCarrier(raw, claim) && arrivedLate;
   },
 
   "register-update-lost": (claim, raw) => {
@@ -121,20 +115,13 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   "register-cas-created-key": (claim, raw) => {
     const { cas } = raw.cited(claim, "clientRequest", "cas");
     const isAccepted = (update: RawMessage) => /^(write|cas)_ok$/.test(raw.replyTo(update)?.body.type);
-    const existed = raw
+    if (!isOnLink(cas, claim.node, claim.service) || cas.body.create_if_not_exists !== true) return false;
+    const earlierRequests = raw
       .to(claim.service)
-      .some(
-        (update) =>
-          update.body.key === cas.body.key &&
-          update.arrivalPosition < cas.arrivalPosition &&
-          isAccepted(update),
+      .filter(
+        ({ body, arrivalPosition }) => body.key === cas.body.key && arrivalPosition < cas.arrivalPosition,
       );
-    return (
-      isOnLink(cas, claim.node, claim.service) &&
-      cas.body.create_if_not_exists === true &&
-      isAccepted(cas) &&
-      !existed
-    );
+    return isAccepted(cas) && !earlierRequests.some(isAccepted);
   },
 
   // Cites the update, and then the operation that observed it, if there is one.

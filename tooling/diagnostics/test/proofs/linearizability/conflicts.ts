@@ -1,4 +1,9 @@
-/** Proofs of the headlines about successful operations that contradict each other. */
+/**
+ * Proofs of the headlines about successful operations that contradict each other.
+ *
+ * That a history has no linearization is the checker's verdict, which has tests of its own. These proofs
+ * check that a headline quotes its operations truly. See ../proofs.ts for how they are run.
+ */
 import type { ConflictClaims } from "../../../src/linearizability/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import {
@@ -17,20 +22,18 @@ function hasOrder(calls: readonly RawCall[], value: string | null): boolean {
   return calls.some((next) => {
     const rest = calls.filter((call) => call !== next);
     const canBeFirst = rest.every(({ completed }) => completed > next.invoked);
-    return canBeFirst && (next.found === null || next.found === value) && hasOrder(rest, valueAfter(next));
+    const findsItsValue = next.found === null || next.found === value;
+    return canBeFirst && findsItsValue && hasOrder(rest, valueAfter(next));
   });
 }
 
 export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
   "register-stale-result": (claim, raw) => {
     const { earlier, stale } = citedCalls(raw, claim, "earlier", "stale");
-    return (
-      matchesSummary(raw, stale, claim.key, claim.operation) &&
-      earlier.key === claim.key &&
-      hasEffect(earlier, claim.earlier) &&
-      earlier.isOk &&
-      earlier.completed < stale.invoked
-    );
+    const isStaleQuoted = matchesSummary(raw, stale, claim.key, claim.operation);
+    const isEarlierQuoted = earlier.key === claim.key && hasEffect(earlier, claim.earlier);
+    const wasConfirmedBefore = earlier.isOk && earlier.completed < stale.invoked;
+    return isStaleQuoted && isEarlierQuoted && wasConfirmedBefore;
   },
 
   "register-double-cas": (claim, raw) => {
@@ -43,12 +46,10 @@ export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
   "register-value-never-written": (claim, raw) => {
     const { call } = citedCalls(raw, claim, "call");
     const updates = listUpdatesBefore(raw, call, call.found);
+    if (!matchesSummary(raw, call, claim.key, claim.operation)) return false;
     const hasUpdate = updates.length > 0;
-    return (
-      matchesSummary(raw, call, claim.key, claim.operation) &&
-      updates.every(({ end }) => end.type === "fail") &&
-      hasUpdate === claim.hasFailedUpdate
-    );
+    const haveAllFailed = updates.every(({ end }) => end.type === "fail");
+    return haveAllFailed && hasUpdate === claim.hasFailedUpdate;
   },
 
   // That no order exists is the checker's verdict. The claim only identifies the operation.

@@ -1,4 +1,9 @@
-/** Proofs of the claims about errors and reads of null. */
+/**
+ * Proofs of the claims about errors and reads of null.
+ *
+ * A *witness* is an earlier, successful operation that shows what the key held. See ../proofs.ts for how the
+ * proofs are run.
+ */
 import type { ObservationClaims } from "../../../src/linearizability/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import { mayHaveExecuted } from "../raw-operations.ts";
@@ -6,12 +11,8 @@ import { citedCalls, hasErrorName, listCalls, type RawCall, valueAfter } from ".
 
 /** Whether `witness` succeeded and left `value` in the key, before `later` began. */
 function establishes(witness: RawCall, value: string, later: RawCall): boolean {
-  return (
-    witness.isOk &&
-    witness.key === later.key &&
-    valueAfter(witness) === value &&
-    witness.completed < later.invoked
-  );
+  const leavesValue = witness.isOk && witness.key === later.key && valueAfter(witness) === value;
+  return leavesValue && witness.completed < later.invoked;
 }
 
 function isNullRead({ f, isOk, found }: RawCall): boolean {
@@ -25,12 +26,9 @@ function hasReplier({ request, reply }: RawCall, node: string): boolean {
 export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
   "register-key-reported-missing": (claim, raw) => {
     const { witness, call } = citedCalls(raw, claim, "witness", "call");
-    return (
-      call.key === claim.key &&
-      (claim.isNull ? isNullRead(call) : hasErrorName(call, "key-does-not-exist")) &&
-      mayHaveExecuted(raw, call, claim.node) &&
-      establishes(witness, claim.value, call)
-    );
+    const reportsMissing = claim.isNull ? isNullRead(call) : hasErrorName(call, "key-does-not-exist");
+    const isCallQuoted = call.key === claim.key && mayHaveExecuted(raw, call, claim.node);
+    return isCallQuoted && reportsMissing && establishes(witness, claim.value, call);
   },
 
   "register-matching-cas-rejected": (claim, raw) => {
@@ -61,9 +59,8 @@ export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
 
   "register-conflicting-observation": (claim, raw) => {
     const { call } = citedCalls(raw, claim, "call");
-    return (
-      call.f === claim.f && hasReplier(call, claim.node) && (call.end.type === "fail" || isNullRead(call))
-    );
+    const isObservation = call.end.type === "fail" || isNullRead(call);
+    return isObservation && call.f === claim.f && hasReplier(call, claim.node);
   },
 
   "register-read-got-error-22": (claim, raw) => {
