@@ -5,8 +5,8 @@
  *     n0 -> n1   {"type":"copy","key":12,"value":5}, dropped by a partition
  *                the partition heals, and the write is never sent again
  *
- * Reads rarely show this (divergence.ts): clients retire a key after a few writes, and the workload has no final
- * reads. So this file argues from the messages. Each of its demands rules out a correct design:
+ * Reads rarely show this (divergence.ts): clients retire a key after a few writes, and the workload has no
+ * final reads. So this file argues from the messages. Each of its demands rules out a correct design:
  *
  *     demand                                                  the design that it rules out
  *     the write was sent to the peer, and always dropped      sharding: the peer holds no replica of the key
@@ -130,7 +130,8 @@ function isRepairOverdue(run: Run, { first, last }: FailedAttempts, window: Repa
 }
 
 /**
- * Whether the peer and the node that confirmed `write` may both have that write, or one that could replace it.
+ * Whether the peer and the node that confirmed `write` may both have that write, or one that could replace
+ * it.
  *
  * How they resolve conflicts is unknown. So only a write that the same node had completed before cannot win.
  */
@@ -145,7 +146,9 @@ function mayAgree(run: Run, write: ClientWrite, peer: string, writesToKey: reado
   return false;
 }
 
-/** The quiet periods that follow a lost message and are long enough. They end with the clients' last reply. */
+/**
+ * The quiet periods that follow a lost message and are long enough. They end with the clients' last reply.
+ */
 function listPeriodsAfterLosses({ run, transactions }: TransactionContext): readonly QuietPeriod[] {
   const [firstDrop] = run.drops.values();
   const lastCommit = transactions.findLast(({ status }) => status === "ok");

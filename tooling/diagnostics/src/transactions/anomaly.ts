@@ -22,7 +22,12 @@ export interface Anomaly {
   readonly cycle?: Cycle;
 }
 
-/** The read `fromStep` of the transaction `from` did not see the write `toStep` of `to`. */
+/**
+ * A read that did not see a write. The fields are named for the anti-dependency `reader -rw-> writer`:
+ *
+ *     from, fromStep    the reader, and its read
+ *     to, toStep        the writer, and the write that was missed
+ */
 export interface Miss extends MissedWrite {
   /** Another write of `to` that the reader did see, if it saw half of that transaction. */
   readonly seenWrite?: MicroOperation;

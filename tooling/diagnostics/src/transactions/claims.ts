@@ -1,8 +1,8 @@
 /**
  * The statements that explanations make about transactions. Each has a proof in test/proofs/transactions/.
  *
- * `node` is the node that executed the transaction, which need not be the one that the client asked. A comment
- * lists the messages that a claim cites; a transaction is cited by its client's request.
+ * `node` is the node that executed the transaction, which need not be the one that the client asked. A
+ * comment lists the messages that a claim cites; a transaction is cited by its client's request.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { formatTimes, nameOrIt } from "../wording/english.ts";

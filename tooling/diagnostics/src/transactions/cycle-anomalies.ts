@@ -43,6 +43,7 @@ import { toReadResult } from "./read-result.ts";
 
 /** Converts an edge of Elle's graph to the form that the complete checks use. */
 export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {
+  // An edge without steps rests on time alone.
   if (fromStep === undefined || toStep === undefined) {
     return { type: relation === REALTIME ? "realtime" : "process", from, to };
   }
@@ -87,15 +88,11 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   const back = dataDependencies.find((dependency) => dependency !== miss);
   if (back?.type === "wr") return describePartialRead(context, miss, back);
   if (isLostUpdate(miss)) return { ...unnamed, ...describeLostUpdate(context, miss) };
-  if (back?.type === "rw" && back.toStep.keyIdentity !== miss.toStep.keyIdentity) {
-    return { ...unnamed, ...describeWriteSkew(context, miss, back) };
-  }
-  return unnamed;
+  const isWriteSkew = back?.type === "rw" && back.toStep.keyIdentity !== miss.toStep.keyIdentity;
+  return isWriteSkew ? { ...unnamed, ...describeWriteSkew(context, miss, back) } : unnamed;
 }
 
-/**
- * Whether the read returned one of the writer's own values, but not its final one for the key (Adya's G1b).
- */
+/** Whether the read returned one of the writer's values, but not its final one for the key (Adya's G1b). */
 function isIntermediateRead(context: TransactionContext, miss: DataDependency): boolean {
   const { fromStep: read, to: writer } = miss;
   const value = getLatestValue(read);
@@ -108,6 +105,7 @@ function getLatestValue(read: MicroOperation): Datum {
   return elementsOf(read.value).at(-1) ?? null;
 }
 
+/** Adya's name for a cycle, which depends on its number of rw edges. */
 function namePhenomenon(cycle: Cycle, antiDependencyCount: number): Phenomenon {
   if (antiDependencyCount > 1) return "anti-dependency-cycle";
   if (antiDependencyCount === 1) return "single-anti-dependency";
@@ -127,7 +125,9 @@ function describePartialRead(
 ): Anomaly {
   const { from: reader, to: writer } = miss;
   const missedWrites = [{ ...miss, seenWrite: seen.fromStep }];
-  if (miss.fromStep.keyIdentity === seen.toStep.keyIdentity) {
+  // In `seen`, a wr edge, `fromStep` is the write and `toStep` the read. In `miss` it is the reverse.
+  const readsSameKeyTwice = miss.fromStep.keyIdentity === seen.toStep.keyIdentity;
+  if (readsSameKeyTwice) {
     const isMissFirst = reader.steps.indexOf(miss.fromStep) < reader.steps.indexOf(seen.toStep);
     const laterRead = isMissFirst ? seen.toStep : miss.fromStep;
     return { ...describeInternalAnomaly(context, reader, laterRead), others: [writer] };

@@ -49,7 +49,9 @@ export function collectDataDependencies(mainCycle: Cycle): readonly DataDependen
   return dependencies;
 }
 
-/** Says why the version at which a ww or rw dependency begins is the older one, if the checker recorded it. */
+/**
+ * Says why the version at which a ww or rw dependency begins is the older one, if the checker recorded it.
+ */
 export function justifyVersionOrder(dependency: DataDependency): Phrase | undefined {
   const { type, fromStep, toStep, source, revealedBy, otherwise } = dependency;
   const olderWrite = type === "rw" ? source?.step : fromStep;

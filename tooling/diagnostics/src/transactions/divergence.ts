@@ -1,13 +1,20 @@
 /**
- * Warns of replicas of a register that do not converge.
+ * Warns of reads which show that replicas of a register do not converge.
  *
- * The weak isolation levels say nothing about convergence, so a node that never resends a lost write passes.
- * But once two writes have had time to reach every node, all nodes must prefer the same one, or a newer one.
- * Two *settled* reads that return different values therefore show a divergence, even at different times. If one
- * value is known to be the older, only the read that returns it has to be settled.
+ *     1 s   n0 confirms a write of 12 to key 7, during a partition
+ *     2 s   the partition heals
+ *     9 s   n0 returns 12 for key 7, but n1 still returns 11
  *
- * No run can prove that a node would never catch up. So a read counts as settled only long after the writes and
- * the last fault, and a single node that does catch up that late silences the warning for the whole run.
+ * The weak isolation levels say nothing about convergence, so such a node passes. But once two writes have
+ * had time to reach every node, all nodes must prefer the same one, or a newer one. Two *settled* reads that
+ * return different values therefore show a divergence, even at different times. If one value is known to be
+ * the older, only the read that returns it has to be settled.
+ *
+ * No run can prove that a node would never catch up. So a read counts as settled only long after the writes
+ * and the last fault, and a single node that does catch up that late silences the warning for the whole run.
+ *
+ * abandoned-writes.ts needs no such reads, but only this file notices nodes that get every write and still
+ * disagree on the winner.
  */
 import {
   completedBefore,
@@ -83,17 +90,21 @@ function listReplicaReads(context: TransactionContext): readonly ReplicaRead[] {
   for (const { transaction, step, ownWrite } of context.listReads()) {
     const { invocation, completion } = transaction;
     const node = context.run.operationEvents.get(completion.index)?.node;
-    const period = periods[countBefore(periods, ({ start }) => start, invocation.time) - 1];
     if (ownWrite !== undefined || node === undefined) continue;
 
     const write = context.findWrite(step, step.value);
     // An indeterminate write has no known time from which to count.
     if (step.value !== null && write?.transaction.status !== "ok") continue;
     const writerNode = write && context.run.operationEvents.get(write.transaction.completion.index)?.node;
-    const isQuiet = period !== undefined && completion.time < period.end;
-    reads.push({ transaction, step, node, period: isQuiet ? period : undefined, write, writerNode });
+    const period = findEnclosingPeriod(periods, invocation.time, completion.time);
+    reads.push({ transaction, step, node, period, write, writerNode });
   }
   return reads;
+}
+
+function findEnclosingPeriod(periods: readonly QuietPeriod[], from: Nanoseconds, to: Nanoseconds) {
+  const lastBegun = periods[countBefore(periods, ({ start }) => start, from) - 1];
+  return lastBegun !== undefined && to < lastBegun.end ? lastBegun : undefined;
 }
 
 /**
@@ -120,16 +131,22 @@ function findDivergences(reads: readonly ReplicaRead[], settlingTime: Nanosecond
   return divergences.sort((a, b) => writtenAt(a.settled) - writtenAt(b.settled));
 }
 
-/** Returns the time from both reads' writes and the last fault to `read`, or undefined if that is too short. */
+/**
+ * Returns the time from both reads' writes and the last fault to `read`, or undefined if that is too short.
+ */
 function measureSettling(read: ReplicaRead, other: ReplicaRead, settlingTime: Nanoseconds) {
   const { period } = read;
+  if (period === undefined) return undefined;
   // With exponential backoff, the first retry after an outage can take as long as the outage did.
-  if (period === undefined || invokedAt(read) - period.start < period.previousOutage) return undefined;
+  const mayBeBackingOff = invokedAt(read) - period.start < period.previousOutage;
+  if (mayBeBackingOff) return undefined;
   const quietTime = invokedAt(read) - Math.max(period.start, writtenAt(read), writtenAt(other));
   return quietTime >= settlingTime ? quietTime : undefined;
 }
 
-/** Whether `older` returned nothing, or a value that the node which wrote it later replaced with `newer`'s. */
+/**
+ * Whether `older` returned nothing, or a value that the node which wrote it later replaced with `newer`'s.
+ */
 function isSuperseded(older: ReplicaRead, newer: ReplicaRead): boolean {
   if (newer.write === undefined) return false;
   if (older.write === undefined) return true;
@@ -151,6 +168,7 @@ function invokedAt({ transaction }: ReplicaRead): Nanoseconds {
   return transaction.invocation.time;
 }
 
+/** When the write that a read returned was confirmed. The initial null dates from the start of the run. */
 function writtenAt({ write }: ReplicaRead): Nanoseconds {
   return write?.transaction.completion.time ?? 0;
 }
@@ -166,9 +184,8 @@ function catchesUp(
   const receipt = findFirstReceipt(run, behind.node, ahead.write.step);
   const receivedAt = receipt === undefined ? undefined : run.deliveries.get(receipt.message.id);
   if (receivedAt !== undefined && receivedAt > invokedAt(behind)) return true;
-  return reads.some(
-    (read) => read.node === behind.node && read.write === ahead.write && invokedAt(read) > invokedAt(behind),
-  );
+  const laterReads = reads.filter((read) => read.node === behind.node && invokedAt(read) > invokedAt(behind));
+  return laterReads.some(({ write }) => write === ahead.write);
 }
 
 function explainDivergence(context: TransactionContext, divergence: Divergence): FindingCase {

@@ -20,7 +20,9 @@ import {
 } from "./read-anomalies.ts";
 import { labelRequests, listCauseSteps, listTransactionSteps } from "./steps.ts";
 
-/** A longer cycle does not fit the diagram, so its dependencies would name transactions that are not shown. */
+/**
+ * A longer cycle does not fit the diagram, so its dependencies would name transactions that are not shown.
+ */
 const MAX_LISTED_DEPENDENCIES = 6;
 
 export interface ExplainedAnomaly extends FindingCase {
@@ -31,12 +33,22 @@ export interface ExplainedAnomaly extends FindingCase {
 
 export function explainWitness(context: TransactionContext, witness: Witness): ExplainedAnomaly {
   const anomaly = classifyWitness(context, witness);
-  const suspects = witness.kind === "internal" ? [witness.reader] : [anomaly.victim, ...anomaly.others];
-  const isDerived = witness.kind === "cycle" || witness.kind === "internal";
-  const underlying =
-    findAlteredReplyAmong(context, suspects) ??
-    (isDerived ? findFutureReadAmong(context, suspects) : undefined);
-  return explainAnomaly(context, underlying ?? anomaly);
+  return explainAnomaly(context, findUnderlyingAnomaly(context, witness, anomaly) ?? anomaly);
+}
+
+/**
+ * Finds a simpler mistake in the witness's own replies, of which the checker's anomaly is only an artefact.
+ */
+function findUnderlyingAnomaly(
+  context: TransactionContext,
+  { kind, reader }: Witness,
+  { victim, others }: Anomaly,
+): Anomaly | undefined {
+  const suspects = kind === "internal" ? [reader] : [victim, ...others];
+  const alteredReply = findAlteredReplyAmong(context, suspects);
+  if (alteredReply !== undefined) return alteredReply;
+  const mayBeFutureRead = kind === "cycle" || kind === "internal";
+  return mayBeFutureRead ? findFutureReadAmong(context, suspects) : undefined;
 }
 
 function classifyWitness(context: TransactionContext, witness: Witness): Anomaly {

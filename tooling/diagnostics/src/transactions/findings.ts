@@ -32,7 +32,7 @@ import { findUnwrittenValues, findWarnings } from "./warnings.ts";
 /** The search for a cause is slow, so only the earliest witnesses of each kind of anomaly are explained. */
 const MAX_WITNESSES_PER_GROUP = 4;
 
-/** The number of cases that the finding shows after its first. */
+/** The finding shows this many cases after its first. More would mostly be other symptoms of the same bug. */
 const MAX_FURTHER_CASES = 3;
 
 /** These anomalies point at their bug even without a cause, and other anomalies may follow from them. */
@@ -45,6 +45,7 @@ const SELF_EXPLANATORY: ReadonlySet<Witness["kind"]> = new Set([
 /** Elle's names for cycles, such as G0, G1c, G-single-item, G2-item and PL-1-cycle-exists. */
 const CYCLE_NAME = /^G(0|1c|-|2)|-cycle-exists$/;
 
+/** A witness that may lead the finding. */
 interface Candidate {
   readonly witness: Witness;
   /** Elle's names for the anomalies of the witness's group. */
@@ -81,7 +82,8 @@ function explainReportedAnomalies(
 ): readonly Finding[] {
   const groups = listWitnessGroups(analysis);
   const candidates = groups.flatMap((group) => listCandidates(context, group));
-  // The witness that is easiest to act on leads: one whose cause is evident, or else one with a familiar name.
+  // The witness that is easiest to act on leads: one whose cause is evident, or else one with a familiar
+  // name.
   const lead =
     candidates.find(({ witness, explain }) => SELF_EXPLANATORY.has(witness.kind) || explain().hasCause) ??
     candidates.find(({ explain }) => explain().hasCommonName) ??
@@ -95,6 +97,7 @@ function explainReportedAnomalies(
   }
   const furtherCases = [...byReader.values()].slice(1, 1 + MAX_FURTHER_CASES).map(({ explain }) => explain);
 
+  // The finding's kind is Elle's name for the lead.
   const names = [...new Set([...lead.names, ...analysis.reported.keys()])];
   const leadCase = { ...lead.explain(), details: [phrase("detail-elle-names", { names })] };
   const omittedCount = countWrongReplies(groups) - 1 - furtherCases.length;
@@ -126,6 +129,7 @@ function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis)
   return groups.length > 0 ? groups : longCycles;
 }
 
+/** A reply counts once, however many anomalies it shows. A group may count more cases than it lists. */
 function countWrongReplies(groups: readonly WitnessGroup[]): number {
   const readers = new Set<Transaction>();
   let countWithoutWitness = 0;

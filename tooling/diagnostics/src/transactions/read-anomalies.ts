@@ -1,4 +1,21 @@
-/** Classifies the anomalies that one wrong reply demonstrates. Cycles are in cycle-anomalies.ts. */
+/**
+ * Classifies the anomalies that one wrong reply demonstrates. Cycles are in cycle-anomalies.ts.
+ *
+ *     anomaly               example
+ *     aborted read          T1 writes 5 and fails. T2 reads 5.
+ *     intermediate read     T1 writes 5 and then 6. T2 reads 5.
+ *     garbage read          T1 reads 5, which nobody wrote.
+ *     stale read            T1 writes 5 and commits. Then T2 begins, and reads the older 4.
+ *     future read           T1 reads 5, and only then writes it.
+ *     internal              T1 writes 5, and then reads 4.
+ *     non-repeatable read   T1 reads 4, and then 5.
+ *     duplicate element     T1 appends 5 once. T2 reads [5,5].
+ *     reordered appends     T1 appends 5 and then 6. T2 reads [6,5].
+ *     incompatible order    T1 reads [4,5]. T2 reads [4,6].
+ *
+ * A `describe…` function words a witness that the checker found. A `find…` function looks for a mistake that
+ * the checker reports under another name, or not at all.
+ */
 import {
   completedBefore,
   elementsOf,
@@ -21,7 +38,7 @@ import type { TransactionContext } from "./context.ts";
 import { toReadResult } from "./read-result.ts";
 
 /** The params that most headlines share: the node that executed a read, and the key. */
-function locate(context: TransactionContext, reader: Transaction, step: MicroOperation) {
+function citeRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
   const messages = context.citeRequests(reader);
   return { node: context.nameNode(reader), key: formatValue(step.key), messages };
 }
@@ -30,10 +47,11 @@ export function describeAbortedRead(
   context: TransactionContext,
   { reader, step, writer, value }: WitnessOfKind<"aborted-read">,
 ): Anomaly {
+  // A read before the abort saw uncommitted data. A read after it saw data that was not rolled back.
   const isBeforeAbort = reader.completion.index < writer.completion.index;
   return {
     phenomenon: "aborted-read",
-    headline: { kind: "txn-aborted-read", ...locate(context, reader, step), value: formatValue(value) },
+    headline: { kind: "txn-aborted-read", ...citeRead(context, reader, step), value: formatValue(value) },
     advice: phrase(isBeforeAbort ? "advice-hide-uncommitted-writes" : "advice-failed-txn-has-no-effect"),
     victim: reader,
     others: [writer],
@@ -55,7 +73,7 @@ export function describeIntermediateRead(
     phenomenon: "intermediate-read",
     headline: {
       kind: "txn-intermediate-read",
-      ...locate(context, reader, step),
+      ...citeRead(context, reader, step),
       value: formatValue(value),
       finalValue: formatValue(finalWrite.value),
     },
@@ -79,7 +97,7 @@ export function describeReorderedAppends(
     phenomenon: null,
     headline: {
       kind: "txn-reordered-appends",
-      ...locate(context, reader, step),
+      ...citeRead(context, reader, step),
       first: formatValue(first),
       second: formatValue(second),
     },
@@ -98,7 +116,7 @@ export function describeGarbageRead(
   const registerAdvice = value === 0 ? "advice-missing-key-is-not-zero" : "advice-read-returns-last-write";
   return {
     phenomenon: "garbage-read",
-    headline: { kind: "txn-garbage-read", ...locate(context, reader, step), value: formatValue(value) },
+    headline: { kind: "txn-garbage-read", ...citeRead(context, reader, step), value: formatValue(value) },
     advice: phrase(context.isList ? "advice-read-returns-list" : registerAdvice),
     victim: reader,
     others: [],
@@ -117,7 +135,7 @@ export function describeDuplicateElement(
     phenomenon: "duplicate-element",
     headline: {
       kind: "txn-duplicate-element",
-      ...locate(context, reader, step),
+      ...citeRead(context, reader, step),
       value: formatValue(value),
       count,
     },
@@ -132,20 +150,16 @@ export function describeIncompatibleOrder(
   context: TransactionContext,
   { reader, step, other, otherStep }: WitnessOfKind<"incompatible-order">,
 ): Anomaly {
-  const missedWrites: Miss[] = [];
+  const miss = findMissedAppend(context, { transaction: reader, step }, otherStep);
   // If the reader lacks an element that it had to see, "stale read" is the simpler explanation.
-  const absent = elementsOf(otherStep.value).find((element) => !hasValue(step, element));
-  const append = absent === undefined ? undefined : context.findWrite(step, absent);
-  if (append?.transaction.status === "ok" && append.transaction !== reader) {
-    const miss = { from: reader, fromStep: step, to: append.transaction, toStep: append.step };
-    if (context.mustSee(reader, miss.to)) return describeStaleRead(context, miss);
-    if (completedBefore(miss.to, reader)) missedWrites.push(miss);
-  }
+  if (miss !== undefined && context.mustSee(reader, miss.to)) return describeStaleRead(context, miss);
+  // A concurrent append may be missed without a mistake, so only an earlier one is searched for a cause.
+  const missedWrites = miss !== undefined && completedBefore(miss.to, reader) ? [miss] : [];
   return {
     phenomenon: "incompatible-order",
     headline: {
       kind: "txn-incompatible-order",
-      ...locate(context, reader, step),
+      ...citeRead(context, reader, step),
       result: toReadResult(step.value),
       otherNode: context.nameNode(other),
       otherResult: toReadResult(otherStep.value),
@@ -159,6 +173,18 @@ export function describeIncompatibleOrder(
   };
 }
 
+/** Finds the first element that `otherRead` has and the read lacks, if another transaction committed it. */
+function findMissedAppend(
+  context: TransactionContext,
+  { transaction: reader, step: read }: TransactionAccess,
+  otherRead: MicroOperation,
+): Miss | undefined {
+  const absent = elementsOf(otherRead.value).find((element) => !hasValue(read, element));
+  const append = absent === undefined ? undefined : context.findWrite(read, absent);
+  if (append?.transaction.status !== "ok" || append.transaction === reader) return undefined;
+  return { from: reader, fromStep: read, to: append.transaction, toStep: append.step };
+}
+
 /** Call this only if `context.mustSee` holds: under other models, a stale read is no anomaly. */
 export function describeStaleRead(context: TransactionContext, miss: MissedWrite): Anomaly {
   const { from: reader, fromStep: read, to: writer, toStep: write } = miss;
@@ -167,7 +193,7 @@ export function describeStaleRead(context: TransactionContext, miss: MissedWrite
     phenomenon: "stale-read",
     headline: {
       kind: "txn-stale-read",
-      ...locate(context, reader, read),
+      ...citeRead(context, reader, read),
       result: toReadResult(read.value),
       writer: context.nameNode(writer),
       value: formatValue(write.value),
@@ -190,7 +216,7 @@ export function describeInternalAnomaly(
   const earlierSteps = reader.steps
     .slice(0, reader.steps.indexOf(read))
     .filter(({ keyIdentity }) => keyIdentity === read.keyIdentity);
-  const params = { ...locate(context, reader, read), result: toReadResult(read.value) };
+  const params = { ...citeRead(context, reader, read), result: toReadResult(read.value) };
   const intruder = findIntruder(context, reader, read, earlierSteps);
   const evidence = { victim: reader, others: intruder === undefined ? [] : [intruder], microOps: [read] };
 
@@ -198,7 +224,6 @@ export function describeInternalAnomaly(
   const ownWrites = earlierSteps.filter(isWrite);
   const expectedWrites = context.isList ? ownWrites : ownWrites.slice(-1);
   const unseen = expectedWrites.findLast(({ value }) => !hasValue(read, value));
-  const previous = earlierSteps.at(-1);
   if (unseen !== undefined) {
     return {
       phenomenon: "internal",
@@ -207,7 +232,9 @@ export function describeInternalAnomaly(
       ...evidence,
     };
   }
-  if (previous !== undefined && !isWrite(previous) && !isSameDatum(previous.value, read.value)) {
+  const previous = earlierSteps.at(-1);
+  const followsRead = previous !== undefined && !isWrite(previous);
+  if (followsRead && !isSameDatum(previous.value, read.value)) {
     return {
       phenomenon: "non-repeatable-read",
       headline: { kind: "txn-non-repeatable-read", ...params, earlierResult: toReadResult(previous.value) },
@@ -248,7 +275,7 @@ export function findFutureRead(context: TransactionContext, txn: Transaction): A
     if (write === undefined) continue;
     return {
       phenomenon: "future-read",
-      headline: { kind: "txn-future-read", ...locate(context, txn, read), value: formatValue(write.value) },
+      headline: { kind: "txn-future-read", ...citeRead(context, txn, read), value: formatValue(write.value) },
       advice: phrase(context.isList ? "advice-reply-with-copy-of-list" : "advice-execute-steps-in-order"),
       victim: txn,
       others: [],

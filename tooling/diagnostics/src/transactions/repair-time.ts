@@ -1,8 +1,8 @@
 /**
  * Estimates how long correct nodes may take to repair a write that the network lost.
  *
- * No run proves that a repair would never come, so the estimate is generous. It depends on what the nodes were
- * seen to do anywhere in the run:
+ * No run proves that a repair would never come, so the estimate is generous. It depends on what the nodes
+ * were seen to do anywhere in the run:
  *
  *     the nodes                                         the time that they get after a fault has ended
  *     resend writes, or send anything besides writes    5 s, or more if their timers or backoff are slower
@@ -99,7 +99,10 @@ const surveyRepairTraffic = perRun((run): RepairTraffic => {
   return { hasReplies, longestInterval };
 });
 
-/** Updates the values' send times. Returns the oldest of the previous ones, or undefined if all values are new. */
+/**
+ * Updates the values' send times. Returns the oldest of the previous ones, or undefined if all values are
+ * new.
+ */
 function recordSend(
   sendTimes: Map<WrittenValue, Nanoseconds>,
   values: readonly WrittenValue[],

@@ -1,8 +1,8 @@
 /**
  * Tells the writes that a message replicates from the results of reads that it merely includes.
  *
- * Many nodes send their peers the whole transaction as they returned it. In `[["r",7,3],["w",12,5]]` the 3 is an
- * old value, but it is not being resent.
+ * Many nodes send their peers the whole transaction as they returned it. In `[["r",7,3],["w",12,5]]` the 3 is
+ * an old value, but it is not being resent.
  */
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import type { ValueFlow } from "../evidence/value-flow.ts";

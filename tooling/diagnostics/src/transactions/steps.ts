@@ -1,4 +1,9 @@
-/** The steps of a diagram about transactions. */
+/**
+ * The steps of a diagram about transactions.
+ *
+ * A transaction may touch several keys, and an anomaly concerns one or two. So a step shows only those: of
+ * `[["r",3,null],["w",7,5]]`, a story about key 7 says "c1 writes 5 to key 7".
+ */
 import {
   formatValue,
   type Identity,
@@ -36,7 +41,8 @@ export function listTransactionSteps(
   const isShown = ({ keyIdentity }: MicroOperation) => !hasRelevantKey || keys.has(keyIdentity);
 
   const request = requestStep(run, txn.invocation, { phrase: describeRequest(context, txn, isShown) });
-  if (txn.completion === txn.invocation) return [request];
+  const hasCompletion = txn.completion !== txn.invocation;
+  if (!hasCompletion) return [request];
 
   let reply = replyStep(run, txn.completion, { isWrong });
   // A transaction that timed out may be recorded as failed, although the node never said that it aborted.

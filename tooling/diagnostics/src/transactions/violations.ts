@@ -1,4 +1,13 @@
-/** Explains the violations that the complete checks find and Elle does not. */
+/**
+ * Explains the violations that the complete checks find and Elle does not.
+ *
+ * Elle finds cycles among the dependencies that reads reveal. The complete checks also consider the orders of
+ * writes that no read reveals, and report one of three things:
+ *
+ * - An impossible read, such as one of an aborted write. It is explained like Elle's.
+ * - A cycle of dependencies. The finding lists its edges, and why each order of versions must hold.
+ * - A few transactions for which every order of their writes leads to some cycle.
+ */
 import {
   anomalyName,
   type Cycle,
@@ -23,6 +32,7 @@ import { labelRequests, listTransactionSteps } from "./steps.ts";
 /** A violation that concerns the order of several transactions, and not one impossible read. */
 type OrderViolation = Exclude<Violation, ReadViolation>;
 
+/** Each inferred edge rests on a cycle of its own, so a whole proof may have hundreds of lines. */
 const MAX_PROOF_LINES = 40;
 
 export function explainViolation(
@@ -75,6 +85,7 @@ function explainRead(context: TransactionContext, violation: ReadViolation): Fin
   }
 }
 
+/** A read of a list returned something else, such as 5 instead of [5]. */
 function explainScalarRead(context: TransactionContext, { read }: ReadViolation): FindingCase {
   const { transaction, step } = read;
   return {
@@ -114,7 +125,9 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
   };
 }
 
-/** An inferred cycle is only one of several ways in which the history fails, so it cannot name the anomaly. */
+/**
+ * An inferred cycle is only one of several ways in which the history fails, so it cannot name the anomaly.
+ */
 function explainCertainCycle(
   context: TransactionContext,
   violation: OrderViolation,
@@ -143,6 +156,7 @@ function justifyVersionOrders(cycle: Cycle): readonly Phrase[] {
   return collectDataDependencies(cycle).flatMap((dependency) => justifyVersionOrder(dependency) ?? []);
 }
 
+/** Drops repeated lines, and cuts off the rest at the limit. */
 function limitProof(lines: readonly Phrase[]): readonly Phrase[] {
   const distinct = [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()];
   if (distinct.length <= MAX_PROOF_LINES) return distinct;

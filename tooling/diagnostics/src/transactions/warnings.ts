@@ -1,4 +1,14 @@
-/** Warns of mistakes that the requested consistency model tolerates, or that Elle does not look for. */
+/**
+ * Warns of mistakes that the requested consistency model tolerates, or that Elle does not look for.
+ *
+ *     kind                  what the node did
+ *     unwritten-value       it returned a value that no client wrote, such as 0 for a missing key
+ *     changed-answer        its reply changed a write of the request, or left out a step
+ *     misused-state         it corrupts or ignores what it stores at a service (causes/misused-state.ts)
+ *     not-replicated        it never sends anything to another node or to a service
+ *     internal, G1a, G1b    a read missed its own write, or saw an aborted or intermediate one
+ *     diverged-replicas     replicas of a register stay different (divergence.ts, abandoned-writes.ts)
+ */
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
@@ -86,6 +96,7 @@ function warnOfUnintendedAnomalies(
   for (const kind of UNINTENDED_ANOMALIES) {
     const cases = found.anomalies.get(kind) ?? [];
     const witness = cases[0]?.witness ?? null;
+    // An anomaly that the model prohibits is an error already.
     if (witness === null || reported.has(kind)) continue;
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];

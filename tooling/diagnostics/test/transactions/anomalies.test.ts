@@ -101,7 +101,8 @@ describe("a register transaction that reads what it writes later", () => {
     ]);
   });
 
-  // Elle rejects an empty dependency graph (MAELSTROM.md 15.2), but an edge from a transaction to itself counts.
+  // Elle rejects an empty dependency graph (MAELSTROM.md 15.2), but an edge from a transaction to itself
+  // counts.
   test.each([prophet, "[[:r 1 nil] [:w 1 1]]"])("%s alone does not count as an empty graph", (steps) => {
     expect(
       checkRwRegister(runOfHistory(serial(ok(steps))), {

@@ -1,8 +1,17 @@
 /**
  * Searches the trace for the cause of an anomaly. The first cause that fits wins.
  *
- * Many anomalies need none: the diagram already quotes the messages that the node exchanged for its wrong
- * reply. To add a cause, write a function that returns a `Cause`, declare its claim in ../claims.ts, prove the
+ * Almost every anomaly contains a *miss*: a read that did not see some write. The search asks why, from the
+ * general to the particular:
+ *
+ * 1. Does the node mishandle its stored state (misused-state.ts), or do all reads fail
+ *    (run-wide-patterns.ts)?
+ * 2. If the data is in a key-value service, did the write get there, and did the read (service.ts)?
+ * 3. Otherwise: did one node interleave both transactions, was it restarted, or did replication fail
+ *    (replication.ts)?
+ *
+ * Many anomalies need no cause: the diagram already quotes the messages that the node exchanged for its wrong
+ * reply. To add one, write a function that returns a `Cause`, declare its claim in ../claims.ts, prove the
  * claim in test/proofs/transactions/, and call the function here.
  */
 import type { Transaction } from "@gossip-glomers/checkers";
@@ -35,6 +44,7 @@ export function findCause(context: TransactionContext, anomaly: Anomaly): CauseW
   return undefined;
 }
 
+/** A read contradicts its own transaction: the node ignores its own writes, or another one intruded. */
 function explainInternalAnomaly(context: TransactionContext, anomaly: Anomaly): Cause | undefined {
   if (anomaly.headline.kind === "txn-own-write-missed") {
     const pattern = explainIgnoredOwnWrites(context);
@@ -51,7 +61,8 @@ function explainMiss(context: TransactionContext, miss: Miss): CauseWithFaults |
   const writing = findHandling(run, writer.completion);
   if (reading === null || writing === null) return undefined;
   // A read cannot be blamed for missing a write that no node had received yet.
-  if (Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
+  const isWriteAfterRead = Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition;
+  if (isWriteAfterRead) return undefined;
 
   if (listServiceCalls(run).length > 0) return explainMissAtService(context, miss, reading);
   return (
@@ -64,8 +75,9 @@ function explainMiss(context: TransactionContext, miss: Miss): CauseWithFaults |
 /** One node executed both transactions at the same time. With a service, a cas may make that safe. */
 function explainInterleaving(context: TransactionContext, a: Transaction, b: Transaction): Cause | undefined {
   const { run } = context;
+  if (a === b || listServiceCalls(run).length > 0) return undefined;
   const node = context.nameNode(a);
-  if (a === b || node !== context.nameNode(b) || listServiceCalls(run).length > 0) return undefined;
+  if (node !== context.nameNode(b)) return undefined;
   if (!wereHandledConcurrently(run, a.completion, b.completion)) return undefined;
   return {
     claims: [{ kind: "txn-interleaved", node, messages: context.citeRequests(a, b) }],

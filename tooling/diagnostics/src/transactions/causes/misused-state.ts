@@ -1,11 +1,15 @@
 /**
  * Finds requests to a service which show that a node mishandles the database that it stores there.
  *
+ *     mistake                                      the request
+ *     keys are numbers here and strings there      write "{\"7\":[1],\"7\":[2]}", with one key twice
+ *     the result of a read is dropped              cas from {}, after a read has returned {"7":[1]}
+ *
  * Such a request is wrong by itself, so it is worth a warning even if the run ends before a client notices.
  */
 import { bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import { type ExactJson, isClient, isExactRecord } from "@gossip-glomers/history";
-import { Journal } from "../../evidence/journal.ts";
+import { type Delivery, Journal, type TracePosition } from "../../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { bodyValue, phrase } from "../../wording/phrase.ts";
@@ -22,7 +26,10 @@ export function findMisusedState(run: Run): Cause | undefined {
 function findDuplicateKey(calls: readonly ServiceCall[]): Cause | undefined {
   for (const { type, node, service, request, value } of calls) {
     const text = bodyField(request, type === "cas" ? "to" : "value");
-    if (typeof text !== "string" || !isExactRecord(value)) continue;
+    // Only an object that is stored as a string keeps both keys. Otherwise the message's parser has dropped
+    // one.
+    const isObjectInString = typeof text === "string" && isExactRecord(value);
+    if (!isObjectInString) continue;
     const key = findRepeatedNumericKey(text);
     if (key === undefined) continue;
     return cause(
@@ -33,13 +40,15 @@ function findDuplicateKey(calls: readonly ServiceCall[]): Cause | undefined {
   return undefined;
 }
 
+/** Scans the text, because `JSON.parse` would silently keep only the last of two equal keys. */
 function findRepeatedNumericKey(json: string): string | undefined {
   const openObjects: Set<string>[] = [];
-  for (const [token, string = "", colon] of json.matchAll(JSON_TOKEN)) {
+  for (const [token, quotedString = "", colon] of json.matchAll(JSON_TOKEN)) {
     if (token === "{") openObjects.push(new Set());
     if (token === "}") openObjects.pop();
-    const key = string.slice(1, -1);
-    if (colon === undefined || !/^\d+$/.test(key)) continue;
+    const key = quotedString.slice(1, -1);
+    const isNumericKey = colon !== undefined && /^\d+$/.test(key);
+    if (!isNumericKey) continue;
     if (openObjects.at(-1)?.has(key)) return key;
     openObjects.at(-1)?.add(key);
   }
@@ -49,9 +58,8 @@ function findRepeatedNumericKey(json: string): string | undefined {
 /** A node read the database, and then sent a cas from an empty one. */
 function findIgnoredRead(run: Run, calls: readonly ServiceCall[]): Cause | undefined {
   for (const cas of calls) {
-    const { type, node, service, from, value, isOk, lastRead, request, reply } = cas;
-    // Some nodes create the database with a cas from {} to {}, and do not mind if it exists already.
-    if (type !== "cas" || isOk || !isEmptyObject(from) || isEmptyObject(value)) continue;
+    const { node, service, lastRead, request, reply } = cas;
+    if (!isFailedCasFromEmpty(cas)) continue;
     if (lastRead === undefined || !isFilledDatabase(lastRead.value)) continue;
     if (mayRestOnEarlierRead(run, cas, calls)) continue;
     return cause(
@@ -68,22 +76,37 @@ function findIgnoredRead(run: Run, calls: readonly ServiceCall[]): Cause | undef
   return undefined;
 }
 
-/** Whether a transaction that was still open at the cas may have begun while the node knew no data. */
+function isFailedCasFromEmpty({ type, isOk, from, value }: ServiceCall): boolean {
+  // Some nodes create the database with a cas from {} to {}, and do not mind if it exists already.
+  const storesData = !isEmptyObject(value);
+  return type === "cas" && !isOk && isEmptyObject(from) && storesData;
+}
+
+/**
+ * A node handles several transactions at once, so the cas need not belong to its last read. It is innocent
+ * unless every read that it can belong to found data: every read since the oldest open transaction arrived.
+ */
 function mayRestOnEarlierRead(run: Run, cas: ServiceCall, calls: readonly ServiceCall[]): boolean {
   const journal = Journal.of(run);
   const sentAt = journal.sendPosition(cas.request);
-  const oldestOpen = journal.deliveriesTo(cas.node).find(({ message, position }) => {
-    if (!isClient(message.src) || position > sentAt) return false;
-    const reply = journal.replyTo(message);
-    return reply === undefined || journal.sendPosition(reply) > sentAt;
-  });
+  const oldestOpen = findOldestOpenRequest(journal, cas.node, sentAt);
   if (oldestOpen === undefined) return true;
   const reads = calls.filter(({ type, node, key, reply }) => {
-    const arrival = journal.arrivalPosition(reply);
     const isReadOfEntry = type === "read" && node === cas.node && key === cas.key;
-    return isReadOfEntry && arrival > oldestOpen.position && arrival < sentAt;
+    const arrival = journal.arrivalPosition(reply);
+    return isReadOfEntry && oldestOpen.position < arrival && arrival < sentAt;
   });
-  return reads.length === 0 || !reads.every(({ value }) => isFilledDatabase(value));
+  const haveAllFoundData = reads.length > 0 && reads.every(({ value }) => isFilledDatabase(value));
+  return !haveAllFoundData;
+}
+
+/** The first request of a client that a node had received, but not answered, at a position. */
+function findOldestOpenRequest(journal: Journal, node: string, at: TracePosition): Delivery | undefined {
+  return journal.deliveriesTo(node).find(({ message, position }) => {
+    if (!isClient(message.src) || position > at) return false;
+    const reply = journal.replyTo(message);
+    return reply === undefined || journal.sendPosition(reply) > at;
+  });
 }
 
 function isFilledDatabase(value: ExactJson | undefined): boolean {

@@ -1,4 +1,16 @@
-/** Explains a missed write where each node keeps a replica: the write came late or never, or was not kept. */
+/**
+ * Explains a missed write where each node keeps a replica.
+ *
+ * A client writes 5 at n0, and a read at n1 does not see it. The cause depends on when n1 received the 5:
+ *
+ *     n1 received it       and                                                 claim
+ *     never                nodes never send each other anything                see causes/isolated-nodes.ts
+ *     never                a message with it was dropped                       txn-write-lost
+ *     after the read       another write of that transaction came before       txn-writes-arrived-separately
+ *     after the read       n0 had confirmed it before the read arrived         txn-write-arrived-late
+ *     before the read      an older write was delayed, and arrived after it    txn-writes-arrived-reordered
+ *     before the read      nothing else fits                                   txn-write-received-but-missed
+ */
 import { formatValue, type MicroOperation, type Run } from "@gossip-glomers/checkers";
 import { isClient } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
@@ -25,8 +37,14 @@ export function explainMissAtReplica(
       explainLostReplication(run, node, miss.toStep)
     );
   }
-  if (receipt.position > Journal.of(run).arrivalPosition(reading.request)) {
-    return explainLateReceipt(context, miss, reading, receipt);
+  const arrivedAfterRead = receipt.position > Journal.of(run).arrivalPosition(reading.request);
+  if (arrivedAfterRead) {
+    // A write from the node's own client that is late is merely concurrent with the read.
+    if (isClient(receipt.message.src)) return undefined;
+    return (
+      explainSplitTransaction(run, miss, reading, receipt) ??
+      explainLaggingReplica(context, miss, reading, receipt)
+    );
   }
   return explainOvertaking(context, miss, reading, receipt) ?? explainUnusedReceipt(context, miss, receipt);
 }
@@ -43,13 +61,10 @@ export function explainLostReplication(run: Run, node: string, write: MicroOpera
   const flow = ValueFlow.of(run);
   const value = flow.writtenValues.find(write.value, String(write.key));
   if (value === undefined || findFirstReceipt(run, node, write) !== undefined) return undefined;
-  const lost = [...run.messages.values()].findLast(
-    (message) =>
-      message.dest === node &&
-      !isClient(message.src) &&
-      run.drops.has(message.id) &&
-      flow.carriedBy(message).includes(value),
-  );
+  const lost = [...run.messages.values()].findLast((message) => {
+    const isLostFromPeer = message.dest === node && !isClient(message.src) && run.drops.has(message.id);
+    return isLostFromPeer && flow.carriedBy(message).includes(value);
+  });
   if (lost === undefined) return undefined;
   return cause({
     kind: "txn-write-lost",
@@ -60,41 +75,57 @@ export function explainLostReplication(run: Run, node: string, write: MicroOpera
   });
 }
 
-function explainLateReceipt(
+/** A peer sent two writes of one transaction in two messages, and the read arrived between them. */
+function explainSplitTransaction(
+  run: Run,
+  { seenWrite, toStep: missedWrite }: Miss,
+  { node, request }: Handling,
+  late: Receipt,
+): Cause | undefined {
+  if (seenWrite === undefined) return undefined;
+  const early = findFirstReceipt(run, node, seenWrite);
+  const sender = late.message.src;
+  if (early?.message.src !== sender) return undefined;
+  const arrivedBeforeRead = early.position < Journal.of(run).arrivalPosition(request);
+  if (!arrivedBeforeRead) return undefined;
+
+  const seen = nameWrite(seenWrite);
+  return cause(
+    {
+      kind: "txn-writes-arrived-separately",
+      node,
+      sender,
+      ...nameWrite(missedWrite),
+      seenKey: seen.key,
+      seenValue: seen.value,
+      messages: [request.id, early.message.id, late.message.id],
+    },
+    phrase("advice-one-message-per-transaction"),
+  );
+}
+
+/** The write was confirmed before the read arrived, but its copy was still on its way. */
+function explainLaggingReplica(
   context: TransactionContext,
-  miss: Miss,
+  { from: reader, to: writer, toStep: write }: Miss,
   { node, request }: Handling,
   { message, position }: Receipt,
 ): Cause | undefined {
-  if (isClient(message.src)) return undefined;
   const journal = Journal.of(context.run);
-  const params = { node, sender: message.src, ...nameWrite(miss.toStep) };
-
-  const { seenWrite } = miss;
-  const earlier = seenWrite === undefined ? undefined : findFirstReceipt(context.run, node, seenWrite);
-  if (
-    seenWrite &&
-    earlier?.message.src === message.src &&
-    earlier.position < journal.arrivalPosition(request)
-  ) {
-    const { key: seenKey, value: seenValue } = nameWrite(seenWrite);
-    const messages = [request.id, earlier.message.id, message.id];
-    return cause(
-      { kind: "txn-writes-arrived-separately", ...params, seenKey, seenValue, messages },
-      phrase("advice-one-message-per-transaction"),
-    );
-  }
   // No replica can be expected to have a write that its own node had not confirmed yet.
-  const confirmedAt = findHandling(context.run, miss.to.completion)?.handlerReplyPosition;
+  const confirmedAt = findHandling(context.run, writer.completion)?.handlerReplyPosition;
   if (confirmedAt === undefined || confirmedAt > journal.arrivalPosition(request)) return undefined;
   return cause(
     {
       kind: "txn-write-arrived-late",
-      ...params,
+      node,
+      sender: message.src,
+      ...nameWrite(write),
       at: journal.timeAt(position),
       messages: [request.id, message.id],
     },
-    context.mustSee(miss.from, miss.to) ? phrase("advice-replicas-may-lag") : undefined,
+    // A model that ignores real time allows a replica to lag, so there the advice would be wrong.
+    context.mustSee(reader, writer) ? phrase("advice-replicas-may-lag") : undefined,
   );
 }
 
@@ -105,16 +136,19 @@ function explainOvertaking(
   { node, request }: Handling,
   newer: Receipt,
 ): Cause | undefined {
+  // An append does not replace what came before it.
+  if (context.isList) return undefined;
+  const older = findFirstReceipt(context.run, node, read);
+  if (older === undefined) return undefined;
+  // Only two messages from one peer have an order in which they were meant to apply.
+  const areFromSamePeer = older.message.src === newer.message.src && !isClient(older.message.src);
+  if (!areFromSamePeer) return undefined;
+
   const journal = Journal.of(context.run);
-  const older = context.isList ? undefined : findFirstReceipt(context.run, node, read);
-  if (older === undefined || older.message.src !== newer.message.src || isClient(older.message.src)) {
-    return undefined;
-  }
-  const isOvertaken =
-    journal.sendPosition(older.message) < journal.sendPosition(newer.message) &&
-    newer.position < older.position &&
-    older.position < journal.arrivalPosition(request);
-  if (!isOvertaken) return undefined;
+  const wasSentFirst = journal.sendPosition(older.message) < journal.sendPosition(newer.message);
+  const arrivedLast = newer.position < older.position;
+  const arrivedBeforeRead = older.position < journal.arrivalPosition(request);
+  if (!wasSentFirst || !arrivedLast || !arrivedBeforeRead) return undefined;
 
   const isSameWriter = context.findWrite(read, read.value)?.transaction === writer;
   return cause(
@@ -130,6 +164,7 @@ function explainOvertaking(
   );
 }
 
+/** The node had the write when the read arrived, so the mistake is inside the node. */
 function explainUnusedReceipt(context: TransactionContext, miss: Miss, receipt: Receipt): Cause {
   const { message, position } = receipt;
   return {

@@ -1,11 +1,26 @@
-/** Explains a missed write where the nodes keep their data in a key-value service. */
+/**
+ * Explains a missed write where the nodes keep their data in a key-value service.
+ *
+ * The recognisers follow the write on its way to the read:
+ *
+ * 1. It was never stored: the node confirmed the transaction although its cas had failed.
+ * 2. It was stored and then lost: an update replaced `{"7":[1,2]}` by `{"7":[1,3]}`.
+ * 3. The service returned an outdated value, as seq-kv and lww-kv may.
+ * 4. The reader's node did not ask the service at all.
+ */
 import { formatValue, type MicroOperation, type Run } from "@gossip-glomers/checkers";
 import { type Datum, type ExactJson, isExactList, isExactRecord } from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall, explainStaleServiceRead } from "../../causes/service-reads.ts";
 import { listHandlerCalls, listHandlerReads } from "../../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../../evidence/handling.ts";
 import { Journal } from "../../evidence/journal.ts";
-import { listServiceCalls, mayStoreKey, namesKey, type ServiceCall } from "../../evidence/service-calls.ts";
+import {
+  isAppliedUpdate,
+  listServiceCalls,
+  mayStoreKey,
+  namesKey,
+  type ServiceCall,
+} from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { Miss } from "../anomaly.ts";
@@ -34,37 +49,36 @@ function explainMissingCommit(
   const writing = findHandling(run, writer.completion);
   const calls = listServiceCalls(run);
   const usesCas = calls.some(({ type }) => type === "cas");
-  if (writer.status !== "ok" || writing === null || !usesCas) return undefined;
+  if (!usesCas || writer.status !== "ok" || writing === null) return undefined;
 
   const journal = Journal.of(run);
   const attempts = listHandlerCalls(run, writing).filter(({ type }) => type === "cas");
-  const isDone = ({ isOk, reply }: ServiceCall) =>
+  const succeededInTime = ({ isOk, reply }: ServiceCall) =>
     isOk && journal.sendPosition(reply) < writing.handlerReplyPosition;
   // A node that uses its cas only for a lock stores the data with a plain write.
-  const isStored = calls.some((call) => call.type !== "read" && isDone(call) && holds(call, write));
-  if (isStored || attempts.some(isDone)) return undefined;
+  const isStored = calls.some((call) => call.type !== "read" && succeededInTime(call) && holds(call, write));
+  if (isStored || attempts.some(succeededInTime)) return undefined;
 
   const last = attempts.at(-1);
   const messages = [writing.request.id, ...(last === undefined ? [] : [last.reply.id])];
   return {
     claims: [{ kind: "txn-confirmed-without-cas", node: writing.node, messages }],
     advice: phrase("advice-confirm-only-after-cas"),
+    // The refusal of the last cas is the message to blame. Without one, there is none.
     isInternal: last === undefined,
   };
 }
 
-/** An update dropped an element from a list. A register, in contrast, may lose its value to any newer write. */
+/**
+ * An update dropped an element from a list. A register, in contrast, may lose its value to any newer write.
+ */
 function explainOverwrittenAppend(context: TransactionContext, append: MicroOperation, reading: Handling) {
   if (!context.isList) return undefined;
   const journal = Journal.of(context.run);
-  const update = listServiceCalls(context.run).findLast(
-    (call) =>
-      call.type !== "read" &&
-      call.isOk &&
-      journal.sendPosition(call.reply) < reading.handlerReplyPosition &&
-      holds(call.previousUpdate, append) &&
-      readStoredElements(call, append.key)?.includes(append.value) === false,
-  );
+  const update = listServiceCalls(context.run).findLast((call) => {
+    const isBeforeRead = journal.sendPosition(call.reply) < reading.handlerReplyPosition;
+    return isAppliedUpdate(call) && isBeforeRead && removesElement(call, append);
+  });
   if (update?.previousUpdate === undefined) return undefined;
   return cause(
     {
@@ -79,7 +93,9 @@ function explainOverwrittenAppend(context: TransactionContext, append: MicroOper
   );
 }
 
-/** A node may read until it gets a fresh value, so only its last read of each of the service's keys counts. */
+/**
+ * A node may read until it gets a fresh value, so only its last read of each of the service's keys counts.
+ */
 function explainStaleRead(run: Run, key: Datum, reading: Handling): Cause | undefined {
   const reads = listHandlerReads(run, reading).filter((read) => mayStoreKey(read.key, key));
   const lastReads = new Map(reads.map((read) => [`${read.service} ${read.key}`, read]));
@@ -90,14 +106,22 @@ function explainStaleRead(run: Run, key: Datum, reading: Handling): Cause | unde
   return undefined;
 }
 
+/** False if the layout of the new value is not understood, because the element may then be anywhere in it. */
+function removesElement(update: ServiceCall, append: MicroOperation): boolean {
+  if (!holds(update.previousUpdate, append)) return false;
+  const elements = readStoredElements(update, append.key);
+  return elements !== undefined && !elements.includes(append.value);
+}
+
+/** Whether the value that a call read or stored contains a client's write. */
 function holds(call: ServiceCall | undefined, { key, value }: MicroOperation): boolean {
   return call !== undefined && readStoredElements(call, key)?.includes(value) === true;
 }
 
 /**
- * Returns what a call read or stored for a client's key. It understands two layouts: the whole database in one
- * object, such as `{"7":[1,2]}`, and one entry per key, such as `[1,2]` under "list-7". Otherwise it returns
- * undefined.
+ * Returns what a call read or stored for a client's key. It understands two layouts: the whole database in
+ * one object, such as `{"7":[1,2]}`, and one entry per key, such as `[1,2]` under "list-7". Otherwise it
+ * returns undefined.
  */
 function readStoredElements(
   { key: serviceKey, value }: ServiceCall,
@@ -112,6 +136,7 @@ function readStoredElements(
   return hasOneNumber && namesKey(key, serviceKey) ? toElements(value) : undefined;
 }
 
+/** A register's number or a list of numbers. Anything else is a layout that we do not understand. */
 function toElements(value: ExactJson | undefined): readonly Datum[] | undefined {
   if (typeof value === "number") return [value];
   if (!isExactList(value)) return undefined;

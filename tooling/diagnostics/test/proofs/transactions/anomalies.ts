@@ -1,4 +1,10 @@
-/** Proofs of the headlines about transactions. */
+/**
+ * Proofs of the headlines about transactions.
+ *
+ * That a history breaks its model is the checker's verdict, which has tests of its own. These proofs check
+ * that a headline quotes its transactions truly. src/transactions/read-anomalies.ts has an example of each
+ * anomaly, and ../proofs.ts says how the proofs are run.
+ */
 import type { AnomalyClaims } from "../../../src/transactions/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import { mayHaveExecuted } from "../raw-operations.ts";
@@ -15,6 +21,7 @@ import {
   listWrites,
   missesWriteOf,
   type RawRead,
+  type RawStep,
   type RawTransaction,
   returns,
   sees,
@@ -58,9 +65,8 @@ function isPrefix(prefix: readonly string[], list: readonly string[]): boolean {
 /** Whether there can be a dependency: `from` came first, or both use one key and one of them writes it. */
 function mayPrecede(from: RawTransaction, to: RawTransaction): boolean {
   if (from.completed < to.invoked) return true;
-  return from.requested.some((a) =>
-    to.requested.some((b) => a.key === b.key && (a.f !== "r" || b.f !== "r")),
-  );
+  const conflict = (a: RawStep, b: RawStep) => a.key === b.key && (a.f !== "r" || b.f !== "r");
+  return from.requested.some((a) => to.requested.some((b) => conflict(a, b)));
 }
 
 export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
@@ -99,11 +105,9 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
 
   "txn-read-skew": (claim, raw) => {
     const { reader, writer } = citedTransactions(raw, claim, "reader", "writer");
-    return (
-      mayHaveExecuted(raw, reader, claim.node) &&
-      listWrites(writer.requested, claim.key).some((value) => sees(reader, claim.key, value)) &&
-      missesWriteOf(reader, writer, claim.missedKey)
-    );
+    if (!mayHaveExecuted(raw, reader, claim.node)) return false;
+    const seesWrite = listWrites(writer.requested, claim.key).some((value) => sees(reader, claim.key, value));
+    return seesWrite && missesWriteOf(reader, writer, claim.missedKey);
   },
 
   "txn-lost-update": (claim, raw) => {
@@ -116,12 +120,8 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
 
   "txn-write-skew": (claim, raw) => {
     const { first, second } = citedTransactions(raw, claim, "first", "second");
-    return (
-      first.request.src === claim.client &&
-      second.request.src === claim.otherClient &&
-      missesWriteOf(first, second, claim.key) &&
-      missesWriteOf(second, first, claim.otherKey)
-    );
+    if (first.request.src !== claim.client || second.request.src !== claim.otherClient) return false;
+    return missesWriteOf(first, second, claim.key) && missesWriteOf(second, first, claim.otherKey);
   },
 
   // Cites the transactions in the order of the cycle.
@@ -188,20 +188,16 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
         toJson(step) === toJson(claim.requested) &&
         toJson(txn.returned[index] ?? null) === toJson(claim.returned),
     );
-    return (
-      mayHaveExecuted(raw, txn, claim.node) && isQuoted && toJson(claim.requested) !== toJson(claim.returned)
-    );
+    const isAltered = toJson(claim.requested) !== toJson(claim.returned);
+    return mayHaveExecuted(raw, txn, claim.node) && isQuoted && isAltered;
   },
 
   "txn-replicas-diverge": (claim, raw) => {
     const { first, second } = citedTransactions(raw, claim, "first", "second");
-    return (
-      first.request.dest === claim.node &&
-      second.request.dest === claim.otherNode &&
-      returns(first, claim.key, claim.result) &&
-      returns(second, claim.key, claim.otherResult) &&
-      !isSameResult(claim.result, claim.otherResult)
-    );
+    const isFirstQuoted = first.request.dest === claim.node && returns(first, claim.key, claim.result);
+    const isSecondQuoted =
+      second.request.dest === claim.otherNode && returns(second, claim.key, claim.otherResult);
+    return isFirstQuoted && isSecondQuoted && !isSameResult(claim.result, claim.otherResult);
   },
 
   "txn-write-never-received": (claim, raw) => {

@@ -1,4 +1,9 @@
-/** Proofs of the causes of anomalies. */
+/**
+ * Proofs of the causes of anomalies in transactions.
+ *
+ * Each proof restates its claim as a naive search of the raw trace. src/transactions/claims.ts has the
+ * sentences, and lists the messages that each claim cites. See ../proofs.ts for how the proofs are run.
+ */
 import type { CauseClaims } from "../../../src/transactions/claims.ts";
 import type { ProofsOf } from "../proof.ts";
 import { mayHaveExecuted, readNewValue, wasDropped } from "../raw-operations.ts";
@@ -37,6 +42,7 @@ interface Write {
   readonly value: string;
 }
 
+/** Whether a client's request or a message between nodes has the write. */
 function carries(message: RawMessage, { key, value }: Write): boolean {
   if (isClient(message.src)) {
     return message.body.txn.some(([f, k, v]: Body) => f !== "r" && `${k}` === key && `${v}` === value);
@@ -154,10 +160,8 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     if (readRequest.dest !== claim.node || carrier.src !== claim.sender) return false;
     if (listWriters(raw, claim.key, claim.value).length === 0) return false;
     if (!isFirstDelivery(raw, carrier, claim.node, claim)) return false;
-    return (
-      raw.timeAt(carrier.arrivalPosition) === claim.at &&
-      readRequest.arrivalPosition < carrier.arrivalPosition
-    );
+    const arrivedAfterRead = readRequest.arrivalPosition < carrier.arrivalPosition;
+    return arrivedAfterRead && raw.timeAt(carrier.arrivalPosition) === claim.at;
   },
 
   "txn-writes-arrived-separately": (claim, raw) => {
@@ -199,15 +203,14 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   "txn-confirmed-without-cas": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
     const reply = raw.replyTo(request);
-    if (request.dest !== claim.node || reply === undefined || reply.body.type === "error") return false;
-    return !raw.messages.some(
-      (cas) =>
-        cas.src === claim.node &&
-        cas.body.type === "cas" &&
-        cas.sendPosition > request.arrivalPosition &&
-        isAccepted(raw, cas) &&
-        wasSentBefore(raw.replyTo(cas), reply.sendPosition),
-    );
+    const wasConfirmed = reply !== undefined && reply.body.type !== "error";
+    if (request.dest !== claim.node || !wasConfirmed) return false;
+    const laterCas = raw.messages
+      .filter(({ src, body }) => src === claim.node && body.type === "cas")
+      .filter(({ sendPosition }) => sendPosition > request.arrivalPosition);
+    const succeededInTime = (cas: RawMessage) =>
+      isAccepted(raw, cas) && wasSentBefore(raw.replyTo(cas), reply.sendPosition);
+    return !laterCas.some(succeededInTime);
   },
 
   "txn-append-overwritten": (claim, raw) => {

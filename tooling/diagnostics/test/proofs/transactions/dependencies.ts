@@ -1,8 +1,9 @@
 /**
  * Proofs of the edges of a cycle.
  *
- * They check the reads and writes that an edge names. The order of two writes to a register shows in no single
- * operation. The checker infers it, and the checkers' own tests compare that inference with brute force.
+ * They check the reads and writes that an edge names. The order of two writes to a register shows in no
+ * single operation. The checker infers it, and the checkers' own tests compare that inference with brute
+ * force.
  */
 import type { DependencyClaims } from "../../../src/transactions/claims.ts";
 import type { ProofsOf } from "../proof.ts";

@@ -110,7 +110,9 @@ export function listWriters(raw: RawTrace, key: string, value: string): readonly
   return listTransactions(raw).filter((txn) => writes(txn, key, value));
 }
 
-/** Whether a message has the write. A miniature's trace has no decoded values, so the body is decoded, too. */
+/**
+ * Whether a message has the write. A miniature's trace has no decoded values, so the body is decoded, too.
+ */
 export function hasWrite(message: RawMessage, key: string, value: string): boolean {
   return [...message.values, ...pairsIn(message)].includes(pair(key, value));
 }
