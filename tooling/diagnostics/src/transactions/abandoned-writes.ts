@@ -78,7 +78,7 @@ export function warnOfAbandonedWrites(context: TransactionContext): readonly Fin
   if (context.isList || run.drops.size === 0) return [];
   // A restarted node may have forgotten what it received, and a service may hold the data for the nodes.
   if (hasKills(run) || listServiceCalls(run).length > 0) return [];
-  // Most runs end too soon after their partition. They are spared the search through the messages.
+  // A run that ends too soon after its partition is spared the search through the messages.
   const periods = listPeriodsAfterLosses(context);
   if (periods.length === 0) return [];
   // If a node returned a value that no known message had brought it, any write may have taken that way.
