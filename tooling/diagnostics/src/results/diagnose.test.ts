@@ -15,13 +15,13 @@ import { diagnose } from "./diagnose.ts";
 const OPTIONS = { maelstromCompat: false, availability: null };
 
 describe("diagnose", () => {
-  test("gives Maelstrom's results to the letter where there is nothing to add", () => {
+  test("the results equal Maelstrom's if there are no findings", () => {
     const run = runOfEvents(echoRun().events);
     const verdict = judge(run, checkEcho, OPTIONS);
     expect(prettyEdn(diagnose(run, verdict, OPTIONS).datum)).toBe(prettyEdn(resultsDatum(verdict)));
   });
 
-  test("puts what Maelstrom does not see apart, behind its parts, and lets it count", () => {
+  test("a node's fault invalidates the run, and is listed after Maelstrom's parts", () => {
     const script = echoRun();
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
     const { valid, datum, findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, OPTIONS);
@@ -40,7 +40,7 @@ describe("diagnose", () => {
     ]);
   });
 
-  test("tells errors before warnings", () => {
+  test("errors come before warnings", () => {
     const script = echoRun();
     script.fault(100, "n0", { fault: "trailing-text", line: "{}{}", text: "{}" });
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
@@ -48,7 +48,7 @@ describe("diagnose", () => {
     expect(findings.map(({ severity }) => severity)).toStrictEqual(["error", "warning"]);
   });
 
-  test("says which operation cannot be one of the workload", () => {
+  test("a malformed operation is named, and leaves the verdict unknown", () => {
     const { valid, findings } = judgeAndDiagnose(
       runOfEvents(echoRun().events),
       () => {
@@ -72,24 +72,24 @@ describe("diagnose", () => {
     ]);
   });
 
-  test("knows the verdict before anybody asks why, and also where nobody can say why", () => {
-    let asked = 0;
+  test("findings are computed once, on demand, and the verdict stands if that throws", () => {
+    let explainCount = 0;
     const checker: Checker = () => ({
       valid: false,
       result: {},
       analysis: {
         kind: "echo",
         get wrong(): never {
-          asked += 1;
+          explainCount += 1;
           throw new Error("a bug in a story");
         },
       },
     });
     const judged = judgeAndDiagnose(runOfEvents(echoRun().events), checker, OPTIONS);
-    expect([judged.valid, judged.datum["valid?"], asked]).toStrictEqual([false, false, 0]);
+    expect([judged.valid, judged.datum["valid?"], explainCount]).toStrictEqual([false, false, 0]);
     expect(judged.findings).toMatchObject([
       { kind: "untold", summary: expect.stringContaining("a bug in a story") },
     ]);
-    expect([judged.findings.length, asked]).toStrictEqual([1, 1]);
+    expect([judged.findings.length, explainCount]).toStrictEqual([1, 1]);
   });
 });
