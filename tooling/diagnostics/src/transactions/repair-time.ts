@@ -6,8 +6,10 @@
  *
  *     the nodes                                         the time that they get after a fault has ended
  *     resend writes, or send anything besides writes    5 s, or more if their timers or backoff are slower
- *     send each write once, and reply to each other     5 s
- *     send each write once, and nothing else            2 s in a run of 15 s or more, and otherwise 5 s
+ *     send each write once, and reply to each other     5 s, if the run went on for 12 s after the loss
+ *     send each write once, and nothing else            2 s, if the run lasted 12 s
+ *
+ * In a shorter run, the last two may have a timer that has not fired yet, so their time is unlimited.
  */
 import { getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
@@ -24,8 +26,8 @@ const MIN_SETTLING_TIME_NS: Nanoseconds = 5e9;
 /** The shortest estimate. It lets a receiver notice a gap in the next messages, and ask for the rest. */
 export const MIN_REPAIR_TIME_NS: Nanoseconds = 2e9;
 
-/** A periodic exchange of state, if the nodes had one, would have shown in a run of this length. */
-const MAX_SYNC_INTERVAL_NS: Nanoseconds = 15e9;
+/** Few nodes choose a timer slower than 10 s. One that stays silent for this long is taken not to exist. */
+const MAX_TIMER_INTERVAL_NS: Nanoseconds = 12e9;
 
 /** A timer with jitter may take longer than it ever did before, and one with backoff does. */
 const TIMER_SAFETY_FACTOR = 2;
@@ -61,9 +63,12 @@ function estimateTimeToResend(run: Run, period: QuietPeriod, firstLostAt: Nanose
     const backoff = Math.max(period.previousOutage, period.start - firstLostAt);
     return Math.max(MIN_SETTLING_TIME_NS, backoff, TIMER_SAFETY_FACTOR * longestInterval);
   }
-  const runDuration = run.history.at(-1)?.time ?? 0;
-  const mayHaveUnseenTimer = hasReplies || runDuration < MAX_SYNC_INTERVAL_NS;
-  return mayHaveUnseenTimer ? MIN_SETTLING_TIME_NS : MIN_REPAIR_TIME_NS;
+  // A node that gets acknowledgements can wait for a loss. Any other has to repeat its state from the start.
+  const timerStartedAt = hasReplies ? firstLostAt : 0;
+  const runEnd = run.history.at(-1)?.time ?? 0;
+  const mayHaveUnseenTimer = runEnd - timerStartedAt < MAX_TIMER_INTERVAL_NS;
+  if (mayHaveUnseenTimer) return Number.POSITIVE_INFINITY;
+  return hasReplies ? MIN_SETTLING_TIME_NS : MIN_REPAIR_TIME_NS;
 }
 
 function estimateTransitTime(run: Run): Nanoseconds {

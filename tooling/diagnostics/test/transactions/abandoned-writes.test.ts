@@ -8,6 +8,9 @@ const GRUDGE = new Map([
   ["n1", new Set(["n0"])],
 ]);
 
+/** Longer than any timer is expected to be. */
+const LONG_WAIT_MS = 13_000;
+
 const LOST_COPY = { type: "copy", key: 70, value: 5 };
 
 /** A run in which n0 has replicated enough writes for the diagnostics to infer which field carries them. */
@@ -39,11 +42,11 @@ function diagnoseAfter(run: TxnRunBuilder, delayMs: number) {
 }
 
 test("a confirmed write that is lost and never resent gets a warning, although no read shows it", () => {
-  const findings = diagnoseAfter(loseWrite(startRun()), 6_000);
+  const findings = diagnoseAfter(loseWrite(startRun()), LONG_WAIT_MS);
   expect(summarize(findings)).toEqual([
     "warning diverged-replicas: Replicas diverge: n1 never received 5 in key 70, which n0 had confirmed. " +
       "n0 sent 5 to n1, but the message was lost. " +
-      "It was not resent in 6.0 s without a fault, and no newer write to key 70 reached both nodes. " +
+      "It was not resent in 13.0 s without a fault, and no newer write to key 70 reached both nodes. " +
       "Resend writes until they are acknowledged.",
   ]);
   expect(findings[0]?.node).toBe("n0");
@@ -57,14 +60,14 @@ test("a key that both sides wrote during the partition gets a warning", () => {
     run.execute("n1", ["w", 70, 6]);
     run.lose("n1", "n0", { type: "copy", key: 70, value: 6 });
   });
-  expect(diagnoseAfter(run, 6_000)).toHaveLength(1);
+  expect(diagnoseAfter(run, LONG_WAIT_MS)).toHaveLength(1);
 });
 
 test("an older write that both nodes have does not hide the lost one", () => {
   const run = startRun();
   run.execute("n0", ["w", 70, 4]);
   run.send("n0", "n1", { type: "copy", key: 70, value: 4 });
-  expect(diagnoseAfter(loseWrite(run), 6_000)).toHaveLength(1);
+  expect(diagnoseAfter(loseWrite(run), LONG_WAIT_MS)).toHaveLength(1);
 });
 
 test("an acknowledgement that lists keys is not taken for a repair", () => {
@@ -72,7 +75,7 @@ test("an acknowledgement that lists keys is not taken for a repair", () => {
   const keys = [1, 2, 3, 4, 5, 6, 7, 8, 70];
   run.send("n1", "n0", { type: "stats", keys });
   run.send("n0", "n1", { type: "stats_ok", keys });
-  expect(diagnoseAfter(run, 6_000)).toHaveLength(1);
+  expect(diagnoseAfter(run, LONG_WAIT_MS)).toHaveLength(1);
 });
 
 test("an intermediate read does not hide the lost write", () => {
@@ -81,7 +84,7 @@ test("an intermediate read does not hide the lost write", () => {
   run.send("n0", "n1", { type: "copy", key: 61, value: 1 });
   run.execute("n1", ["r", 61, 1]);
   run.send("n0", "n1", { type: "copy", key: 61, value: 2 });
-  loseWrite(run).wait(6_000).execute("n1", ["r", 60, 11]);
+  loseWrite(run).wait(LONG_WAIT_MS).execute("n1", ["r", 60, 11]);
   expect(run.diagnoseUnder("read-uncommitted").map(({ kind }) => kind)).toEqual(["G1b", "diverged-replicas"]);
 });
 
@@ -110,19 +113,19 @@ describe("a correct design gets no warning:", () => {
   ])("%s", (_, body) => {
     const run = loseWrite(startRun());
     run.wait(100).send("n0", "n1", body);
-    expect(diagnoseAfter(run, 6_000)).toEqual([]);
+    expect(diagnoseAfter(run, LONG_WAIT_MS)).toEqual([]);
   });
 
   test("only a newer write to the key is resent", () => {
     const run = startRun();
     loseWrite(run, () => run.execute("n1", ["w", 70, 6]));
     run.wait(100).send("n1", "n0", { type: "copy", key: 70, value: 6 });
-    expect(diagnoseAfter(run, 6_000)).toEqual([]);
+    expect(diagnoseAfter(run, LONG_WAIT_MS)).toEqual([]);
   });
 
   test("a client has just overwritten the key", () => {
     const run = loseWrite(startRun());
-    run.wait(6_000).execute("n1", ["w", 70, 6]);
+    run.wait(LONG_WAIT_MS).execute("n1", ["w", 70, 6]);
     expect(diagnoseAfter(run, 1)).toEqual([]);
   });
 
@@ -132,13 +135,13 @@ describe("a correct design gets no warning:", () => {
     run.execute("n0", ["w", 70, 5]);
     run.lose("n0", "n1", { type: "heartbeat" });
     run.nemesis("stop-partition", keyword("network-healed"));
-    expect(diagnoseAfter(run, 6_000)).toEqual([]);
+    expect(diagnoseAfter(run, LONG_WAIT_MS)).toEqual([]);
   });
 
   test("the peer asks another node before it answers a read", () => {
     const run = loseWrite(startRun());
     for (let msgId = 1; msgId <= 6; msgId++) {
-      const read = run.wait(1_000).begin("n1", ["r", 60, 11]);
+      const read = run.wait(2_000).begin("n1", ["r", 60, 11]);
       run.send("n1", "n0", { type: "get", key: 60, msg_id: msgId });
       run.send("n0", "n1", { type: "get_ok", value: 11, in_reply_to: msgId });
       run.commit(read, ["r", 60, 11]);
@@ -153,8 +156,8 @@ describe("a correct design gets no warning:", () => {
   test("the peer is still receiving other lost writes", () => {
     const run = startRun();
     loseWrite(run, () => run.execute("n0", ["w", 71, 1]));
-    run.wait(3_000).send("n0", "n1", { type: "copy", key: 71, value: 1 });
-    expect(diagnoseAfter(run, 3_000)).toEqual([]);
+    run.wait(LONG_WAIT_MS).send("n0", "n1", { type: "copy", key: 71, value: 1 });
+    expect(diagnoseAfter(run, 1_000)).toEqual([]);
   });
 });
 
@@ -179,7 +182,12 @@ describe("the time after the heal:", () => {
   }
 
   test.each<[string, number, () => TxnRunBuilder]>([
-    ["nodes in a short run", 5, () => loseWrite(startRun())],
+    ["nodes whose periodic sync may not have begun", 11, () => loseWrite(startRun())],
+    [
+      "nodes whose retry timer may not have fired",
+      11,
+      () => loseWrite(startRun({ acknowledges: true }).wait(20_000)),
+    ],
     ["nodes that only send each write once", 2, () => createLongPartition({ acknowledges: false })],
     ["nodes that acknowledge writes", 5, () => createLongPartition({ acknowledges: true })],
     ["nodes that retried during a partition of 8 s", 8, createBackoff],

@@ -85,12 +85,10 @@ test("there is no warning for a node that later receives the other value", () =>
   expect(run.diagnoseUnder(MODEL)).toEqual([]);
 });
 
-test("reads on one node alone show no divergence", () => {
+test("there is no warning unless reads on two nodes differ", () => {
   const run = loseWriteInPartition();
   run.wait(6_000).execute("n1", ["r", 7, 11]);
-  const headlines = run.diagnoseUnder(MODEL).map(({ story }) => story.phrases.headline.id);
-  // The messages do show it. See abandoned-writes.test.ts.
-  expect(headlines).toEqual(["txn-write-never-received"]);
+  expect(run.diagnoseUnder(MODEL)).toEqual([]);
 });
 
 test.each([
