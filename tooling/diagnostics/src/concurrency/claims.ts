@@ -30,11 +30,8 @@ export interface LockWaitParams extends HoldParams {
   readonly waitLine: string;
 }
 
-interface GapParams {
-  readonly mutex: string;
-  readonly unlockLine: string;
-  readonly lockLine: string;
-  /** The calls of the helpers that contain those lines. Null where no helper is involved, or none is known. */
+/** The calls of the helpers that unlock and lock around a gap. One is null if it involves no helper. */
+interface GapCallerParams {
   readonly unlockCallerLine: string | null;
   readonly lockCallerLine: string | null;
 }
@@ -74,14 +71,11 @@ function formatCycle({ node, waitLines }: { node: string; waitLines: readonly st
   return `${summary}, at ${[...new Set(waitLines)].join(" and ")}.`;
 }
 
-function formatGap({ mutex, unlockLine, lockLine, unlockCallerLine, lockCallerLine }: GapParams): string {
-  const unlock = formatWithCaller(unlockLine, unlockCallerLine);
-  const lock = formatWithCaller(lockLine, lockCallerLine);
-  return `It released ${mutex} at ${unlock} and retook it at ${lock}. Another goroutine held it in between.`;
-}
-
-function formatWithCaller(line: string, callerLine: string | null): string {
-  return callerLine === null ? line : `${line} (in the call at ${callerLine})`;
+function formatGapCallers({ unlockCallerLine, lockCallerLine }: GapCallerParams): string {
+  if (lockCallerLine === null) return `It released it within the call at ${unlockCallerLine}.`;
+  if (unlockCallerLine === null) return `It retook it within the call at ${lockCallerLine}.`;
+  if (unlockCallerLine === lockCallerLine) return `That is between two calls at ${lockCallerLine}.`;
+  return `That is between the calls at ${unlockCallerLine} and ${lockCallerLine}.`;
 }
 
 export const CONCURRENCY_CLAIMS = {
@@ -120,5 +114,7 @@ export const CONCURRENCY_CLAIMS = {
     `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
   "goroutine-overtaken": (p: { node: string; line: string; time: Nanoseconds; type: string }): string =>
     `A goroutine in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
-  "locked-in-between": (p: GapParams): string => formatGap(p),
+  "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
+    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
+  "gap-between-calls": (p: GapCallerParams): string => formatGapCallers(p),
 } as const;

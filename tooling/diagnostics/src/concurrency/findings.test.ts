@@ -318,25 +318,28 @@ describe("a preemption", () => {
   });
 
   test.each([
-    ["consecutive lines", 41],
-    ["one line", 40],
-  ])("names the calls of helpers on %s, in whichever order the helpers are declared", (_, actLine) => {
-    const gap = {
-      mutex: "s.mu",
-      unlock: line(20),
-      lock: line(12),
-      unlockCaller: line(40),
-      lockCaller: line(actLine),
-    };
-    const [finding] = interleave(gap, 1).diagnose(checkUniqueIds);
-    expect(finding?.story.quotes?.slice(0, 4)).toEqual([
-      "It released s.mu at main.go:20 (in the call at main.go:40) and retook it at main.go:12 " +
-        `(in the call at main.go:${actLine}). Another goroutine held it in between.`,
-      "Does it act on what it read before unlocking? Then hold the lock throughout.",
-      "main.go:40: code of 40",
-      "main.go:20: code of 20",
-    ]);
-  });
+    ["consecutive lines", 41, "That is between the calls at main.go:40 and main.go:41."],
+    ["one line", 40, "That is between two calls at main.go:40."],
+  ])(
+    "names the calls of helpers on %s, in whichever order the helpers are declared",
+    (_, actLine, sentence) => {
+      const gap = {
+        mutex: "s.mu",
+        unlock: line(20),
+        lock: line(12),
+        unlockCaller: line(40),
+        lockCaller: line(actLine),
+      };
+      const [finding] = interleave(gap, 1).diagnose(checkUniqueIds);
+      expect(finding?.story.quotes?.slice(0, 5)).toEqual([
+        "It released s.mu at main.go:20 and retook it at main.go:12. Another goroutine held it in between.",
+        sentence,
+        "Does it act on what it read before unlocking? Then hold the lock throughout.",
+        "main.go:40: code of 40",
+        "main.go:20: code of 20",
+      ]);
+    },
+  );
 
   test("is not shown with an anomaly that involves only one of them", () => {
     const [finding] = interleave(null, 0).diagnose(checkUniqueIds);

@@ -120,20 +120,21 @@ function describeInterleaving({ preemption, overtakingUpdate }: Interleaving): r
     message === null && overtakingUpdate !== undefined
       ? { kind: "goroutine-overtaken", ...pause, type: typeOf(overtakingUpdate) }
       : { kind: "handler-overtaken", ...pause };
-  return gap === null ? [pauseClaim] : [pauseClaim, describeGap(gap, messages)];
+  return gap === null ? [pauseClaim] : [pauseClaim, ...describeGap(gap, messages)];
 }
 
-function describeGap(gap: LockGap, messages: readonly number[]): Claim {
-  const { unlockCaller, lockCaller } = gap;
-  return {
-    kind: "locked-in-between",
-    mutex: formatExpression(gap.mutex),
-    unlockLine: formatLine(gap.unlock),
-    lockLine: formatLine(gap.lock),
+function describeGap(gap: LockGap, messages: readonly number[]): readonly Claim[] {
+  const { mutex, unlock, lock, unlockCaller, lockCaller } = gap;
+  const lines = { unlockLine: formatLine(unlock), lockLine: formatLine(lock) };
+  const claims: Claim[] = [{ kind: "locked-in-between", mutex: formatExpression(mutex), ...lines, messages }];
+  if (unlockCaller === undefined && lockCaller === undefined) return claims;
+  claims.push({
+    kind: "gap-between-calls",
     unlockCallerLine: unlockCaller === undefined ? null : formatLine(unlockCaller),
     lockCallerLine: lockCaller === undefined ? null : formatLine(lockCaller),
     messages,
-  };
+  });
+  return claims;
 }
 
 /** Leaves the steps as they are if the story has no room for another. */

@@ -176,7 +176,14 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
         gap !== null &&
         names(gap.mutex, claim.mutex) &&
         isAt({ source: gap.unlock }, claim.unlockLine) &&
-        isAt({ source: gap.lock }, claim.lockLine) &&
+        isAt({ source: gap.lock }, claim.lockLine),
+    );
+  },
+  "gap-between-calls": (claim, raw) => {
+    const { handledMessage } = raw.cited(claim, "handledMessage");
+    return listPreemptions(raw, handledMessage.id).some(
+      ({ gap }) =>
+        gap !== null &&
         isCaller(gap.unlockCaller, claim.unlockCallerLine) &&
         isCaller(gap.lockCaller, claim.lockCallerLine),
     );
