@@ -269,6 +269,7 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
     const { code, out } = await glomers(path, ...args);
     const text = out.replace(/\s+/g, " ");
     expect(text).toMatch(/stopped by a storm of \d+ messages at one instant/);
+    expect(text).toMatch(/virtual time stood still for the last \d+ messages/);
     expect(text).toMatch(/n\d and n\d reply to each other's replies/);
     expect(code).toBe(2);
   });

@@ -80,8 +80,8 @@ const BAD_REPLY_CLAIMS = {
 const STORM_CLAIMS = {
   "message-storm": (p: { count: number }): string =>
     `Message storm: the nodes sent ${p.count} messages per operation.`,
-  "early-message-storm": (p: { count: number }): string =>
-    `Message storm: the nodes sent ${p.count} messages before the first operation.`,
+  "standstill-storm": (p: { count: number }): string =>
+    `Message storm: virtual time stood still for the last ${p.count} messages.`,
   "sent-repeatedly": (p: { from: string; to: string; count: number; duration: Nanoseconds }): string =>
     `${p.from} sent ${p.to === p.from ? "itself" : p.to} the same message ${p.count} times in ${formatRoughDuration(p.duration)}.`,
   "received-repeatedly": (p: { count: number }): string =>

@@ -42,8 +42,8 @@ export function explainStorm(run: Run): readonly Finding[] {
   ]);
 }
 
-function describeVolume({ messageCount, operationCount }: Storm): Claim {
-  if (operationCount === 0) return { kind: "early-message-storm", count: messageCount };
+function describeVolume({ messageCount, operationCount, standstillCount }: Storm): Claim {
+  if (standstillCount > 0) return { kind: "standstill-storm", count: standstillCount };
   return { kind: "message-storm", count: Math.round(messageCount / operationCount) };
 }
 

@@ -37,7 +37,7 @@ const QUESTION_BY_KIND: ReadonlyMap<string, Question> = new Map([
   ["busy-machine", "busy-machine"],
 ]);
 
-const STORM_HEADLINES: ReadonlySet<string> = new Set(["message-storm", "early-message-storm"]);
+const STORM_HEADLINES: ReadonlySet<string> = new Set(["message-storm", "standstill-storm"]);
 
 export function isStormFinding(finding: Finding): boolean {
   return questionAnsweredBy(finding) === "storm";

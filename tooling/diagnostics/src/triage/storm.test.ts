@@ -100,3 +100,20 @@ test("retries that never wait for a reply ask about the timeout", () => {
   run.send("n1", "n0", { type: "gossip_ok", in_reply_to: 0 });
   expect(explainStorm(run)).toContain("1100 copies left before any reply had arrived. Has the timeout");
 });
+
+test("a message that is repeated while virtual time stands still is a storm, even before any operation", () => {
+  const run = new RunBuilder();
+  for (let id = 0; id < 2_000; id++) {
+    run.events.push({
+      kind: "send",
+      at: 0,
+      id,
+      src: "n0",
+      dest: "lin-kv",
+      body: { type: "read", key: "lock" },
+    });
+  }
+  const storm = run.diagnose(checkSetFull).find(({ kind }) => kind === "flood");
+  expect(storm?.story.headline).toBe("Message storm: virtual time stood still for the last 2000 messages.");
+  expect(storm?.story.because).toContain("n0 sent lin-kv the same message 2000 times");
+});

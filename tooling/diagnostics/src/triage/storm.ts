@@ -26,10 +26,15 @@ const MAX_MESSAGES_PER_LINK_AND_SECOND = 50;
 /** The most repeated message is sought among this many, so that a storm of millions is explained quickly. */
 const MAX_SAMPLED_MESSAGES = 20_000;
 
+/** A complete run ends with a client's message, or with a timeout, and not with this many between nodes. */
+const MIN_STANDSTILL_MESSAGES = 2_000;
+
 export interface Storm {
   readonly messageCount: number;
-  /** Zero if the storm began while the nodes were set up, and stopped virtual time. */
+  /** Zero only in a standstill, which can begin while the nodes are set up. */
   readonly operationCount: number;
+  /** The number of messages that ended the run by keeping virtual time from passing, or 0. */
+  readonly standstillCount: number;
   /** Null if no single message is repeated often. */
   readonly repetition: Repetition | null;
   /** Equal messages, each of which replies to the one before. */
@@ -55,24 +60,37 @@ export function findStorm(run: Run): Storm | null {
 /** `perRun` caches only objects, so the result is wrapped. */
 const cachedStorm = perRun((run: Run) => ({ storm: detectStorm(run) }));
 
+/** Returns the last messages of a run if they are many, all between nodes, and all sent at one instant. */
+function listStandstillTraffic(run: Run): readonly SendEvent[] {
+  const messages = [...run.messages.values()];
+  const instant = run.events.at(-1)?.at;
+  const start = messages.findLastIndex((message) => message.at !== instant || involvesClient(message)) + 1;
+  return messages.length - start < MIN_STANDSTILL_MESSAGES ? [] : messages.slice(start);
+}
+
 function detectStorm(run: Run): Storm | null {
   const operations = run.history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   const traffic = [...run.messages.values()].filter((message) => !involvesClient(message));
-  if (traffic.length < MIN_REPEATS) return null;
+  const standstill = listStandstillTraffic(run);
+  const isStandstill = standstill.length > 0;
+  if (traffic.length < MIN_REPEATS || (operations.length === 0 && !isStandstill)) return null;
 
   const finalTraffic = sampleFinalTraffic(run, traffic);
   const replyChain = findReplyChain(run, finalTraffic);
-  const isHeavy = traffic.length > Math.max(operations.length, 1) * MAX_MESSAGES_PER_OPERATION;
-  const repeated = isHeavy ? findMostRepeated(traffic) : findCirculatingValue(run, finalTraffic);
+  const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
+  const excess = isStandstill ? standstill : traffic;
+  const repeated =
+    isStandstill || isHeavy ? findMostRepeated(excess) : findCirculatingValue(run, finalTraffic);
   const repetition = repeated === null ? null : traceRepetition(run, repeated);
 
   const isHeavyStorm =
     isHeavy && (isFast(run, traffic) || circulatesNeedlessly(run, repetition, finalTraffic));
   const isLightStorm = !isHeavy && repetition !== null && isCirculating(repetition);
-  if (!isHeavyStorm && !isLightStorm && replyChain === null) return null;
+  if (!isStandstill && !isHeavyStorm && !isLightStorm && replyChain === null) return null;
   return {
     messageCount: traffic.length,
     operationCount: operations.length,
+    standstillCount: standstill.length,
     repetition,
     replyChain,
     timeouts: run.drops.size === 0 ? run.history.filter((op) => isTimeout(run, op)).length : 0,

@@ -21,10 +21,10 @@ export const STORM_PROOFS: ProofsOf<StormClaims> = {
     );
     return Math.round(traffic.length / operations.length) === count;
   },
-  "early-message-storm": ({ count }, raw) => {
-    const traffic = raw.messages.filter(({ src, dest }) => !isClient(src) && !isClient(dest));
-    const hasOperations = raw.events.some((event) => event.kind === "op" && event.op.process !== "nemesis");
-    return traffic.length === count && !hasOperations;
+  "standstill-storm": ({ count }, raw) => {
+    const last = raw.messages.slice(-count);
+    const times = new Set(last.map(({ sendPosition }) => raw.timeAt(sendPosition)));
+    return last.length === count && times.size === 1;
   },
   "sent-repeatedly": (claim, raw) => {
     const { firstCopy } = raw.cited(claim, "firstCopy");
