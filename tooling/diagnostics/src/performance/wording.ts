@@ -60,11 +60,13 @@ export const PERFORMANCE_WORDING = {
   "advice-batch-longer": "Collect values for longer, so that more of them share a message.",
 
   "overload-rate": (p: Readonly<Record<"rate" | "performed" | "requested", number>>): string =>
-    `--rate ${p.rate} was too much: clients waited for answers, and performed ${p.performed} operations instead of ${p.requested}.`,
+    `Slow answers held the clients back: they began ${p.performed} of the ${p.requested} operations that --rate ${p.rate} asks for.`,
   "overload-machine": "This machine was too busy for the test.",
   /** `text` lists the symptoms that the engine measured. */
   "overload-symptoms": ({ text }: { readonly text: string }): string =>
     `${text.charAt(0).toUpperCase()}${text.slice(1)}.`,
   "advice-lower-rate-or-profile": "Try a lower --rate, or find out what is slow.",
+  "advice-slow-nodes-or-machine":
+    "Either the nodes are slow, or the machine was overloaded. Run it on an idle machine, or try a lower --rate.",
   "advice-unload-machine": "Close other programs and run it again, or try fewer nodes or a lower --rate.",
 } as const;

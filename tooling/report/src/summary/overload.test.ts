@@ -1,5 +1,7 @@
+import { runOfHistory } from "@gossip-glomers/checkers";
 import { phrase, plainStory, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
+import type { Operation } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
 import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.ts";
@@ -7,25 +9,31 @@ import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.
 /** A story that names no mistake of a node. */
 const story = plainStory(phrase("findings-unexplained"));
 
-/** A run in which five clients were asked for 1000 operations: 100 per second for 10 seconds. */
+function invoke(count: number, time: number): readonly Operation[] {
+  return Array.from({ length: count }, (_, process) => ({
+    index: process,
+    time,
+    type: "invoke",
+    process,
+    f: "read",
+    value: null,
+  }));
+}
+
+/**
+ * A run in which five clients were asked for 1000 operations, 100 per second, and then for five final reads.
+ */
 function createRun(
   operations: number,
   overrides: Partial<MeasuredRun> = {},
   target = "--bin any",
 ): MeasuredRun {
-  const options = `${target} -w broadcast --node-count 5 --time-limit 10 --rate 100`;
+  const options = `${target} -w broadcast --node-count 5 --time-limit 10 --rate 100 --recovery 3`;
   return {
     header: buildTraceHeader(parseTestArguments(options.split(" ")), 7),
     valid: false,
-    results: {
-      stats: {
-        count: operations,
-        "ok-count": operations,
-        "fail-count": 0,
-        "info-count": 0,
-      },
-    },
-    run: new TraceBuilder().run(),
+    results: {},
+    run: runOfHistory([...invoke(operations, 0), ...invoke(5, 20e9)]),
     machineLoad: null,
     ...overrides,
   };
@@ -40,19 +48,31 @@ const starved = { seconds: 20, latestMs: 3, starvedSeconds: 12 };
 
 it("reports a rate that the clients could not reach", () => {
   expect(explain(createRun(130), 400)).toBe(
-    "--rate 100 was too much: clients waited for answers, and performed 130 operations instead of 1000. " +
-      "Try a lower --rate, or find out what is slow.",
+    "Slow answers held the clients back: they began 130 of the 1000 operations that --rate 100 asks for. " +
+      "Either the nodes are slow, or the machine was overloaded. Run it on an idle machine, or try a lower --rate.",
   );
+});
+
+it("does not suspect a machine that was measured to be idle", () => {
+  const machineLoad = { seconds: 20, latestMs: 3, starvedSeconds: 0 };
+  expect(explain(createRun(130, { machineLoad }), 400)).toMatch(/for\. Try a lower --rate, or find out/);
+});
+
+it("does not put a missing update down to delays far shorter than the recovery", () => {
+  const run = createRun(130, { findings: [{ kind: "wrong-total", story }] });
+  expect(explain(run, 400)).toMatch(/^Slow answers/);
+  expect(explain(run, 100)).toBe("");
+  expect(explain({ ...run, valid: true }, 100)).toMatch(/^Slow answers/);
 });
 
 it("reports nothing if load cannot cause the failure", () => {
   const explainKind = (kind: string, overrides: Partial<MeasuredRun> = {}) =>
     explain({ ...createRun(130, overrides), findings: [{ kind, story }] }, 400);
-  expect(explainKind("lost-element")).toMatch(/too much/);
+  expect(explainKind("lost-element")).toMatch(/^Slow answers/);
   for (const kind of ["unheard-answer", "not-linearizable", "duplicate-id", "unresponsive"])
     expect(explainKind(kind)).toBe("");
   const machineLoad = { latestMs: 3, seconds: 10, starvedSeconds: 10 };
-  expect(explainKind("unresponsive", { machineLoad })).toMatch(/too much/);
+  expect(explainKind("unresponsive", { machineLoad })).toMatch(/^Slow answers/);
   const findings = [
     { kind: "stale-element", story },
     { kind: "flood", story },
@@ -69,13 +89,13 @@ it("does not put a silence down to load if an exception explains it, even in a v
     const findings = [{ kind: "unresponsive", story: plainStory(story.phrases.headline, because) }];
     return explain(createRun(130, { valid: true, findings }), 400);
   };
-  expect(explainSilence([])).toMatch(/too much/);
+  expect(explainSilence([])).toMatch(/^Slow answers/);
   expect(explainSilence([phrase("raised-at", { node: "n0", file: "node.py", line: 9 })])).toBe("");
 });
 
 it("does not put a lone node's lost update down to load", () => {
   const run = createRun(130, { findings: [{ kind: "wrong-total", story }] });
-  expect(explain(run, 400)).toMatch(/too much/);
+  expect(explain(run, 400)).toMatch(/^Slow answers/);
   expect(explain({ ...run, header: { ...run.header, nodes: ["n0"] } }, 400)).toBe("");
 });
 

@@ -20,7 +20,6 @@ import {
 import type { Latencies } from "@gossip-glomers/engine/stored";
 import { involvesClient } from "@gossip-glomers/history";
 import { MS_PER_SECOND, NS_PER_SECOND } from "../format.ts";
-import { countOperations } from "./run-summary.ts";
 
 export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {
   readonly findings?: readonly Pick<Finding, "kind" | "story">[];
@@ -37,9 +36,10 @@ const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
   "wrong-total",
 ]);
 
-/** Findings that late or queued messages can cause. All others would also occur on an idle machine. */
+/**
+ * The other findings that late or queued messages can cause. The rest would also occur on an idle machine.
+ */
 const TIMING_DEPENDENT_KINDS: ReadonlySet<string> = new Set([
-  ...MISSING_UPDATE_KINDS,
   "busy-machine",
   "late-reply",
   "never-ok",
@@ -71,21 +71,26 @@ export function explainOverload(measured: MeasuredRun, clientLatencies: Latencie
     if (!hadEffect) return [];
   }
   if (isNodesOwnDoing(measured, missedChallenge !== null)) return [];
-  if (measured.valid === false && !mayBeCausedByLoad(measured)) return [];
-  return describeOverload(saturation, symptoms);
+  if (measured.valid === false && !mayBeCausedByLoad(measured, clientLatencies)) return [];
+  const headline = saturation ?? phrase("overload-machine");
+  return [headline, ...(symptoms === null ? [adviseOnSaturation(measured)] : describeSymptoms(symptoms))];
 }
 
 /** Explains a run in which not all nodes started. Empty if the machine was not the cause. */
 export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phrase[] {
   if (machineLoad === null || machineLoad.seconds < MIN_SLOW_START_SECONDS) return [];
   const symptoms = describeLoad(machineLoad, NO_LIMITS);
-  return symptoms === null ? [] : describeOverload(null, symptoms);
+  return symptoms === null ? [] : [phrase("overload-machine"), ...describeSymptoms(symptoms)];
 }
 
-function describeOverload(saturation: Phrase | null, symptoms: string | null): readonly Phrase[] {
-  const headline = saturation ?? phrase("overload-machine");
-  if (symptoms === null) return [headline, phrase("advice-lower-rate-or-profile")];
-  return [headline, phrase("overload-symptoms", { text: symptoms }), phrase("advice-unload-machine")];
+function describeSymptoms(symptoms: string): readonly Phrase[] {
+  return [phrase("overload-symptoms", { text: symptoms }), phrase("advice-unload-machine")];
+}
+
+/** Slow nodes and a slow machine look the same in a trace, and a stored run has no record of the load. */
+function adviseOnSaturation({ machineLoad }: MeasuredRun): Phrase {
+  const wasMachineIdle = machineLoad !== null && machineLoad.starvedSeconds === 0;
+  return phrase(wasMachineIdle ? "advice-lower-rate-or-profile" : "advice-slow-nodes-or-machine");
 }
 
 function findChallengeMissedUnderLoad({
@@ -111,7 +116,8 @@ function isNodesOwnDoing({ findings = [] }: MeasuredRun, hasMissedLimit: boolean
   return NO_REPLY_KINDS.has(first.kind) || rulesOutBusyMachine(first);
 }
 
-function mayBeCausedByLoad({ findings = [], machineLoad, header, run }: MeasuredRun): boolean {
+function mayBeCausedByLoad(measured: MeasuredRun, clientLatencies: Latencies | null): boolean {
+  const { findings = [], machineLoad } = measured;
   const [first] = findings;
   if (first === undefined) return true;
   if (rulesOutBusyMachine(first)) return false;
@@ -119,10 +125,25 @@ function mayBeCausedByLoad({ findings = [], machineLoad, header, run }: Measured
     // Any idle processor would have let the node run, so every second must have been starved.
     return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;
   }
+  if (MISSING_UPDATE_KINDS.has(first.kind)) return mayUpdateBeQueued(measured, clientLatencies);
+  return TIMING_DEPENDENT_KINDS.has(first.kind);
+}
+
+/**
+ * Whether an update can still have been on its way at the final reads. Clients' requests wait in the same
+ * queues as updates do, so the slowest of them shows how long one hop can take.
+ */
+function mayUpdateBeQueued(
+  { header, run, machineLoad }: MeasuredRun,
+  clientLatencies: Latencies | null,
+): boolean {
   // A lone node that uses no service has every update that it acknowledged, however slow it is.
   const isAlone = header.nodes.length === 1 && [...run.messages.values()].every(involvesClient);
-  if (isAlone && MISSING_UPDATE_KINDS.has(first.kind)) return false;
-  return TIMING_DEPENDENT_KINDS.has(first.kind);
+  if (isAlone) return false;
+  const { recovery: recoverySeconds } = header.options;
+  if (clientLatencies === null || typeof recoverySeconds !== "number" || hasTimeouts(run)) return true;
+  const slowestHopMs = Math.max(clientLatencies.max, machineLoad?.latestMs ?? 0);
+  return slowestHopMs * MAX_HOPS_PER_REQUEST >= recoverySeconds * MS_PER_SECOND;
 }
 
 function hasTimeouts(run: Run): boolean {
@@ -130,10 +151,7 @@ function hasTimeouts(run: Run): boolean {
 }
 
 /** Detects that slow replies kept the clients below half of the requested rate. */
-function explainSaturation(
-  { header, results }: MeasuredRun,
-  clientLatencies: Latencies | null,
-): Phrase | null {
+function explainSaturation({ header, run }: MeasuredRun, clientLatencies: Latencies | null): Phrase | null {
   // In virtual time, nodes take no time to compute.
   if (clientLatencies === null || header.clock === "virtual") return null;
   const { rate, concurrency, latency: networkLatencyMs, "time-limit": seconds } = header.options;
@@ -144,8 +162,14 @@ function explainSaturation(
   const requiredConcurrency = (clientLatencies.median / MS_PER_SECOND) * rate;
   if (requiredConcurrency <= concurrency) return null;
   const isNetworkBound = clientLatencies.median < MAX_HOPS_PER_REQUEST * networkLatencyMs;
-  const performed = countOperations(results).total;
+  const performed = countOperationsBegun(run, seconds);
   const requested = Math.round(rate * seconds);
   if (isNetworkBound || performed >= requested / 2) return null;
   return phrase("overload-rate", { rate, performed, requested });
+}
+
+/** The final reads come after the time limit, and are not part of the rate. */
+function countOperationsBegun({ history }: Run, timeLimitSeconds: number): number {
+  const invocations = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
+  return invocations.filter(({ time }) => time < timeLimitSeconds * NS_PER_SECOND).length;
 }
