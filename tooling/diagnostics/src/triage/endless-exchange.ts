@@ -26,6 +26,9 @@ const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 /** Every run is examined, so only this many of its last messages are compared. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
+/** Values go round equally fast, so the most frequent one at the end may be too young to have many copies. */
+const MAX_EXAMINED_VALUES = 5;
+
 /**
  * A copy counts as a reaction if it follows a receipt within this fraction of the mean time between copies. A
  * timer's copies fall into so short a window only now and then.
@@ -66,26 +69,38 @@ function isReply(message: SendEvent): boolean {
 
 /** Returns a message with a client's value that the nodes forward whenever they receive it, or null. */
 export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): SendEvent | null {
-  const requests = sample.filter((message) => bodyField(message, "in_reply_to") === undefined);
+  const requests = sample.filter((message) => !isReply(message));
   const groupsOfCopies = [...groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
-  const [candidate] = groupsOfCopies.toSorted((a, b) => b.length - a.length)[0] ?? [];
+  const largestGroups = groupsOfCopies.toSorted((a, b) => b.length - a.length).slice(0, MAX_EXAMINED_VALUES);
+  for (const finalCopies of largestGroups) {
+    const circulating = confirmCirculation(run, finalCopies);
+    if (circulating !== null) return circulating;
+  }
+  return null;
+}
+
+/** Given a message's copies at the end of the run, returns the first on its busiest link if it circulates. */
+function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEvent | null {
+  const [candidate] = finalCopies;
   if (candidate === undefined) return null;
 
   // Heartbeats repeat too, so the message must have the fields of a client's request.
   const originCount = countRequestsWithSameFields(run, candidate);
   if (originCount === 0) return null;
 
-  // Many clients may send equal requests, such as adds of 1, and each is rightly forwarded.
   const payload = fingerprintPayload(candidate);
   const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
-  const copies = Journal.of(run).sentOnLink(candidate.src, candidate.dest).filter(isCopy);
-  if (copies.length < MIN_REPEATS * originCount) return null;
-
-  const links = new Map(requests.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
-  const isDrivenByReceipts = [...links.values()].every(({ src, dest }) =>
-    reactsToCopies(run, src, dest, isCopy),
+  const links = new Map(finalCopies.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
+  const copiesByLink = [...links.values()].map(({ src, dest }) =>
+    Journal.of(run).sentOnLink(src, dest).filter(isCopy),
   );
-  return isDrivenByReceipts ? candidate : null;
+  // A value passes some links more often than others, so the busiest one decides.
+  const busiest = copiesByLink.toSorted((a, b) => b.length - a.length)[0] ?? [];
+  // Many clients may send equal requests, such as adds of 1, and each is rightly forwarded.
+  if (busiest.length < MIN_REPEATS * originCount) return null;
+
+  const isDrivenByReceipts = copiesByLink.every((copies) => areReactions(run, copies, isCopy));
+  return isDrivenByReceipts ? (busiest[0] ?? null) : null;
 }
 
 /** Counts the clients' requests that have a message's fields. A message without fields matches none. */
@@ -105,14 +120,12 @@ function doAllSendersReceive(copies: readonly SendEvent[]): boolean {
  * Whether nearly all copies on a link left right after the sender had received one. A timer that resends
  * values keeps its own pace instead. Links with few copies prove nothing, and pass.
  */
-function reactsToCopies(
+function areReactions(
   run: Run,
-  src: string,
-  dest: string,
+  copies: readonly SendEvent[],
   isCopy: (message: SendEvent) => boolean,
 ): boolean {
   const journal = Journal.of(run);
-  const copies = journal.sentOnLink(src, dest).filter(isCopy);
   const first = copies[0];
   const last = copies.at(-1);
   if (first === undefined || last === undefined || copies.length < MIN_REPEATS) return true;
@@ -122,7 +135,7 @@ function reactsToCopies(
   // Both lists are in order, so one pass pairs each receipt with at most one copy.
   let reactionCount = 0;
   let nextCopy = 0;
-  for (const { message, position } of journal.deliveriesTo(src)) {
+  for (const { message, position } of journal.deliveriesTo(first.src)) {
     if (!isCopy(message)) continue;
     let copy = copies[nextCopy];
     while (copy !== undefined && journal.sendPosition(copy) < position) copy = copies[++nextCopy];

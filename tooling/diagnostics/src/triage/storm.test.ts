@@ -39,6 +39,24 @@ test("a value that bounces at the pace of the latency is a storm", () => {
   );
 });
 
+test("a circulating value is a storm although it passes some links only rarely", () => {
+  const run = bounce(startBroadcast(), { rounds: 20 }).wait(10);
+  run.send("n2", "n0", GOSSIP);
+  run.send("n0", "n2", GOSSIP);
+  // These take just under a second, so the run's final second begins with the rare link.
+  for (let round = 0; round < 10; round++) sendThereAndBack(run, { latencyMs: 49.9 });
+  expect(explainStorm(run)).toContain("the same message 30 times");
+});
+
+test("a circulating value is a storm although a younger one is more frequent at the end", () => {
+  const run = bounce(startBroadcast(), { rounds: 30 });
+  for (let round = 0; round < 15; round++) {
+    run.send("n2", "n3", { ...GOSSIP, message: 9 });
+    run.send("n3", "n2", { ...GOSSIP, message: 9 });
+  }
+  expect(explainStorm(run)).toContain("n0 sent n1 the same message 30 times");
+});
+
 test("a value that stops bouncing by itself is not a storm", () => {
   const run = bounce(startBroadcast(), { rounds: 30 }).wait(2_000);
   run.log("n0", "idle");
