@@ -21,6 +21,7 @@ import type { Finding } from "../finding.ts";
 import { explainCommits } from "../kafka/commits.ts";
 import { explainReplies } from "../replies/findings.ts";
 import { explainOutage } from "../stats/outage.ts";
+import { explainRejectedTypes } from "../stats/rejected-type.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { explainStorm } from "../triage/explain-storm.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
@@ -61,6 +62,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: CheckOptions): rea
     () => explainCommits(run),
     () => explainStorm(run),
     () => explainOutage(run),
+    () => explainRejectedTypes(run),
   ];
   for (const part of verdict.parts.values()) explanations.push(() => explainVerdict(run, part));
 

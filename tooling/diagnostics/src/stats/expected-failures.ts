@@ -21,6 +21,10 @@ export function hasResultCode(reply: SendEvent): boolean {
   return RESULT_CODES.has(bodyField(reply, "code"));
 }
 
+export function hasRejectionCode(reply: SendEvent): boolean {
+  return REJECTION_CODES.has(bodyField(reply, "code"));
+}
+
 /** The completions of the clients' operations that did not succeed. */
 export function listFailures(run: Run): readonly Operation[] {
   return run.history.filter(
@@ -61,7 +65,7 @@ function findRestartTime(run: Run, kill: Step): Nanoseconds {
 export function mayFollowFromLoss(run: Run, failure: Operation): boolean {
   const { request, reply } = exchangeOf(run, failure.index);
   if (request === undefined) return false;
-  if (reply !== undefined && REJECTION_CODES.has(bodyField(reply, "code"))) return false;
+  if (reply !== undefined && hasRejectionCode(reply)) return false;
   const journal = Journal.of(run);
   return journal.sentDuring(request.dest, request.at, failure.time).some((message) => {
     const reason = run.drops.get((journal.replyTo(message) ?? message).id)?.reason;

@@ -59,7 +59,7 @@ export function explainOutage(run: Run): readonly Finding[] {
   ]);
 }
 
-function hasAnyFault({ drops, faults, history }: Run): boolean {
+export function hasAnyFault({ drops, faults, history }: Run): boolean {
   return drops.size > 0 || faults.length > 0 || history.some(({ process }) => process === "nemesis");
 }
 
@@ -68,7 +68,7 @@ function isRejection(reply: SendEvent): boolean {
   return typeOf(reply) === "error" && !hasResultCode(reply);
 }
 
-function quoteError(reply: SendEvent): string {
+export function quoteError(reply: SendEvent): string {
   const text = bodyField(reply, "text");
   const hasText = typeof text === "string" && text.trim() !== "";
   return hasText ? quoteExcerpt(text, MAX_ERROR_WORDS) : `error ${bodyField(reply, "code")}`;

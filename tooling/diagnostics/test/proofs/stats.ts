@@ -1,7 +1,7 @@
 /** Proofs of the claims about operations that never succeed. */
 import type { STATS_CLAIMS } from "../../src/stats/claims.ts";
 import type { ProofsOf } from "./proof.ts";
-import { listCompletions } from "./raw-trace.ts";
+import { isClient, listCompletions, wasDelivered } from "./raw-trace.ts";
 
 export const STATS_PROOFS: ProofsOf<typeof STATS_CLAIMS> = {
   "attempts-found-node-down": ({ name, count }, raw) => {
@@ -10,5 +10,14 @@ export const STATS_PROOFS: ProofsOf<typeof STATS_CLAIMS> = {
     );
     const attempts = listCompletions(raw).filter(({ op }) => op.f === name);
     return attempts.filter(({ request }) => dropped.has(request)).length === count;
+  },
+  "type-rejected": ({ type, code, count, total }, raw) => {
+    const requests = raw.messages.filter(
+      (message) => isClient(message.src) && message.body.type === type && wasDelivered(message),
+    );
+    const rejected = requests.filter(({ src, body }) =>
+      raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id && reply.body.code === code),
+    );
+    return requests.length === total && rejected.length === count;
   },
 };

@@ -1,0 +1,95 @@
+/**
+ * Warns of a type of request that always, or nearly always, gets the same error, while other types work.
+ *
+ *     c8 → n0   list_committed_offsets
+ *     n0 → c8   error 20                   (as for every other list_committed_offsets)
+ *
+ * A failed operation is always consistent, and Maelstrom objects only if a kind of *operation* never
+ * succeeds. One success is enough for that, and some of Kafka's operations succeed without sending a request.
+ */
+import { bodyField, clientRequests, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
+import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
+import { hasRejectionCode, hasResultCode } from "./expected-failures.ts";
+import { hasAnyFault, quoteError } from "./outage.ts";
+
+/** Fewer errors, or a smaller share of a type's requests, can be chance. */
+const MIN_ERRORS = 3;
+const MIN_ERROR_SHARE = 0.9;
+
+/** Under contention, a correct database may abort almost every transaction. */
+const TXN_CONFLICT = 30;
+
+/** Kafka's requests about several keys. A key without data is left out of the reply, and is not an error. */
+const MULTI_KEY_TYPES: ReadonlySet<string> = new Set(["poll", "list_committed_offsets"]);
+
+/** These succeed even on a node that can serve nothing. */
+const SETUP_TYPES: ReadonlySet<string> = new Set(["init", "topology"]);
+
+interface Exchange {
+  readonly request: SendEvent;
+  readonly reply: SendEvent | undefined;
+}
+
+export function explainRejectedTypes(run: Run): readonly Finding[] {
+  // In a user's own workload, any error may be a regular result.
+  const isOwnWorkload = run.replies !== undefined;
+  if (isOwnWorkload || run.history.every(({ error }) => error === undefined)) return [];
+  const journal = Journal.of(run);
+  const exchanges = clientRequests(run)
+    .filter(({ request }) => !SETUP_TYPES.has(typeOf(request)))
+    .map(({ request, reply }): Exchange => ({ request, reply: reply ?? journal.replyTo(request) }));
+  const byType = [...groupBy(exchanges, ({ request }) => typeOf(request))];
+  // If no type works, the cause is not in one handler. See outage.ts and findings.ts.
+  if (!byType.some(([, ofType]) => mostlySucceed(ofType))) return [];
+  return byType.flatMap(([type, ofType]) => explainType(run, type, ofType));
+}
+
+function mostlySucceed(exchanges: readonly Exchange[]): boolean {
+  const successes = exchanges.filter(({ reply }) => reply !== undefined && typeOf(reply) !== "error");
+  return successes.length > exchanges.length / 2;
+}
+
+function explainType(run: Run, type: string, exchanges: readonly Exchange[]): readonly Finding[] {
+  const byCode = [...groupBy(exchanges, readErrorCode)];
+  const isDominant = ({ length }: readonly Exchange[]) =>
+    length >= MIN_ERRORS && length >= exchanges.length * MIN_ERROR_SHARE;
+  const [code = null, rejected = []] = byCode.find(([, group]) => isDominant(group)) ?? [];
+  const [first] = rejected;
+  const last = rejected.at(-1);
+  if (code === null || first === undefined || last?.reply === undefined) return [];
+  const isMissingKey = code === KEY_DOES_NOT_EXIST && MULTI_KEY_TYPES.has(type);
+  if (!isMissingKey && mayBeCorrect(run, last.reply)) return [];
+
+  return buildFindings(run, "rejected-type", "warning", [
+    buildCase({
+      headline: { kind: "type-rejected", type, code, count: rejected.length, total: exchanges.length },
+      claims: [{ kind: "last-rejection", text: quoteError(last.reply), messages: [last.reply.id] }],
+      advice: isMissingKey ? phrase("advice-omit-missing-key") : undefined,
+      steps: [messageStep(run, last.request), messageStep(run, last.reply, { isWrong: true })],
+      at: first.request.at,
+      node: null,
+      // Other findings cite the first failure, and triage recognises by it that they say the same.
+      messages: [first.request.id, last.request.id, last.reply.id],
+    }),
+  ]);
+}
+
+/** Whether a correct node may give this error to almost every request of a type. */
+function mayBeCorrect(run: Run, reply: SendEvent): boolean {
+  if (hasResultCode(reply) || bodyField(reply, "code") === TXN_CONFLICT) return true;
+  // During a fault, a node may serve reads and refuse writes.
+  return hasAnyFault(run) && !hasRejectionCode(reply);
+}
+
+function readErrorCode({ reply }: Exchange): number | null {
+  if (reply === undefined || typeOf(reply) !== "error") return null;
+  const code = bodyField(reply, "code");
+  return typeof code === "number" ? code : null;
+}
