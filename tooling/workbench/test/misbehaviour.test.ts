@@ -26,7 +26,7 @@ const misbehaviours: readonly Misbehaviour[] = [
     verdict: ['INVALID  n0 exited with status 3: "cannot go on: the disk is full".', rootCauseStep],
   },
   { mode: "exit-quietly", code: 255, verdict: ["n0 exited with status 0", rootCauseStep] },
-  { mode: "hang", code: 0, verdict: ["WARNING  n0 stopped answering", rootCauseStep] },
+  { mode: "hang", code: 0, verdict: ["WARNING  n0 never answered an echo request", rootCauseStep] },
   { mode: "flood", code: 1, verdict: ["n0", rootCauseStep, "noise noise"], run: runInChild },
   {
     mode: "not-json",

@@ -88,7 +88,7 @@ describe("a sweep", () => {
     const { code, out } = await sweep(path, "drops-replies.mjs", "-w", "echo", "--seeds", "10");
     expect(code).toBe(exitCode.valid);
     const warnings = [
-      ...out.matchAll(/^WARNING {2}In (\d+) valid runs: n\d never answered an echo request .*\nAgain /gm),
+      ...out.matchAll(/^WARNING {2}In (\d+) valid runs: n\d never answered an echo .*, though .*\nAgain /gm),
     ];
     expect(warnings).toHaveLength(1);
     expect(Number(warnings[0]?.[1])).toBeGreaterThan(1);

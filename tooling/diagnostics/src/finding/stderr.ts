@@ -1,16 +1,33 @@
-/** Quotes a node's log, which often has the error behind a crash or a missing reply. */
-import type { Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
-import { truncateLine } from "../wording/excerpts.ts";
+/** Reads and quotes a node's log, which often has the error behind a crash or a missing reply. */
+import { perRun, type Run } from "@gossip-glomers/checkers";
+import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
+import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Enough for an error and what led to it. The run's store has the whole log. */
 const MAX_QUOTED_LINES = 5;
 
-/** Returns the last lines that a node wrote to stderr up to a time, as details of a finding. */
+/** Returns a node's stderr without colour codes, which would also keep errors from being recognised. */
+export function readStderr(run: Run, node: string): readonly LogEvent[] {
+  return readAllStderr(run).get(node) ?? [];
+}
+
+const readAllStderr = perRun((run: Run): ReadonlyMap<string, readonly LogEvent[]> => {
+  return new Map([...run.logs].map(([node, logs]) => [node, logs.map(withoutColours)]));
+});
+
+function withoutColours(log: LogEvent): LogEvent {
+  const line = removeColours(log.line);
+  return line === log.line ? log : { ...log, line };
+}
+
+/** Returns lines of stderr as details of a finding. */
+export function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
+  return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
+}
+
+/** Quotes the last lines that a node wrote up to a time, except those such as `}` that say nothing. */
 export function quoteLastStderrLines(run: Run, node: string, until: Nanoseconds): readonly Phrase[] {
-  return (run.logs.get(node) ?? [])
-    .filter(({ at }) => at <= until)
-    .slice(-MAX_QUOTED_LINES)
-    .map(({ at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
+  const logs = readStderr(run, node).filter(({ at }) => at <= until);
+  return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(({ line }) => /[\p{L}\p{N}]/u.test(line)));
 }

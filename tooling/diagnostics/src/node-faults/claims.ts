@@ -14,6 +14,8 @@ export const FAULT_CLAIMS = {
     `${p.node} printed two messages on one line, and then an empty line.`,
   "messages-share-line": (p: { node: string }): string =>
     `${p.node} printed more than one message on a line.`,
+  "reply-lacks-newline": (p: { node: string; client: string }): string =>
+    `${p.node} printed its answer to ${p.client} without a newline, so it was never read.`,
   "message-not-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,
   "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message whose envelope is wrong.`,
   /** `reason` is the parser's error for a line of `node`. */

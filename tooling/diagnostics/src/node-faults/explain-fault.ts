@@ -4,6 +4,7 @@
  * A fault is a violation of the protocol that the host has recorded, such as a line of stdout that is not a
  * message. So nothing needs to be inferred here, except the likely reason for such a line.
  */
+
 import { bodyField, findInterleavedLine, type Run } from "@gossip-glomers/checkers";
 import { isClient, isExactRecord, type NodeFaultEvent, readExactJson } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
@@ -15,6 +16,7 @@ import { capitalize } from "../wording/english.ts";
 import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainLateReply } from "./late-reply.ts";
+import { explainUnterminatedReply } from "./unterminated-reply.ts";
 
 const MUTED = phrase("advice-maelstrom-mutes-node");
 
@@ -60,6 +62,8 @@ export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
         details: [...evidence.details, phrase("detail-lost-text", { text: fault.text })],
       };
     }
+    case "unterminated-reply":
+      return explainUnterminatedReply(run, event, fault);
     case "flood":
       return explainExcessiveOutput(run, node, fault, at);
     case "data-race":

@@ -1,7 +1,7 @@
 /** The advice, steps and details for a node's violations of the protocol. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { truncateLine } from "../wording/excerpts.ts";
+import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import type { Phrase, Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 
@@ -11,7 +11,9 @@ interface FaultLabel {
 }
 
 export const FAULT_WORDING = {
-  "detail-output": (p: { stream: string; line: string }): string => `${p.stream}: ${p.line}`,
+  /** A line of stdout keeps its colour codes, because they may be why it is not a message. */
+  "detail-output": ({ stream, line }: { stream: string; line: string }): string =>
+    `${stream}: ${stream === "stderr" ? removeColours(line) : line}`,
   "label-fault": (p: FaultLabel, renderer: Renderer): string =>
     `at ${formatTime(p.at)}, ${p.detail === null ? "" : truncateLine(renderer.phrase(p.detail))}`,
   "advice-answer-src-of-each-request":
@@ -31,6 +33,7 @@ export const FAULT_WORDING = {
     "Do two threads print at the same time? Print a message and its newline in one call.",
   "advice-end-with-newline":
     "Maelstrom reads the first and silently drops the rest. End each message with a newline.",
+  "advice-terminate-line": "End each message with a newline.",
   "advice-maelstrom-reads-all-output": "Maelstrom would read it all and slow down with it.",
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",

@@ -10,7 +10,8 @@
  *
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
-import { abbreviate, bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
+
+import { abbreviate, bodyField, exchangeOf, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
 import {
@@ -20,6 +21,7 @@ import {
   isTimeout,
 } from "../exceptions/client-failure.ts";
 import type { Step } from "../story.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
@@ -42,18 +44,26 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
   // A history without a trace names no nodes: `process 1 reads key 0` instead of `c1 asks n0 to read key 0`.
   const isThirdPerson = node === undefined;
   const request = describeRequest(invocation, isThirdPerson);
+  const asks =
+    node === undefined
+      ? phrase("step-invokes", { client, request })
+      : phrase("step-requests", { client, request, node });
   return {
     role: "request",
-    phrase:
-      node === undefined
-        ? phrase("step-invokes", { client, request })
-        : phrase("step-requests", { client, request, node }),
+    phrase: describeRequestOfAssign(run, invocation) ?? asks,
     at: invocation.time,
     ...(node === undefined ? {} : { node }),
     operation: invocation.index,
     ...(event?.request === undefined ? {} : { message: event.request }),
     ...overrides,
   };
+}
+
+/** Kafka's `assign` happens inside the client. What a node receives is a `list_committed_offsets`. */
+function describeRequestOfAssign(run: Run, { f, index }: Operation): Phrase | null {
+  const { request } = exchangeOf(run, index);
+  if (f !== "assign" || request === undefined || typeOf(request) === f) return null;
+  return phrase("step-sends-body", { from: request.src, to: request.dest, body: excerptBody(request) });
 }
 
 /** `n0 answers 7`, or `n0 gives no answer`. */

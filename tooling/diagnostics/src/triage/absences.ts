@@ -1,9 +1,10 @@
 /**
- * Classifies the findings that report an absence. There are three classes:
+ * Classifies the findings that report an absence. There are four classes:
  *
  * - a missing reply: the answer to the first question "no-reply"
  * - an unexplained failure: operations failed or timed out, and the finding does not say why
  * - nothing checked: the checker had no successful read to judge, which also counts as an unexplained failure
+ * - a missing update: the final reads lack something that was acknowledged
  */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
@@ -17,6 +18,18 @@ const NOTHING_CHECKED_KINDS: ReadonlySet<string> = new Set([
   "nothing-polled",
   "nothing-to-check",
 ]);
+
+/** An acknowledged update did not show up in the final reads. */
+const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
+  "lost-element",
+  "lost-write",
+  "stale-element",
+  "wrong-total",
+]);
+
+export function isMissingUpdate({ kind }: Finding): boolean {
+  return MISSING_UPDATE_KINDS.has(kind);
+}
 
 export function isNothingChecked({ kind }: Finding): boolean {
   return NOTHING_CHECKED_KINDS.has(kind);

@@ -25,6 +25,9 @@ const MIN_STALL_FRACTION = 0.5;
 /** Claims that show what a node did instead of replying. It would do the same on an idle machine. */
 const NODE_MISTAKES: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "raised-at",
+  "logged-error-repeatedly",
+  "reply-only-logged",
+  "unanswered-from-msg-id",
   "silent-since-duplicate",
   "still-logged",
   "type-never-answered",

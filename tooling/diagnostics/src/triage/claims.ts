@@ -101,8 +101,15 @@ const MISSING_REPLY_CLAIMS = {
     `No ${p.request} was ever answered, though every ${p.answered} was.`,
   "type-no-longer-answered": (p: { node: string; type: string; count: number }): string =>
     `${p.node} answered ${p.type} requests at first, but none of the last ${p.count}.`,
-  "request-skipped": (p: { node: string; type: string; client: string }): string =>
-    `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it answered others.`,
+  "request-skipped": (p: {
+    node: string;
+    type: string;
+    client: string;
+    isTypeServedLater: boolean;
+  }): string => {
+    const contrast = p.isTypeServedLater ? "answered later ones" : "later answered other types";
+    return `${p.node} never answered ${withArticle(p.type)} request by ${p.client}, though it ${contrast}.`;
+  },
   "request-unanswered": (p: { node: string; type: string; client: string }): string =>
     `${p.node} never answered ${withArticle(p.type)} request by ${p.client}.`,
   "never-replied": (p: { node: string }): string => `${p.node} never answered a client.`,
@@ -123,6 +130,22 @@ const MISSING_REPLY_CLAIMS = {
   "still-logged": (_: { node: string }): string => "It still wrote to stderr.",
   "silent-since-duplicate": (p: { node: string }): string =>
     `${p.node} answered before and still writes to stderr, but fell silent right after it received a value for the second time.`,
+  /** `type` is the type of the reply. */
+  "reply-only-logged": (p: { node: string; type: string }): string =>
+    `${p.node} logged its ${p.type} on stderr, but no such line came on stdout.`,
+
+  // What the unanswered requests have in common
+  "unanswered-from-msg-id": ({ msgId, count }: { msgId: number; count: number }): string => {
+    const outcome = count === 1 ? "not the one" : `none of the ${count}`;
+    return `Every request with a msg_id below ${msgId} was answered, but ${outcome} with ${msgId}.`;
+  },
+  /** `code` is null unless the message is an error. */
+  "silent-since-first": (p: { type: string; code: number | null; nodeCount: number }): string => {
+    const message = p.code === null ? `"${p.type}"` : `error ${p.code}`;
+    return p.nodeCount === 1
+      ? `It fell silent right after its first ${message}.`
+      : `Each of the ${p.nodeCount} nodes that received ${message} fell silent right after its first.`;
+  },
 
   // Retry loops
   "read-missing-key-repeatedly": (p: ServiceStreak): string =>

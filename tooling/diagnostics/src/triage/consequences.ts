@@ -20,21 +20,15 @@ import {
   hasFailed,
   isAboutTimeout,
   isFailure,
+  isMissingUpdate,
   isNothingChecked,
   isUnexplainedFailure,
 } from "./absences.ts";
 import { isLater, isLaterOnSameNode, sharesEvidence } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
 import { findStorm, isCirculating } from "./storm.ts";
+import { mayHaveSwallowedUpdate } from "./suspects.ts";
 import { findSilences, findSkippedRequests } from "./unanswered-requests.ts";
-
-/** An acknowledged update did not show up in the final reads. */
-const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
-  "lost-element",
-  "lost-write",
-  "stale-element",
-  "wrong-total",
-]);
 
 /** A counter's total is wrong, in a final read or in an earlier one. */
 const WRONG_SUM_KINDS: ReadonlySet<string> = new Set(["wrong-total", "impossible-read"]);
@@ -49,8 +43,8 @@ const MUTING_KINDS: ReadonlySet<string> = new Set([
 
 /** Whether `effect` says nothing new once `cause` is known, so that the report can drop it. */
 export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean {
-  // A crash or a missing reply that names the same line already reports the error.
-  if (effect.kind === "repeated-error") return cause.kind !== effect.kind && haveSameFrame(effect, cause);
+  if (effect.kind === "repeated-error") return cause.kind !== effect.kind && reportsSameError(effect, cause);
+  if (effect.kind === "rejected-type") return reportsErrorReply(cause) && sharesEvidence(effect, cause);
   // No reply of a muted node reaches a client, so its later failures need no other explanation.
   if (isMuting(cause) && isFailure(run, effect) && isLaterOnSameNode(effect, cause)) return true;
   switch (questionAnsweredBy(cause)) {
@@ -80,7 +74,7 @@ export function followsFrom(run: Run, effect: Finding, cause: Finding): boolean 
 
 function followsFromCrash(run: Run, effect: Finding, crash: Finding): boolean {
   if (isNothingChecked(effect)) return true;
-  if (MISSING_UPDATE_KINDS.has(effect.kind)) return isLater(effect, crash);
+  if (isMissingUpdate(effect)) return isLater(effect, crash);
   // A record counts as unseen if the final polls lack it, and the crash came before those.
   if (effect.kind === "unseen") return true;
   if (effect.kind === "not-json") return isLastWords(effect, crash);
@@ -104,6 +98,29 @@ function isLastWords({ node, story }: Finding, crash: Finding): boolean {
   );
 }
 
+/** Whether a crash or a missing reply already names the error that a node logs repeatedly. */
+function reportsSameError(repeated: Finding, other: Finding): boolean {
+  if (haveSameFrame(repeated, other)) return true;
+  const error = findQuotedError(repeated);
+  return other.node === repeated.node && error !== undefined && error === findQuotedError(other);
+}
+
+function findQuotedError({ story }: Finding): string | undefined {
+  for (const statement of [story.phrases.headline, ...story.phrases.because]) {
+    switch (statement.id) {
+      case "crashed":
+      case "logged-then":
+      case "logged-error-repeatedly":
+        return statement.params.text;
+    }
+  }
+  return undefined;
+}
+
+function reportsErrorReply({ kind }: Finding): boolean {
+  return ["never-ok", "unexpected-exception", "unreadable-error", "malformed-reply"].includes(kind);
+}
+
 /** Whether both findings name the same line of the node's code. */
 function haveSameFrame(a: Finding, b: Finding): boolean {
   const first = a.story.phrases.because.find((reason) => reason.id === "raised-at");
@@ -115,11 +132,13 @@ function haveSameFrame(a: Finding, b: Finding): boolean {
 function followsFromBadOutput(run: Run, effect: Finding, cause: Finding): boolean {
   // The client has used the first reply, so nothing is missing. But the second may find it gone.
   if (cause.kind === "duplicate-reply") return effect.kind === "late-reply" && sharesEvidence(effect, cause);
+  // Every later reply of the node joins the same unfinished line.
+  if (cause.kind === "unterminated-reply" && isFailure(run, effect)) return isLaterOnSameNode(effect, cause);
   if (cause.kind === "malformed-reply") {
     if (isNothingChecked(effect)) return concernsRead(run, cause);
     // The reply may well have held the update, but the client could not read it.
     const isMalformed = (index: number) => hasFailed(run, index, "malformed-reply");
-    if (MISSING_UPDATE_KINDS.has(effect.kind)) return effect.operations.some(isMalformed);
+    if (isMissingUpdate(effect)) return effect.operations.some(isMalformed);
   }
   if (isNothingChecked(effect)) return concernsRead(run, cause) || sharesEvidence(effect, cause);
   return isFailure(run, effect) && sharesEvidence(effect, cause);
@@ -137,20 +156,29 @@ function followsFromStorm(run: Run, effect: Finding): boolean {
   if (question === "blocked-handler" || question === "no-reply" || question === "busy-machine") return true;
   // Without timeouts, nothing shows that the storm delayed anything.
   if (timeouts === 0) return false;
-  return isNothingChecked(effect) || MISSING_UPDATE_KINDS.has(effect.kind) || isAboutTimeout(run, effect);
+  return isNothingChecked(effect) || isMissingUpdate(effect) || isAboutTimeout(run, effect);
 }
 
 /** The cause is `unanswered` (the node skips requests), `unresponsive` (it has stopped), or `late-reply`. */
 function followsFromMissingReply(run: Run, effect: Finding, cause: Finding): boolean {
   if (cause.kind === "unanswered" && effect.kind === "unresponsive") return isJustMoreSkipping(effect, cause);
-  // To its peers, a node that sends nothing any more is as good as crashed.
-  if (MISSING_UPDATE_KINDS.has(effect.kind)) return showsNodeStoppedSending(cause) && isLater(effect, cause);
+  if (isMissingUpdate(effect))
+    return mayHaveSwallowedUpdate(cause, effect) && passesThrough(effect, cause.node);
   if (cause.kind === "late-reply") return followsFromLateReply(run, effect, cause);
 
   if (isNothingChecked(effect)) return true;
   if (!isUnexplainedFailure(run, effect)) return false;
   // A finding cites only its first few requests, so the effect may be about one of the others.
   return sharesEvidence(effect, cause) || citesUnansweredRequest(run, effect, cause.node);
+}
+
+/**
+ * Whether a finding shows that a missing value reached this node, which should have passed it on.
+ * The addends of a sum cannot be traced, and an update in a service no longer depends on its sender.
+ */
+function passesThrough({ kind, story }: Finding, node: string | undefined): boolean {
+  const isTraced = kind === "lost-element" || kind === "stale-element";
+  return isTraced && story.steps.some(({ gives = [] }) => node !== undefined && gives.includes(node));
 }
 
 /** A node that skips many requests may skip the last ones too, without having stopped. */
@@ -185,10 +213,4 @@ function refinesFailure(effect: Finding, cause: Finding): boolean {
 /** These faults are warnings only in Maelstrom's mode, in which the simulator mutes the node too. */
 function isMuting({ kind, severity }: Finding): boolean {
   return MUTING_KINDS.has(kind) && severity === "warning";
-}
-
-function showsNodeStoppedSending({ story }: Finding): boolean {
-  return story.phrases.because.some(
-    ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate",
-  );
 }

@@ -21,11 +21,12 @@ import {
 import { Journal } from "../evidence/journal.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { cause } from "../finding/cause.ts";
+import { readStderr } from "../finding/stderr.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
-import { firstWords, quoteExcerpt, truncateLine } from "../wording/excerpts.ts";
+import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
 import { findLoggedError, type LoggedError } from "./stack-trace.ts";
@@ -53,7 +54,8 @@ const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|req
 /** The date and time with which Go's `log` begins each line. */
 const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
 
-export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds): ClaimedCase {
+export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ClaimedCase {
+  const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
   const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
   const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
@@ -82,7 +84,7 @@ export function explainExit(run: Run, node: string, exit: Exit, at: Nanoseconds)
 
 /** The fault keeps only the tail of stderr. A dump of all threads pushes the error itself out of that. */
 function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
-  const logs = run.logs.get(node) ?? [];
+  const logs = readStderr(run, node);
   const recent = logs.filter(({ at }) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
   const extendsTail = recent.length > exit.stderr.length && recent.at(-1)?.line === exit.stderr.at(-1);
   return extendsTail ? recent.map(({ line }) => line) : exit.stderr;
@@ -102,7 +104,9 @@ function collectLastWords(
   }
   const frameLines =
     error.frame === null ? [] : error.excerpt.filter((line) => !line.includes(error.message));
-  const logged = run.logs.get(node)?.findLast(({ at, line }) => at <= exitAt && line.includes(error.message));
+  const logged = readStderr(run, node).findLast(
+    ({ at, line }) => at <= exitAt && line.includes(error.message),
+  );
   return { lines: [error.message], frame: frameLines.join(" "), at: logged?.at ?? exitAt };
 }
 

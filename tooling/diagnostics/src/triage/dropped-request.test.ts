@@ -25,7 +25,7 @@ function headlines(script: Script, lateness = 0): readonly string[] {
   return findings.map(({ story }) => story.headline);
 }
 
-const TOLD = "n0 never answered an echo request by c1, though it answered others.";
+const TOLD = "n0 never answered an echo request by c1, though it answered later ones.";
 
 describe("a request that a living node never answers", () => {
   test("is told, with what the node wrote then", () => {

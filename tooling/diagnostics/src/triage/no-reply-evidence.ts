@@ -5,22 +5,27 @@
  * functions are the fallbacks: they state what the trace shows, whatever the bug is. no-reply.ts decides
  * their order.
  */
-import { type ClientRequest, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
+
+import { bodyField, type ClientRequest, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { LogEvent, Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { type Cause, cause } from "../finding/cause.ts";
+import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
-import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { firstWords } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { findSilencingMessage } from "./common-trigger.ts";
 import { abbreviateError, describeFrame } from "./crash.ts";
 import { findLoggedError } from "./stack-trace.ts";
 import { hasUnusableReply, type Silence } from "./unanswered-requests.ts";
 
 export interface Evidence extends Cause {
+  /** Set if the evidence says more than that a reply is missing. That then becomes the first claim. */
+  readonly headline?: Claim;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
   /** The steps between the request and the silence. By default, the messages that the claims cite. */
@@ -48,6 +53,12 @@ const MAX_SHOWN_SERVICE_REPLIES = 2;
 
 /** A log line that only records a message. Most libraries write one for each. */
 const MESSAGE_LOG = /["'](type|msg_id|in_reply_to)["']/;
+
+/** The field in JSON, or in a language's own notation such as `in_reply_to: Some(1)` or `InReplyTo:1`. */
+const IN_REPLY_TO = /in_?reply_?to\W+(?:Some\()?(\d+)/i;
+
+/** A reply that was logged later than this may have been on its way when the run ended. */
+const MAX_REPLY_LOG_DELAY_NS: Nanoseconds = 5e8;
 
 /** A node that skips requests at random may well skip the last two. */
 const MIN_BLOCKED_REQUESTS = 3;
@@ -89,7 +100,7 @@ function listServiceReplies(run: Run, { node, request }: ClientRequest, until: N
  */
 export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Silence): Evidence | null {
   const since = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
-  const logs = (run.logs.get(node) ?? []).filter(({ at }) => at >= since && at < first.at);
+  const logs = readStderr(run, node).filter(({ at }) => at >= since && at < first.at);
   const error = findLoggedError(logs.map(({ line }) => line));
   if (error === null || error.frame === null) return null;
   const logged: Claim = { kind: "logged-before-silence", node, text: abbreviateError(error) };
@@ -97,6 +108,33 @@ export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Sil
     claims: [logged, ...describeFrame(node, error)],
     advice: phrase("advice-main-loop-died"),
     quotes: quoteLogs(logs.filter(({ line }) => error.excerpt.includes(line))),
+  };
+}
+
+/**
+ * Recognises a reply that the node built, but that never left it. It lacks its newline and waits in a buffer,
+ * or it was printed to stderr only.
+ *
+ *     c2 → n0   echo   msg_id 1
+ *     stderr of n0:    sending {"dest":"c2","body":{"type":"echo_ok","in_reply_to":1}}
+ *
+ * The line must name the reply's type, the client and the request. A node logs its peers' replies, too.
+ */
+export function findLoggedReply(run: Run, { node, request, at }: ClientRequest): Evidence | null {
+  // A node with a fault may have printed the reply in a line that could not be read.
+  if (run.faults.some((event) => event.node === node)) return null;
+  const type = `${typeOf(request)}_ok`;
+  const msgId = String(bodyField(request, "msg_id"));
+  const isReply = (line: string) =>
+    line.includes(type) && line.split(/\W+/).includes(request.src) && IN_REPLY_TO.exec(line)?.[1] === msgId;
+  const log = readStderr(run, node).find(
+    (log) => log.at >= at && log.at <= at + MAX_REPLY_LOG_DELAY_NS && isReply(log.line),
+  );
+  if (log === undefined) return null;
+  return {
+    claims: [{ kind: "reply-only-logged", node, type, messages: [request.id] }],
+    advice: phrase("advice-print-line-and-flush"),
+    quotes: quoteLogs([log]),
   };
 }
 
@@ -112,7 +150,7 @@ export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Sil
 export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | null {
   const journal = Journal.of(run);
   const lastSent = journal.sentBy(node).at(-1);
-  const isLogging = (run.logs.get(node) ?? []).some(({ at }) => at >= first.at);
+  const isLogging = readStderr(run, node).some(({ at }) => at >= first.at);
   if (lastSent === undefined || !isLogging) return null;
 
   const firstByFields = new Map<string, SendEvent>();
@@ -151,43 +189,43 @@ export function findBlockedHandler(run: Run, { node, request }: ClientRequest): 
   return cause({ kind: "type-no-longer-answered", node, type, count }, phrase("advice-handler-blocked"));
 }
 
-/** Says whether the node waited for an RPC, went on sending, or did nothing at all. */
-export function describeActivity(run: Run, { node, request, at }: ClientRequest, end: Nanoseconds): Evidence {
-  const messages = [request.id];
-  const type = typeOf(request);
-  const waited: Claim = {
+/**
+ * Says when the node fell silent, and whether it waited for an RPC, went on sending, or did nothing at all.
+ */
+export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): Evidence {
+  const { node, request, at } = silence.first;
+  const waited = cause({
     kind: "request-open-until-end",
-    type,
+    type: typeOf(request),
     client: request.src,
     duration: end - at,
-    messages,
-  };
+    messages: [request.id],
+  });
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
-  if (rpc !== null) return { claims: [waited, ...rpc.claims] };
+  if (rpc !== null) return { claims: [...waited.claims, ...rpc.claims] };
 
+  const trigger = findSilencingMessage(run, silence);
+  const sending = describeSending(run, silence.first);
+  const claims = trigger?.claims ?? [...waited.claims, ...(sending === null ? [] : [sending])];
+  const hasStoppedSending = trigger !== null || sending?.kind === "sent-nothing-after";
+  const isLogging = readStderr(run, node).some((log) => log.at > at + MIN_LATER_LOG_NS);
+  if (!hasStoppedSending || !isLogging) return { claims, advice: trigger?.advice };
+  return {
+    claims: [...claims, { kind: "still-logged", node, messages: [request.id] }],
+    advice: phrase("advice-handler-blocked"),
+  };
+}
+
+/** Says what the node sent after a request had arrived. Null if it wrote only to itself or to clients. */
+function describeSending(run: Run, { node, request }: ClientRequest): Claim | null {
   const journal = Journal.of(run);
+  const messages = [request.id];
   const sent = journal.sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY);
   const toPeers = sent.filter((message) => isBetweenNodes(message) && message.dest !== node).length;
   const toServices = sent.filter(({ dest }) => isService(dest)).length;
-  if (toPeers > 0) {
-    return {
-      claims: [waited, { kind: "still-sent", node, count: toPeers, receivers: "other nodes", messages }],
-    };
-  }
-  if (toServices > 0) {
-    return {
-      claims: [waited, { kind: "still-sent", node, count: toServices, receivers: "services", messages }],
-    };
-  }
-  if (sent.length > 0) return { claims: [waited] };
-
-  const claims: readonly Claim[] = [waited, { kind: "sent-nothing-after", node, messages }];
-  const isLogging = (run.logs.get(node) ?? []).some((log) => log.at > at + MIN_LATER_LOG_NS);
-  if (!isLogging) return { claims };
-  return {
-    claims: [...claims, { kind: "still-logged", node, messages }],
-    advice: phrase("advice-handler-blocked"),
-  };
+  if (toPeers > 0) return { kind: "still-sent", node, count: toPeers, receivers: "other nodes", messages };
+  if (toServices > 0) return { kind: "still-sent", node, count: toServices, receivers: "services", messages };
+  return sent.length === 0 ? { kind: "sent-nothing-after", node, messages } : null;
 }
 
 /** Quotes the last line that the node logged about a request, other than the record of a message. */
@@ -204,7 +242,7 @@ export function describeLogs(run: Run, request: ClientRequest): Evidence {
 
 /** Returns the burst of stderr that followed the request's arrival. */
 function findLogsAfter(run: Run, { node, at }: ClientRequest): readonly LogEvent[] {
-  const logs = (run.logs.get(node) ?? []).filter((log) => log.at >= at && log.at <= at + LOG_DELAY_NS);
+  const logs = readStderr(run, node).filter((log) => log.at >= at && log.at <= at + LOG_DELAY_NS);
   // A stack trace takes a while to format, so it need not be part of the first burst.
   if (findLoggedError(logs.map(({ line }) => line))?.frame) return logs;
   const end = logs.findIndex((log, index) => log.at - (logs[index - 1] ?? log).at > LOG_GAP_NS);
@@ -218,8 +256,4 @@ export function quoteLogsAbout(run: Run, request: ClientRequest): readonly Phras
   const logs = findLogsAfter(run, request);
   const first = logs.findIndex(({ line }) => line.includes(`"${request.request.src}"`));
   return quoteLogs(first < 0 ? logs.slice(-MAX_QUOTED_LINES) : logs.slice(first, first + MAX_QUOTED_LINES));
-}
-
-function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
-  return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
 }

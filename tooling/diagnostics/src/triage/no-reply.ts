@@ -8,12 +8,15 @@
  *     a skip (`unanswered`)           it leaves out a request, and replies to later ones
  *
  * The headline names the pattern, or the type of request if that is never answered (unanswered-types.ts). The
- * reason is the best evidence of what the node did instead (no-reply-evidence.ts, retry-loop.ts).
+ * reason is the best evidence of what the node did instead (no-reply-evidence.ts, retry-loop.ts), or what
+ * the unanswered requests have in common (msg-id-limit.ts, common-trigger.ts). An error that the node logs
+ * over and over from then on becomes the headline (repeated-error.ts).
  */
 
-import { type ClientRequest, type Run, typeOf } from "@gossip-glomers/checkers";
+import { type ClientRequest, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
+import { Journal } from "../evidence/journal.ts";
+import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
@@ -24,6 +27,7 @@ import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
+import { findMsgIdLimit } from "./msg-id-limit.ts";
 import {
   describeActivity,
   describeLogs,
@@ -32,8 +36,10 @@ import {
   findErrorAfterRequest,
   findErrorBeforeSilence,
   findLeakedLock,
+  findLoggedReply,
   quoteLogsAbout,
 } from "./no-reply-evidence.ts";
+import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findRetryLoop } from "./retry-loop.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
 import { findTypePattern } from "./unanswered-types.ts";
@@ -44,12 +50,8 @@ const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
 /** A silent node may leave thousands of requests unanswered. The finding links to the first few. */
 const MAX_LISTED_REQUESTS = 5;
 
-/** Claims about the fate of one request, which say nothing about the node's other handlers. */
-const HANDLER_FAILURES: ReadonlySet<Claim["kind"]> = new Set([
-  "logged-then",
-  "read-missing-key-repeatedly",
-  "cas-retried-without-read",
-]);
+/** An error that first appears later than this after a skipped request may be about something else. */
+const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 
 /** @param lateness the longest delay of the workbench's own timers */
 export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): readonly Finding[] {
@@ -69,21 +71,24 @@ export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): read
 }
 
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
-  const { node, first, requests } = silence;
+  const { node, lastReply, first, requests } = silence;
+  const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
   const { request, at } = first;
   const pattern = findTypePattern(run, first);
   // The node's own words come first, then its messages, and last what can be said of any silent node.
   const evidence: Evidence =
+    findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findErrorAfterRequest(run, first) ??
     findErrorBeforeSilence(run, silence) ??
+    findLoggedReply(run, first) ??
+    findMsgIdLimit(run, first) ??
     findRetryLoop(run, request, end) ??
     pattern?.evidence ??
     findLeakedLock(run, silence) ??
-    describeActivity(run, first, end);
+    describeActivity(run, silence, end);
   const sentence = phrase("step-still-silent", { node });
   return buildCase({
-    headline: pattern?.headline ?? describeSilence(silence, evidence),
-    claims: evidence.claims,
+    ...arrangeClaims(pattern?.headline ?? describeSilence(silence), evidence),
     advice: evidence.advice,
     steps: [
       ...showMessages(run, request, evidence),
@@ -97,10 +102,9 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   });
 }
 
-function describeSilence({ node, lastReply, first, requests }: Silence, { claims }: Evidence): Claim {
-  // If one handler failed and no other request came, the node may well have been able to serve others.
-  const isOneHandler = requests.length === 1 && claims.some(({ kind }) => HANDLER_FAILURES.has(kind));
-  if (isOneHandler) {
+function describeSilence({ node, lastReply, first, requests }: Silence): Claim {
+  // If no later request came, the node may well have been able to serve one.
+  if (requests.length === 1) {
     const { id, src: client } = first.request;
     return { kind: "request-unanswered", node, type: typeOf(first.request), client, messages: [id] };
   }
@@ -113,23 +117,18 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const client = request.src;
   const pattern = findTypePattern(run, skipped);
   const evidence: Evidence =
+    findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findErrorAfterRequest(run, skipped) ??
+    findLoggedReply(run, skipped) ??
+    findMsgIdLimit(run, skipped) ??
     findRetryLoop(run, request, until) ??
     pattern?.evidence ??
     findUnansweredCall(run, request, until) ??
     findBlockedHandler(run, skipped) ??
     describeLogs(run, skipped);
-  const skip: Claim = {
-    kind: "request-skipped",
-    node,
-    type: typeOf(request),
-    client,
-    messages: [request.id],
-  };
   const sentence = phrase("step-gives-up", { client });
   return buildCase({
-    headline: pattern?.headline ?? skip,
-    claims: evidence.claims,
+    ...arrangeClaims(pattern?.headline ?? describeSkip(run, skipped), evidence),
     advice: evidence.advice,
     steps: [
       ...showMessages(run, request, evidence),
@@ -144,10 +143,33 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   });
 }
 
+function describeSkip(run: Run, { node, request, at }: ClientRequest): Claim {
+  const type = typeOf(request);
+  const isTypeServedLater = clientRequests(run).some(
+    (other) =>
+      other.node === node && other.at > at && other.reply !== undefined && typeOf(other.request) === type,
+  );
+  return {
+    kind: "request-skipped",
+    node,
+    type,
+    client: request.src,
+    isTypeServedLater,
+    messages: [request.id],
+  };
+}
+
+/** The missing reply is the headline, unless the evidence has a better one. */
+function arrangeClaims(missingReply: Claim, evidence: Evidence): Pick<ClaimedCase, "headline" | "claims"> {
+  const { headline, claims } = evidence;
+  if (headline === undefined) return { headline: missingReply, claims };
+  return { headline, claims: [...claims, missingReply] };
+}
+
 function showMessages(run: Run, request: SendEvent, { claims, steps }: Evidence): readonly Step[] {
   if (steps !== undefined) return [messageStep(run, request), ...steps];
   const shown = [messageStep(run, request)];
-  for (const id of claims.flatMap(({ messages = [] }) => messages)) {
+  for (const id of new Set(claims.flatMap(({ messages = [] }) => messages))) {
     const message = run.messages.get(id);
     if (message !== undefined && message !== request) shown.push(quotedStep(run, message));
   }

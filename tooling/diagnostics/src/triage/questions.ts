@@ -26,6 +26,7 @@ const QUESTION_BY_KIND: ReadonlyMap<string, Question> = new Map([
   ["malformed-message", "bad-output"],
   ["unknown-address", "bad-output"],
   ["trailing-text", "bad-output"],
+  ["unterminated-reply", "bad-output"],
   ["malformed-reply", "bad-output"],
   ["duplicate-reply", "bad-output"],
   ["unheard-answer", "bad-output"],

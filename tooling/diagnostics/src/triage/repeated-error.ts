@@ -6,17 +6,23 @@
  *     NameError: name 'peers' is not defined
  *
  * An exception in a task or a thread ends only that task. The run may even be valid, so nothing else would
- * make the author read the node's stderr. The error must have a frame in the author's code.
+ * make the author read the node's stderr. A node that catches the error may log it without a stack trace:
+ *
+ *     retrying after TypeError: this.send is not a function
+ *
+ * If the node's replies cease when the error begins, no-reply.ts reports both in one finding.
  */
 
-import { groupBy, type Run } from "@gossip-glomers/checkers";
-import type { LogEvent } from "@gossip-glomers/history";
+import { groupBy, perRun, type Run } from "@gossip-glomers/checkers";
+import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
+import { readStderr } from "../finding/stderr.ts";
 import type { Finding } from "../finding.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import { describeFrame } from "./crash.ts";
+import type { Evidence } from "./no-reply-evidence.ts";
 import { type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 
 /** An error that occurs once or twice may come from the start or the end of the run. */
@@ -38,57 +44,121 @@ const PROGRAMMING_ERRORS: readonly RegExp[] = [
   /(Arithmetic|ClassCast|ConcurrentModification|NullPointer|OutOfBounds)Exception\b/,
 ];
 
+/**
+ * The errors that count without a frame in the author's code. A program may raise and catch a `KeyError` or a
+ * `ValueError` on purpose, but hardly one of these.
+ */
+const CERTAIN_MISTAKE = /\b((Attribute|Name|Reference|Type|UnboundLocal)Error|NullPointerException): .*/;
+
+/** A log line that records a message, which may carry another node's error. */
+const MESSAGE_LOG = /in_reply_to/;
+
+interface RepeatedError {
+  /** The first occurrence. */
+  readonly error: LoggedError;
+  readonly firstAt: Nanoseconds;
+  readonly count: number;
+}
+
 export function explainRepeatedErrors(run: Run): readonly Finding[] {
   const findings: Finding[] = [];
-  for (const [node, logs] of run.logs) {
-    for (const error of listRepeatedErrors(logs).slice(0, MAX_ERRORS_PER_NODE)) {
-      findings.push(...explainError(run, node, logs, error));
+  for (const [node, errors] of listRepeatedErrorsByNode(run)) {
+    for (const repeated of errors) {
+      const { headline, claims, quotes } = describeError(node, repeated);
+      const explanation = buildCase({
+        headline,
+        claims,
+        steps: [],
+        details: quotes,
+        at: repeated.firstAt,
+        node,
+      });
+      findings.push(...buildFindings(run, "repeated-error", "warning", [explanation]));
     }
   }
   return findings;
 }
 
-/** Returns the first occurrence of each programming error that is repeated. */
-function listRepeatedErrors(logs: readonly LogEvent[]): readonly LoggedError[] {
-  const errors = listLoggedErrors(logs.map(({ line }) => line)).filter(isProgrammingError);
-  const repeated: LoggedError[] = [];
-  for (const occurrences of groupBy(errors, ({ message }) => withoutNumbers(message)).values()) {
+/** Finds a repeated error that a node first logged between two times, as the reason for a missing reply. */
+export function findErrorRepeatedSince(
+  run: Run,
+  node: string,
+  from: Nanoseconds,
+  to: Nanoseconds,
+): Evidence | null {
+  const errors = listRepeatedErrorsByNode(run).get(node) ?? [];
+  const repeated = errors.find(({ firstAt }) => from <= firstAt && firstAt <= to);
+  return repeated === undefined ? null : describeError(node, repeated);
+}
+
+function describeError(
+  node: string,
+  { error, count }: RepeatedError,
+): Required<Pick<Evidence, "headline" | "claims" | "quotes">> {
+  const text = firstWords(error.message, MAX_ERROR_WORDS);
+  return {
+    headline: { kind: "logged-error-repeatedly", node, count, text },
+    claims: describeFrame(node, error),
+    quotes: error.excerpt.map((line) =>
+      phrase("detail-output", { stream: "stderr", line: truncateLine(line) }),
+    ),
+  };
+}
+
+const listRepeatedErrorsByNode = perRun((run: Run): ReadonlyMap<string, readonly RepeatedError[]> => {
+  return new Map([...run.logs.keys()].map((node) => [node, listRepeatedErrors(readStderr(run, node))]));
+});
+
+/** Errors with a stack trace come first. */
+function listRepeatedErrors(logs: readonly LogEvent[]): readonly RepeatedError[] {
+  const lines = logs.map(({ line }) => line);
+  const traced = listLoggedErrors(lines).filter(isProgrammingError);
+  const repeated: RepeatedError[] = [];
+  for (const error of [...pickRepeated(traced), ...pickRepeated(listUntracedErrors(lines, traced))]) {
+    // Lines are counted, and not stack traces, because concurrent threads may garble each other's traces.
+    const pattern = withoutNumbers(findMessageLine(error));
+    const occurrences = logs.filter(({ line }) => withoutNumbers(line) === pattern);
     const [first] = occurrences;
-    if (first !== undefined && occurrences.length >= MIN_OCCURRENCES) repeated.push(first);
+    if (first === undefined || occurrences.length < MIN_OCCURRENCES) continue;
+    repeated.push({ error, firstAt: first.at, count: occurrences.length });
+    if (repeated.length === MAX_ERRORS_PER_NODE) break;
   }
   return repeated;
+}
+
+/** Returns the first occurrence of each error that is repeated. */
+function pickRepeated(errors: readonly LoggedError[]): readonly LoggedError[] {
+  const groups = [...groupBy(errors, ({ message }) => withoutNumbers(message)).values()];
+  return groups.filter((group) => group.length >= MIN_OCCURRENCES).flatMap((group) => group.slice(0, 1));
+}
+
+/** Lists the lines that name a certain mistake, unless the same mistake also has a stack trace. */
+function listUntracedErrors(
+  lines: readonly string[],
+  traced: readonly LoggedError[],
+): readonly LoggedError[] {
+  const known = new Set(
+    traced.map(({ message }) => withoutNumbers(CERTAIN_MISTAKE.exec(message)?.[0] ?? "")),
+  );
+  const errors: LoggedError[] = [];
+  for (const line of lines) {
+    const match = CERTAIN_MISTAKE.exec(line);
+    if (match === null || MESSAGE_LOG.test(line) || known.has(withoutNumbers(match[0]))) continue;
+    // The ellipsis stands for the logger's prefix, which may be long.
+    errors.push({ message: match.index === 0 ? line : `… ${match[0]}`, frame: null, excerpt: [line] });
+  }
+  return errors;
+}
+
+/** An error without a stack trace has only one line. */
+function findMessageLine({ message, excerpt }: LoggedError): string {
+  return excerpt.findLast((line) => line.includes(message)) ?? excerpt[0] ?? "";
 }
 
 function isProgrammingError({ message, excerpt }: LoggedError): boolean {
   // Rust says "panicked" on the line before the message.
   const lines = [message, ...excerpt.filter((line) => line.startsWith("thread '"))];
   return lines.some((line) => PROGRAMMING_ERRORS.some((pattern) => pattern.test(line)));
-}
-
-function explainError(
-  run: Run,
-  node: string,
-  logs: readonly LogEvent[],
-  error: LoggedError,
-): readonly Finding[] {
-  // Lines are counted, and not stack traces, because concurrent threads may garble each other's traces.
-  const pattern = withoutNumbers(error.excerpt.findLast((line) => line.includes(error.message)) ?? "");
-  const occurrences = logs.filter(({ line }) => withoutNumbers(line) === pattern);
-  const [first] = occurrences;
-  if (first === undefined || occurrences.length < MIN_OCCURRENCES) return [];
-  const text = firstWords(error.message, MAX_ERROR_WORDS);
-  return buildFindings(run, "repeated-error", "warning", [
-    buildCase({
-      headline: { kind: "logged-error-repeatedly", node, count: occurrences.length, text },
-      claims: describeFrame(node, error),
-      steps: [],
-      details: error.excerpt.map((line) =>
-        phrase("detail-output", { stream: "stderr", line: truncateLine(line) }),
-      ),
-      at: first.at,
-      node,
-    }),
-  ]);
 }
 
 /** `KeyError: 3` and `KeyError: 17` are the same mistake. */

@@ -5,9 +5,9 @@
 import type { Run } from "@gossip-glomers/checkers";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding.ts";
-import { isFailure } from "./absences.ts";
+import { isFailure, isMissingUpdate } from "./absences.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
-import { isLaterOnSameNode } from "./links.ts";
+import { isLater, isLaterOnSameNode } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
 
 export function mayFollowFrom(run: Run, effect: Finding, suspect: Finding): boolean {
@@ -17,7 +17,15 @@ export function mayFollowFrom(run: Run, effect: Finding, suspect: Finding): bool
   if (suspect.kind === "duplicate-reply") return mayHaveCorruptedHistory(run, effect, suspect);
   if (suspect.kind === "misused-state")
     return isFailure(run, effect) && showsRefusalOfEntry(run, effect, suspect);
-  return false;
+  return isMissingUpdate(effect) && mayHaveSwallowedUpdate(suspect, effect);
+}
+
+/** A node that sends nothing any more may have acknowledged or received an update, and not passed it on. */
+export function mayHaveSwallowedUpdate(silence: Finding, missingUpdate: Finding): boolean {
+  const hasStoppedSending = silence.story.phrases.because.some(
+    ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate" || id === "silent-since-first",
+  );
+  return hasStoppedSending && isLater(missingUpdate, silence);
 }
 
 /** A Kafka client follows each poll with a commit. If the node has begun to hang, the whole poll fails. */

@@ -233,7 +233,7 @@ describe("a missing reply", () => {
     run.log("n0", "got read");
     run.timeOut(read);
     expect(summarize(run.diagnose(checkSetFull))).toEqual([
-      "error unresponsive: n0 stopped answering: 1 request had no answer. n0 answered before and still writes to " +
+      "error unresponsive: n0 never answered a read request by c2. n0 answered before and still writes to " +
         "stderr, but fell silent right after it received a value for the second time. Is a lock still held?",
     ]);
   });

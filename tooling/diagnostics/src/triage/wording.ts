@@ -68,6 +68,10 @@ export const TRIAGE_WORDING = {
   "step-still-silent": (p: { node: string }): string => `${p.node} has still not answered when the run ends`,
   "label-request": (p: { client: string; at: Nanoseconds }): string => `${p.client}'s at ${formatTime(p.at)}`,
   "advice-handler-or-workload": "Does its handler send a reply? Is this the right workload?",
+  "advice-print-line-and-flush": "Print each message to stdout, end it with a newline, and flush.",
+  "advice-widen-msg-id": (p: { bits: number }): string =>
+    `Is msg_id parsed into an integer of ${p.bits} bits?`,
+  "advice-parse-errors": "Can it parse and handle an error reply?",
   "advice-handler-replies": (p: { name: string }): string => `Does the ${p.name} handler reply?`,
   "advice-handler-blocked": "Does the handler wait for something, such as a lock?",
   "advice-lock-still-held": "Is a lock still held?",

@@ -39,3 +39,14 @@ export function quoteExcerpt(text: string, maxWords?: number): string {
   const excerpt = abbreviateError(text, maxWords);
   return excerpt.includes('"') ? excerpt : JSON.stringify(excerpt);
 }
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the codes start with ESC
+const COLOUR_CODE = /\u001b\[[\d;]*m/g;
+
+/**
+ * Removes the colour (SGR) codes from a line of stderr. Some loggers write them even to a pipe, and as
+ * escapes they would bury the text. Other control characters stay, and renderers escape them.
+ */
+export function removeColours(line: string): string {
+  return line.replace(COLOUR_CODE, "");
+}

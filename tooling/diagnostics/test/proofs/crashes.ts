@@ -1,7 +1,7 @@
 /** Proofs of the claims about a node's exit. */
 import { isDeepStrictEqual } from "node:util";
 import type { CrashClaims } from "../../src/triage/claims.ts";
-import { listFaults, quotesError, readLogs, readStderr } from "./node-output.ts";
+import { listFaults, quotesError, readLogs, readStderr, removeColours } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
 import { isOnLink, isQuotationOf, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
@@ -29,7 +29,8 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   "exited-with-message": ({ node, status, text }, raw) =>
     listExits(raw, node).some(
       ({ code, stderr }) =>
-        code === status && stderr.some((line) => isQuotationOf(text, line.replace(GO_LOG_TIMESTAMP, ""))),
+        code === status &&
+        stderr.some((line) => isQuotationOf(text, removeColours(line).replace(GO_LOG_TIMESTAMP, ""))),
     ),
   "exited-silently": ({ node, status }, raw) =>
     listExits(raw, node).some(({ code, stderr }) => code === status && stderr.join("").trim() === ""),

@@ -51,7 +51,13 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     const repliedToOthersLater = listReplies(raw, claim.node).some(
       ({ sendPosition }) => sendPosition > request.arrivalPosition,
     );
-    return isUnanswered(claim, raw) && repliedToOthersLater;
+    const isTypeServedLater = listDeliveredRequests(raw, claim.type).some(
+      (other) =>
+        other.dest === claim.node &&
+        raw.timeAt(other.arrivalPosition) > raw.timeAt(request.arrivalPosition) &&
+        listCompletions(raw).some(({ request, reply }) => request === other.id && reply !== undefined),
+    );
+    return isUnanswered(claim, raw) && repliedToOthersLater && isTypeServedLater === claim.isTypeServedLater;
   },
   "request-unanswered": isUnanswered,
   "never-replied": ({ node }, raw) => raw.nodes.includes(node) && listReplies(raw, node).length === 0,
@@ -65,7 +71,7 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
       ({ arrivalPosition }) => lastReply === undefined || arrivalPosition > lastReply.sendPosition,
     );
     // Another node may have replied to some in its place.
-    return count > 0 && count <= unanswered.length;
+    return count > 1 && count <= unanswered.length;
   },
   "request-open-until-end": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
@@ -127,6 +133,38 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     );
     const loggedLater = readLogs(raw, node, lastArrival).length > 0;
     return hadReplied && !sentLater && loggedLater;
+  },
+  "reply-only-logged": (claim, raw) => {
+    const { request } = raw.cited(claim, "request");
+    const namesReply = (line: string) =>
+      [claim.type, request.src, String(request.body.msg_id)].every((word) =>
+        line.split(/\W+/).includes(word),
+      );
+    const isLogged = readLogs(raw, claim.node, request.arrivalPosition).some(namesReply);
+    return claim.type === `${request.body.type}_ok` && isLogged && !hasReplyFromAnyNode(raw, request);
+  },
+
+  "unanswered-from-msg-id": ({ msgId, count }, raw) => {
+    const requests = raw.messages.filter((message) => isClient(message.src) && wasDelivered(message));
+    const below = requests.filter(({ body }) => body.msg_id < msgId);
+    const atLimit = requests.filter(({ body }) => body.msg_id === msgId);
+    const isAnswered = (request: RawMessage) => hasReplyFromAnyNode(raw, request);
+    return below.every(isAnswered) && atLimit.length === count && !atLimit.some(isAnswered);
+  },
+  "silent-since-first": (claim, raw) => {
+    const { trigger } = raw.cited(claim, "trigger");
+    const receipts = raw.messages
+      .filter(({ body }) => body?.type === claim.type && (claim.code === null || body.code === claim.code))
+      .filter((message) => wasDelivered(message) && !isClient(message.dest))
+      .toSorted((a, b) => a.arrivalPosition - b.arrivalPosition);
+    const firsts = receipts.filter(
+      (message) => receipts.find(({ dest }) => dest === message.dest) === message,
+    );
+    const isFollowedBySilence = (receipt: RawMessage) =>
+      listSentAfter(raw, receipt).every(
+        ({ sendPosition }) => raw.timeAt(sendPosition) <= raw.timeAt(receipt.arrivalPosition) + MOMENT_NS,
+      );
+    return firsts.includes(trigger) && firsts.length === claim.nodeCount && firsts.every(isFollowedBySilence);
   },
 
   "read-missing-key-repeatedly": (claim, raw) => isStreak(claim, raw, "read", KEY_DOES_NOT_EXIST),

@@ -15,6 +15,11 @@ export const FAULT_PROOFS: ProofsOf<typeof FAULT_CLAIMS> = {
     return sharedLine !== undefined && emptyLines.some(({ at }) => at >= sharedLine.at);
   },
   "messages-share-line": ({ node }, raw) => listFaults(raw, node, "trailing-text").length > 0,
+  "reply-lacks-newline": ({ node, client }, raw) =>
+    listFaults(raw, node, "unterminated-reply").some(
+      (fault) =>
+        fault.client === client && raw.to(client).every(({ body }) => body.in_reply_to !== fault.request),
+    ),
   "message-not-json": ({ node }, raw) => listNonJsonLines(raw, node).some(startsLikeMessage),
   "envelope-invalid": ({ node }, raw) => listFaults(raw, node, "malformed-message").length > 0,
   "parse-error": (claim, raw) => {

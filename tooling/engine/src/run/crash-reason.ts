@@ -1,6 +1,6 @@
 /** Explains why a test could not be run to its end. */
 import { checkNodeFaults, type Run } from "@gossip-glomers/checkers";
-import { explainUnmatchedReplies, explainVerdict, render } from "@gossip-glomers/diagnostics";
+import { explainUnmatchedReplies, explainVerdict, removeColours, render } from "@gossip-glomers/diagnostics";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnTypeScript } from "./typescript-advice.ts";
 
@@ -77,7 +77,7 @@ function readStderrTail(run: Run, node: string): readonly string[] {
   const lines = run.events.flatMap((event) =>
     event.kind === "log" && event.node === node ? [event.line] : [],
   );
-  return lines.slice(-STDERR_TAIL_LINES);
+  return lines.slice(-STDERR_TAIL_LINES).map(removeColours);
 }
 
 function hasPrinted(run: Run, node: string): boolean {

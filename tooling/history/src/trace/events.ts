@@ -93,6 +93,7 @@ export interface LogEvent {
  * node. After `exited`, it gives no verdict. The other faults are ours:
  *
  * - `trailing-text`: text after a message on the same line, which Maelstrom silently drops.
+ * - `unterminated-reply`: a reply that still lacked its newline when the run ended, so it was never read.
  * - `flood`: more output than can be read.
  * - `data-race`, `deadlock`, `blocked-handler`: what only a host that sees inside the program can tell.
  * - `repeated`: the number of further faults of one kind, after the first few were recorded in full.
@@ -115,6 +116,12 @@ export type NodeFault =
       readonly stderr: readonly string[];
     }
   | { readonly fault: "trailing-text"; readonly line: string; readonly text: string }
+  | {
+      readonly fault: "unterminated-reply";
+      readonly line: string;
+      readonly client: string;
+      readonly request: number;
+    }
   | {
       readonly fault: "flood";
       readonly stream: "stdout" | "stderr";

@@ -284,6 +284,7 @@ const FAULT_SCHEMAS: SchemasByKind = {
   "late-reply": { line: STRING, client: STRING, request: nullable(NUMBER) },
   exited: { code: nullable(NUMBER), signal: nullable(STRING), stdout: STRINGS, stderr: STRINGS },
   "trailing-text": { line: STRING, text: STRING },
+  "unterminated-reply": { line: STRING, client: STRING, request: NUMBER },
   flood: { stream: oneOf("stdout", "stderr"), line: STRING, reason: STRING },
   ...CONCURRENCY_FAULT_SCHEMAS,
   repeated: { of: STRING, count: NUMBER },

@@ -1,4 +1,5 @@
 /** Quotes the end of the nodes' stderr, which often names the cause of a failure. */
+import { removeColours } from "@gossip-glomers/diagnostics";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
 import { pluralize } from "../format.ts";
 import { quoteLine } from "./escape.ts";
@@ -6,10 +7,6 @@ import { renderField } from "./text.ts";
 
 /** The nodes run the same program, so further ones rarely add anything. */
 const MAX_QUOTED_NODES = 3;
-
-/** Some loggers write colours even to a pipe. As escapes, they would bury the text. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: the codes start with ESC
-const COLOUR_CODE = /\u001b\[[\d;]*m/g;
 
 /** A message's `type` field, also inside a JSON string. Go's library logs every message that it handles. */
 const MESSAGE_TYPE_FIELD = /"type\\?":/;
@@ -25,7 +22,7 @@ interface LogLine {
 export function renderStderr({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readonly string[] {
   const linesByText = new Map<string, LogLine>();
   for (const [node, log] of nodeLogs) {
-    const text = log.findLast((line) => line.trim() !== "")?.replace(COLOUR_CODE, "") ?? "";
+    const text = removeColours(log.findLast((line) => line.trim() !== "") ?? "");
     if (!isInformative(text) || linesByText.has(text)) continue;
     linesByText.set(text, { node, text, lineCount: log.length });
   }

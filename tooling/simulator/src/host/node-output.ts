@@ -131,3 +131,17 @@ function toAddressFault(
   const request = typeof inReplyTo === "number" ? inReplyTo : null;
   return { fault: "late-reply", line, client: address, request };
 }
+
+/**
+ * Classifies the output that lacks its newline at the end of a run. It is a fault only if it holds a whole
+ * reply to a client, which has given up by then. Anything else may be a message that the node is just
+ * writing.
+ */
+export function classifyUnfinishedLine(line: string): NodeFault | null {
+  const output = parseOutputLine(line);
+  if ("fault" in output) return null;
+  const { dest, body } = output.message;
+  const request = isExactRecord(body) ? body.in_reply_to : null;
+  if (!isClient(dest) || typeof request !== "number") return null;
+  return { fault: "unterminated-reply", line, client: dest, request };
+}

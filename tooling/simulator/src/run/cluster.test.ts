@@ -109,6 +109,20 @@ test("the setup error quotes output that lacks its newline", async () => {
   );
 });
 
+test.each([
+  ['{"src":"n0","dest":"c1","body":{"in_reply_to":1}}', ["unterminated-reply"]],
+  ['{"src":"n0","dest":"c1","body":{"in_reply', []],
+  ['{"src":"n0","dest":"n1","body":{"in_reply_to":1}}', []],
+])("the unfinished line %s at the end of a run gives the faults %j", async (unfinishedLine, expected) => {
+  const { config, host } = prepareScenario({ behaviour: echoNode, workload: createEchoWorkload(1) });
+  const start: SimulationConfig["host"]["start"] = async (node, network, events) => ({
+    ...(await host.start(node, network, events)),
+    unfinishedLine: node === "n0" ? unfinishedLine : undefined,
+  });
+  const { faults } = await runSimulation({ ...config, host: { start } });
+  expect(faults.map(({ fault }) => fault.fault)).toEqual(expected);
+});
+
 test("if a node cannot be started, the run fails and the other nodes are killed", async () => {
   const { config, host } = prepareScenario({
     behaviour: echoNode,

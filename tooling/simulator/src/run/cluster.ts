@@ -1,8 +1,10 @@
 /** The lifecycle of the nodes, from start and init to restart and shutdown (MAELSTROM.md section 2). */
+
 import { printExactJson } from "@gossip-glomers/history";
 import { MalformedReply } from "../client/call.ts";
 import { RpcTimeout } from "../client/network-client.ts";
 import type { Host, HostedNode } from "../host/host.ts";
+import { classifyUnfinishedLine } from "../host/node-output.ts";
 import { seconds } from "../vocabulary.ts";
 import { type ClientContext, type OpenClient, openClient } from "./client-threads.ts";
 import type { ExitFault, NodeRecorder } from "./node-recorder.ts";
@@ -164,7 +166,10 @@ export class Cluster {
 
   /** Lets the host examine each node, once the last phase is over. */
   async inspect(): Promise<void> {
-    await this.#applyToEach(this.#context.nodes, (hosted) => hosted.inspect?.());
+    await this.#applyToEach(this.#context.nodes, (hosted) => {
+      hosted.inspect?.();
+      this.#reportUnterminatedReply(hosted);
+    });
   }
 
   /** Closes the clients and kills the nodes. Returns a warning for each node that could not be killed. */
@@ -183,6 +188,13 @@ export class Cluster {
     });
     const warnings = await Promise.all(kills);
     return warnings.filter((warning) => warning !== null);
+  }
+
+  /** A node that was stopped between a reply and its newline is not at fault. */
+  #reportUnterminatedReply({ name, unfinishedLine }: HostedNode): void {
+    if (unfinishedLine === undefined || !this.#isAlive(name) || this.#paused.has(name)) return;
+    const fault = classifyUnfinishedLine(unfinishedLine);
+    if (fault !== null) this.#recorder.fault(name, fault);
   }
 
   #start(node: string): Promise<HostedNode> {

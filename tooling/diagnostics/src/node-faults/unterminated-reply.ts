@@ -1,0 +1,41 @@
+/**
+ * Explains a reply that reached stdout without its newline, as the host saw at the end of the run.
+ *
+ *     c2 → n0   echo
+ *     stdout of n0:   {"src":"n0","dest":"c2","body":{…}}     (and no newline, ever)
+ */
+import { bodyField, clientRequests, type Run } from "@gossip-glomers/checkers";
+import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
+import type { ClaimedCase } from "../finding/build-case.ts";
+import { messageStep } from "../steps/steps.ts";
+import type { Step } from "../story.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+
+export function explainUnterminatedReply(
+  run: Run,
+  { node, at }: NodeFaultEvent,
+  { line, client, request: msgId }: Extract<NodeFault, { readonly fault: "unterminated-reply" }>,
+): ClaimedCase {
+  const explanation: ClaimedCase = {
+    headline: { kind: "reply-lacks-newline", node, client },
+    advice: phrase("advice-terminate-line"),
+    steps: [],
+    details: [phrase("detail-output", { stream: "stdout", line: truncateLine(line) })],
+  };
+  const asked = clientRequests(run).find(
+    ({ request }) => request.src === client && bodyField(request, "msg_id") === msgId,
+  );
+  if (asked === undefined) return explanation;
+  const givesUp: Step = {
+    role: "silence",
+    phrase: phrase("step-gives-up", { client }),
+    at: Math.min(asked.until, at),
+    node,
+    isWrong: true,
+    isGuilty: true,
+  };
+  // The fault is recorded at the end of the run, but began with this request.
+  const steps = [messageStep(run, asked.request), givesUp];
+  return { ...explanation, steps, at: asked.at, messages: [asked.request.id] };
+}
