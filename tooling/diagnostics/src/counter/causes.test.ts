@@ -83,6 +83,101 @@ describe("a gossiping node", () => {
   });
 });
 
+describe("a wrong merge", () => {
+  /** n0 adds 3 and n1 adds 4, so the right total is 7. */
+  function gossipToN0(bodies: readonly ExactRecord[]): CounterRun {
+    const run = new CounterRun();
+    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip" }));
+    run.add("n1", 4);
+    for (const body of bodies) run.wait(1).send("n1", "n0", { type: "gossip", ...body });
+    return run;
+  }
+
+  const counts = { n: { n0: 3, n1: 4 } };
+  test.each<[string, readonly ExactRecord[], number, string]>([
+    [
+      "adds a count on every gossip",
+      [{ n: 4 }, { n: 4 }],
+      11,
+      'n0 adds the "n" in every "gossip" to its total',
+    ],
+    ["adds all entries", [counts], 10, "adds each entry of"],
+    ["adds its peers' entries", [counts, counts], 11, "adds each other node's entry of"],
+    ["keeps the greater total", [{ n: 4 }], 4, "Keep one count per node."],
+    ["takes an old entry for its own", [{ n: { n0: 0, n1: 4 } }], 4, "overwrites a newer one"],
+    ["takes a count that was overtaken", [{ n: 4 }, { n: 2 }], 5, "replace its count for the sender"],
+  ])("is named if the node %s", (_, bodies, total, expected) => {
+    expect(gossipToN0(bodies).explainFinalRead("n0", total)).toContain(expected);
+  });
+
+  test.each<[string, readonly ExactRecord[], number]>([
+    ["no rule gives the total", [{ n: 4 }], 6],
+    ["the rule is right, and the peer sent too little", [{ n: 2 }], 5],
+    ["the rule discards counts, but the total is too high", [{ n: 9 }], 9],
+  ])("is not blamed if %s", (_, bodies, total) => {
+    expect(gossipToN0(bodies).explainFinalRead("n0", total)).toBe("");
+  });
+});
+
+describe("deltas that are lost on their way to a leader", () => {
+  /** n0 stores all adds. n1 forwards 3, 4 and 5 to it, of which only 5 arrives. */
+  function startRun(): CounterRun {
+    const run = new CounterRun();
+    const forward = (delta: number) => run.sendInFlight("n1", "n0", { type: "forward", delta });
+    run.add("n0", 1, () => run.cas("n0", { from: 0, to: 1 }));
+    for (const delta of [3, 4]) run.add("n1", delta, () => run.drop(forward(delta)));
+    run.add("n1", 5, () => run.deliver(forward(5)));
+    run.cas("n0", { from: 1, to: 6 });
+    // This cas only validates a read, and must not make n1 look like a node that stores its own adds.
+    run.readStore("n1", 6);
+    run.cas("n1", { from: 6, to: 6 });
+    return run;
+  }
+
+  test("are named if they sum to what is missing", () => {
+    expect(startRun().explainFinalRead("n0", 6)).toBe(
+      '2 "forward" messages from n1 to n0 were lost while the network was cut, and not sent again. ' +
+        "They sum to 7, exactly what is missing. Resend each until it is acknowledged, and count it once.",
+    );
+  });
+
+  test("are not named if more is missing, nor is the leader blamed for storing more than its own adds", () => {
+    const run = startRun();
+    run.add("n0", 2);
+    expect(run.explainFinalRead("n0", 6)).toBe("");
+  });
+
+  test("are not named if they were sent again", () => {
+    const run = startRun();
+    for (const delta of [3, 4]) run.send("n1", "n0", { type: "forward", delta });
+    expect(run.explainFinalRead("n0", 6)).toBe("");
+  });
+});
+
+describe("a total that is too high is not blamed on", () => {
+  test("a kill", () => {
+    const run = new CounterRun();
+    run.add("n0", 3);
+    run.nemesis("kill", new Map([["n0", keyword("killed")]]));
+    expect(run.explainFinalRead("n0", 6)).toBe("");
+  });
+
+  test("an add that never reached the node", () => {
+    const run = new CounterRun();
+    run.add("n0", 3, () => run.send("n0", "n1", { type: "gossip" }));
+    run.add("n1", 4);
+    expect(run.explainFinalRead("n0", 9)).toBe("");
+  });
+
+  test("a node that stored too little", () => {
+    const run = new CounterRun();
+    run.add("n0", 1, () => run.refusedCas("n0", { from: 5, to: 6 }));
+    run.add("n1", 4, () => run.cas("n1", { from: 0, to: 8 }));
+    run.readStore("n0", 8);
+    expect(run.explainFinalRead("n0", 8)).toBe("n1's clients added 4, but its updates of lin-kv added 8.");
+  });
+});
+
 describe("a counter in a service", () => {
   /** n0 has added 3. */
   function startRun(): CounterRun {
@@ -102,12 +197,30 @@ describe("a counter in a service", () => {
     );
   });
 
-  test("that stores an add twice is shown both sums", () => {
+  test("that stores an add twice, but waits for each reply, is only shown both sums", () => {
     const run = startRun();
     run.cas("n0", { from: 3, to: 6 });
     expect(run.explainFinalRead("n0", 6)).toMatch(
-      /^n0's clients added 3, but its updates of lin-kv added 6\./,
+      /^n0's clients added 3, but its updates of lin-kv added 6\.$/,
     );
+  });
+
+  test("is not blamed on a stale read if the node read again", () => {
+    const run = startRun();
+    const read = run.call("n1", { type: "read" });
+    run.readStore("n1", 0);
+    run.readStore("n1", 3);
+    run.reply(read, { type: "read_ok", value: 0 }, { type: "ok", value: 0, final: true });
+    expect(run.diagnose(checkCounter)[0]?.story.because).toMatch(
+      /^lin-kv had answered n1's last read with 3/,
+    );
+  });
+
+  test("is not blamed on a refused cas that is too small to explain what is missing", () => {
+    const run = startRun();
+    run.add("n1", 1, () => run.refusedCas("n1", { from: 0, to: 1 }));
+    run.add("n1", 4);
+    expect(run.explainFinalRead("n0", 3)).toBe("n1's clients added 5, but its updates of lin-kv added 0.");
   });
 
   test("whose restarted node counts from 0 is shown the kill, even if the node has read its old sum", () => {

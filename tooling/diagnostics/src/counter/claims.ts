@@ -1,8 +1,11 @@
 /** Claims about counters. Their proofs are in test/proofs/counter.ts. */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
+import { DROP_CLAUSES } from "../wording/drops.ts";
 import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
+import type { PeerField } from "./peer-fields.ts";
+import type { MergeModel, MergeRule, MergeTarget } from "./wrong-merge.ts";
 
 interface WrongTotalParams {
   /** Empty if the run has no trace. */
@@ -18,6 +21,15 @@ interface WrongTotalParams {
 interface AtService {
   readonly node: string;
   readonly service: string;
+}
+
+interface LostDeltas extends PeerField {
+  readonly senders: readonly string[];
+  readonly to: string;
+  readonly count: number;
+  readonly sum: number;
+  /** Why the messages were dropped, or null if the reasons differ. */
+  readonly reason: DropReason | null;
 }
 
 export const COUNTER_CLAIMS = {
@@ -37,6 +49,9 @@ export const COUNTER_CLAIMS = {
     `${p.node} got an add before it had answered the previous one.`,
 
   // Replication between nodes
+  "deltas-lost": (p: LostDeltas): string => describeLostDeltas(p),
+  "total-matches-merge": (p: MergeModel & { node: string; total: number }): string =>
+    `${p.total} results if ${p.node} ${describeMerge(p)}.`,
   "add-never-reached": (p: { node: string; to: string; delta: number }): string =>
     `${p.node} got an add of ${p.delta}. No later message from it reached ${p.to} in time, directly or via other nodes.`,
   "add-held-while-idle": (p: { node: string; delta: number; duration: Nanoseconds }): string =>
@@ -55,4 +70,31 @@ function describeRightTotal({ total, min, max }: WrongTotalParams): string {
   if (min === max) return `${min}`;
   if (Number(total) < min) return `at least ${min}`;
   return Number(total) > max ? `at most ${max}` : "something else";
+}
+
+function describeLostDeltas({ type, senders, to, count, sum, reason }: LostDeltas): string {
+  const messages = pluralize(count, `"${firstWords(type, 2)}" message`);
+  const when = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
+  const loss = `${messages} from ${listNodes(senders)} to ${to} ${count === 1 ? "was" : "were"} lost${when}`;
+  const content = count === 1 ? `It holds ${sum}` : `They sum to ${sum}`;
+  return `${loss}, and not sent again. ${content}, exactly what is missing.`;
+}
+
+/** For each target, the node's own number, and the words that select the received one from the field. */
+const MERGE_OPERANDS: Readonly<Record<MergeTarget, { own: string; selection: string }>> = {
+  total: { own: "its total", selection: "the" },
+  sender: { own: "its count for the sender", selection: "the" },
+  entries: { own: "its own copy", selection: "each entry of" },
+  "peer-entries": { own: "its own copy", selection: "each other node's entry of" },
+};
+
+const MERGE_CLAUSES: Readonly<Record<MergeRule, (own: string, received: string) => string>> = {
+  add: (own, received) => `adds ${received} to ${own}`,
+  maximum: (own, received) => `takes the maximum of ${own} and ${received}`,
+  replace: (own, received) => `lets ${received} replace ${own}`,
+};
+
+function describeMerge({ type, field, target, rule }: MergeModel): string {
+  const { own, selection } = MERGE_OPERANDS[target];
+  return MERGE_CLAUSES[rule](own, `${selection} "${firstWords(field, 2)}" in every "${firstWords(type, 2)}"`);
 }

@@ -8,7 +8,7 @@ import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { hasDecrements, isAcknowledged, listAdds, listAddsAt, sumDeltas } from "./adds.ts";
+import { isAcknowledged, listAdds, listAddsAt, sumDeltas } from "./adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /**
@@ -52,10 +52,8 @@ export function explainPartialSum(run: Run, { node, total }: WrongRead): Cause |
  *     c2 → n0   add   delta 2
  *     n0 → c1   add_ok
  */
-export function explainConcurrentAdds(run: Run, { node, total }: WrongRead): Cause | undefined {
+export function explainConcurrentAdds(run: Run, { node }: WrongRead): Cause | undefined {
   const adds = listAddsAt(run, node).filter((add) => add.delta !== 0 && isAcknowledged(add));
-  // Lost increments cannot make the total too high.
-  if (!hasDecrements(adds) && total > sumDeltas(adds)) return undefined;
   for (const [index, later] of adds.entries()) {
     const earlier = adds[index - 1];
     if (earlier === undefined || earlier.acknowledgement < later.arrival) continue;

@@ -3,9 +3,10 @@
  *
  * The numbers that the service holds in the end tell which half of the program to look at. If they add up to
  * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
- * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
+ * delta never got to the node that stores it (lost-deltas.ts), a write lost another (lost-updates.ts), or a
+ * node did not store what its clients added (unstored-adds.ts).
  */
-import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { exchangeOf, type Run } from "@gossip-glomers/checkers";
 import {
   explainNoOpCas,
   explainReadWithoutServiceCall,
@@ -17,12 +18,13 @@ import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { listCounterNodes } from "./adds.ts";
+import { explainLostDeltas } from "./lost-deltas.ts";
 import { explainLostUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
-import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
+import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { explainUnawaitedRequests } from "./unawaited-requests.ts";
 import { explainUnstoredAdds } from "./unstored-adds.ts";
-import type { WrongRead } from "./wrong-read.ts";
+import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
 
 /**
  * Whether the nodes store numbers in a service, or talk to nothing but a service. Any call would be too weak
@@ -41,13 +43,11 @@ export function explainStoredCounter(
 ): Cause | undefined {
   // Counts inside objects or strings cannot be added up, so the updates cannot be checked then.
   const storesPlainNumbers = listCounterUpdates(run).length > 0;
-  if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) {
-    return (
-      explainLostUpdate(run) ?? explainUnstoredAdds(run) ?? explainKilledNode(run, listCounterNodes(run))
-    );
-  }
+  if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) return explainWrongUpdates(run, read);
 
   const calls = listCallsBeforeReply(run, read);
+  // Old data can only lack adds.
+  if (!mayLackAdds(run, read)) return explainIgnoredRead(calls, isAcceptable);
   return (
     explainStaleRead(run, read, calls) ??
     explainIgnoredRead(calls, isAcceptable) ??
@@ -58,13 +58,23 @@ export function explainStoredCounter(
   );
 }
 
+function explainWrongUpdates(run: Run, read: WrongRead): Cause | undefined {
+  if (!mayLackAdds(run, read)) return explainUnstoredAdds(run, read);
+  const nodes = listCounterNodes(run);
+  return (
+    explainLostDeltas(run, read, nodes) ??
+    explainLostUpdate(run) ??
+    explainUnstoredAdds(run, read) ??
+    explainKilledNode(run, nodes)
+  );
+}
+
 /** The total that the service holds in the end, over all keys. */
 function sumStoredNumbers(run: Run): number {
   const numberByKey = new Map<string, number>();
   for (const update of listCounterUpdates(run)) {
     // seq-kv may apply a cas that changes nothing to an old state, so it does not show the newest value.
-    const isNoOp = update.type === "cas" && isSameDatum(update.from, update.value);
-    if (update.isOk && !isNoOp) numberByKey.set(getStorageKey(update), getStoredNumber(update));
+    if (update.isOk && !isNoOpCas(update)) numberByKey.set(getStorageKey(update), getStoredNumber(update));
   }
   return [...numberByKey.values()].reduce((sum, number) => sum + number, 0);
 }
@@ -80,7 +90,10 @@ function explainStaleRead(run: Run, read: WrongRead, calls: readonly ServiceCall
   const { request } = exchangeOf(run, read.operation.index);
   const arrivedAt = (request && run.deliveries.get(request.id)) ?? 0;
   const callsForRead = calls.filter((call) => call.request.at >= arrivedAt);
-  for (const call of callsForRead) {
+  // A stale value did no harm if the node read its key again.
+  const reads = callsForRead.filter(({ type }) => type === "read");
+  const lastReadByKey = new Map(reads.map((call) => [getStorageKey(call), call]));
+  for (const call of lastReadByKey.values()) {
     const staleRead = explainNoOpCas(call, callsForRead) ?? explainStaleServiceRead(call);
     if (staleRead !== undefined) return staleRead;
   }

@@ -1,5 +1,5 @@
 /** The calls with which nodes store a counter's numbers in a key-value service. */
-import { perRun, type Run } from "@gossip-glomers/checkers";
+import { isSameDatum, perRun, type Run } from "@gossip-glomers/checkers";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 
 export function getStorageKey({ service, key }: ServiceCall): string {
@@ -9,6 +9,11 @@ export function getStorageKey({ service, key }: ServiceCall): string {
 /** A key that does not exist counts as 0. */
 export function getStoredNumber(call: ServiceCall | undefined): number {
   return Number(call?.value ?? 0);
+}
+
+/** Nodes send a cas from a value to the same value to validate a read. It stores nothing. */
+export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
+  return type === "cas" && isSameDatum(from, value);
 }
 
 /**

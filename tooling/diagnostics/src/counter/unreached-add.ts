@@ -15,7 +15,7 @@ import { isBetweenNodes, Journal, type TracePosition } from "../evidence/journal
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { type Add, listAddsAt, listCounterNodes } from "./adds.ts";
+import { type Add, isAcknowledged, listAddsAt, listCounterNodes } from "./adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /** Maps each node that can have known of an add to the earliest position at which it could. */
@@ -29,7 +29,8 @@ export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefine
 
   for (const node of listCounterNodes(run)) {
     // A chain of messages that starts after a node's last add starts after its earlier adds, too.
-    const lastAdd = listAddsAt(run, node).findLast(({ delta }) => delta !== 0);
+    // An add that was not acknowledged need not count, so its absence explains nothing.
+    const lastAdd = listAddsAt(run, node).findLast((add) => add.delta !== 0 && isAcknowledged(add));
     if (lastAdd === undefined) continue;
     const reach = traceReach(journal, lastAdd, deliveredBeforeRead);
     if (reach.has(read.node)) continue;

@@ -8,16 +8,19 @@
  *
  * Comparing two sums per node works whether the node stores each add at once, or batches them in the
  * background. It needs the outcome of every add and every update, and each node must store its own adds.
+ * A node is blamed only if its sums differ in the direction in which the total is wrong.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
-import type { ServiceCall } from "../evidence/service-calls.ts";
+import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasDecrements, isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
-import { getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
+import { listPeerMessages } from "./peer-fields.ts";
+import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
+import { measureShortfall, type WrongRead } from "./wrong-read.ts";
 
 /** An update, and by how much it changes its key if it succeeds. */
 interface Change {
@@ -25,22 +28,27 @@ interface Change {
   readonly delta: number;
 }
 
-export function explainUnstoredAdds(run: Run): Cause | undefined {
-  if (mayPassAddsOn(run)) return undefined;
-  for (const node of listCounterNodes(run)) {
-    const imbalance = explainImbalance(run, node);
-    if (imbalance !== undefined) return imbalance;
-  }
-  return undefined;
+/** What a node's clients added, and what the node stored. */
+interface Balance {
+  readonly node: string;
+  readonly service: string;
+  readonly changes: readonly Change[];
+  readonly addedSum: number;
+  readonly storedSum: number;
+  /** Negative if the node stored more than its clients added. */
+  readonly shortfall: number;
 }
 
-/** Whether some node got an add to store, but never tried to. It may have left that to a leader. */
-function mayPassAddsOn(run: Run): boolean {
-  const storingNodes = new Set(listCounterUpdates(run).map(({ node }) => node));
-  return listAdds(run).some(({ node, delta }) => delta !== 0 && !storingNodes.has(node));
+export function explainUnstoredAdds(run: Run, read: WrongRead): Cause | undefined {
+  const balances = listCounterNodes(run).flatMap((node) => computeBalance(run, node) ?? []);
+  if (mayPassAddsOn(run, balances)) return undefined;
+  const direction = Math.sign(measureShortfall(run, read));
+  const culprit = balances.find(({ shortfall }) => shortfall !== 0 && Math.sign(shortfall) === direction);
+  return culprit && explainImbalance(run, culprit);
 }
 
-function explainImbalance(run: Run, node: string): Cause | undefined {
+/** Returns undefined if the node tried no update, or if the outcome of an add or an update is unknown. */
+function computeBalance(run: Run, node: string): Balance | undefined {
   const adds = listAddsAt(run, node).filter(({ delta }) => delta !== 0);
   const changes = listChanges(run, node);
   const service = changes.at(-1)?.call.service;
@@ -50,14 +58,39 @@ function explainImbalance(run: Run, node: string): Cause | undefined {
 
   const addedSum = sumDeltas(adds);
   const storedSum = sumDeltas(changes.filter(({ call }) => call.isOk));
-  if (addedSum === storedSum) return undefined;
-  const imbalance: Claim = { kind: "stored-sum-differs", node, service, addedSum, storedSum };
+  return { node, service, changes, addedSum, storedSum, shortfall: addedSum - storedSum };
+}
 
-  const isExplainedByFailures = addedSum - storedSum === sumDeltas(changes.filter(isFailedCas));
-  // With negative deltas, a lost add can make the sum too high, so its direction alone points to nothing.
-  if (hasDecrements(adds) && !isExplainedByFailures) return cause(imbalance);
-  if (storedSum > addedSum && !isExplainedByFailures)
-    return cause(imbalance, phrase("advice-add-stored-twice"));
+/** Whether nodes may leave their adds to others. A node's two sums then need not agree. */
+function mayPassAddsOn(run: Run, balances: readonly Balance[]): boolean {
+  if (listPeerMessages(run).length === 0) return false;
+  const realUpdates = listCounterUpdates(run).filter((update) => !isNoOpCas(update));
+  const storingNodes = new Set(realUpdates.map(({ node }) => node));
+  const hasNodeThatNeverStores = listAdds(run).some(
+    ({ node, delta }) => delta !== 0 && !storingNodes.has(node),
+  );
+  const hasSurplus = balances.some(({ shortfall }) => shortfall < 0);
+  const hasDeficit = balances.some(({ shortfall }) => shortfall > 0);
+  return hasNodeThatNeverStores || (hasSurplus && hasDeficit);
+}
+
+function explainImbalance(run: Run, balance: Balance): Cause {
+  const { node, service, changes, addedSum, storedSum, shortfall } = balance;
+  const imbalance: Claim = { kind: "stored-sum-differs", node, service, addedSum, storedSum };
+  const refusedSum = sumDeltas(changes.filter(isFailedCas));
+
+  if (hasDecrements(listAddsAt(run, node))) {
+    // A lost add can then make the sum too high or too low, so only an exact match points to a cause.
+    if (shortfall !== refusedSum) return cause(imbalance);
+  } else if (shortfall < 0) {
+    return cause(
+      imbalance,
+      wentOnWithoutOutcome(run, balance) ? phrase("advice-add-stored-twice") : undefined,
+    );
+  } else if (shortfall > refusedSum) {
+    // More is missing than all refused updates together would have added.
+    return cause(imbalance);
+  }
 
   const abandoned = findAbandonedCas(changes);
   if (abandoned === undefined) return cause(imbalance);
@@ -65,6 +98,18 @@ function explainImbalance(run: Run, node: string): Cause | undefined {
     claims: [imbalance, describeRefusedCas(abandoned)],
     advice: phrase("advice-keep-delta-until-stored"),
   };
+}
+
+/** Whether the node sent another request for a key while a successful update of it was still unanswered. */
+function wentOnWithoutOutcome(run: Run, { node, changes }: Balance): boolean {
+  const journal = Journal.of(run);
+  const calls = listServiceCalls(run).filter((call) => call.node === node);
+  const isSentDuring = (call: ServiceCall, update: ServiceCall) =>
+    getStorageKey(call) === getStorageKey(update) &&
+    call.request.id > update.request.id &&
+    journal.sendPosition(call.request) < journal.arrivalPosition(update.reply);
+  const applied = changes.filter(({ call, delta }) => call.isOk && delta !== 0);
+  return applied.some(({ call: update }) => calls.some((call) => isSentDuring(call, update)));
 }
 
 /** In the order of sending. */

@@ -1,7 +1,10 @@
+/** The symptom that the counter's recognisers explain. A cause must agree with its direction and size. */
+import type { Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import type { TracePosition } from "../evidence/journal.ts";
+import { isAcknowledged, listAdds, sumDeltas } from "./adds.ts";
 
-/** A final read that returned a total which the adds cannot make. The counter's recognisers explain one. */
+/** A final read that returned a total which the adds cannot make. */
 export interface WrongRead {
   readonly operation: Operation;
   /** The node that computed the total. With a leader, that is not the node that the client asked. */
@@ -9,4 +12,19 @@ export interface WrongRead {
   readonly total: number;
   /** When that node replied. */
   readonly replyPosition: TracePosition;
+}
+
+/** How much the total lacks of the acknowledged adds. Negative if the total is too high. */
+export function measureShortfall(run: Run, { total }: WrongRead): number {
+  return sumDeltas(listAdds(run).filter(isAcknowledged)) - total;
+}
+
+/**
+ * Whether leaving out adds can lead to the total. It cannot if the total is above the sum of all increments,
+ * or below that of all decrements. A lost message, a stale read or a kill is then not the cause.
+ */
+export function mayLackAdds(run: Run, { total }: WrongRead): boolean {
+  const increments = listAdds(run).filter(({ delta }) => delta > 0);
+  const decrements = listAdds(run).filter(({ delta }) => delta < 0);
+  return sumDeltas(decrements) <= total && total <= sumDeltas(increments);
 }

@@ -167,6 +167,11 @@ export function isBetweenNodes({ src, dest }: SendEvent): boolean {
   return !(isClient(src) || isClient(dest) || isService(src) || isService(dest));
 }
 
+/** Like `isBetweenNodes`, but false for a node's message to itself, which can tell it nothing new. */
+export function isFromPeer(message: SendEvent): boolean {
+  return isBetweenNodes(message) && message.src !== message.dest;
+}
+
 /** Whether an address is one of Maelstrom's key-value services. */
 export function isService(address: string): boolean {
   return address === "lin-kv" || address === "seq-kv" || address === "lww-kv";

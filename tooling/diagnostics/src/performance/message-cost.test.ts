@@ -67,3 +67,14 @@ test("reports a retry only if it was sent before a reply could arrive", () => {
   expect(explainRetryAt(150)).toContain("1 of all 2 requests were sent again before a reply could arrive.");
   expect(explainRetryAt(250)).not.toContain("again");
 });
+
+test("does not call a request redundant if it replaces one that was lost", () => {
+  const sends = [0, 1, 2, 3].map(
+    (id): SendEvent => ({ kind: "send", at: id, id, src: "n0", dest: `n${1 + (id % 2)}`, body: gossip }),
+  );
+  const drops = [0, 1].map((id): TraceEvent => ({ kind: "drop", at: 4, id, reason: "loss" }));
+  const explain = (...events: readonly TraceEvent[]) =>
+    render(explainMessageCost(runOfEvents([broadcastOf7, ...events]), NODES));
+  expect(explain(...sends)).toMatch(/already/);
+  expect(explain(...sends, ...drops)).not.toMatch(/already/);
+});

@@ -90,7 +90,9 @@ function explainWaste(
 
   // One value serves as a sample. The middle one is least affected by the start and the end of the run.
   const value = routes.values[Math.floor(routes.values.length / 2)] ?? 0;
-  const carriers = routes.carriersOf(value);
+  // A lost message has to be sent again, so only those that were not lost can be redundant.
+  const isNotLost = ({ id }: SendEvent) => !run.drops.has(id);
+  const carriers = routes.carriersOf(value).filter(isNotLost);
   const links = countByLink(carriers);
   const busiestLink = maxBy(links, ({ count }) => count);
   const isSentTwicePerLink = carriers.length >= 2 * links.length;
@@ -101,9 +103,13 @@ function explainWaste(
     ];
   }
 
+  // If values travel only in replies, nodes fetch them, and advice on how to pass them on does not apply.
+  const isFetched = carriers.length > 0 && !carriers.some((carrier) => requests.includes(carrier));
+  if (isFetched) return [];
+
   // Without batching, a value needs one request for each node but the first.
   const unbatchedMinimum = routes.values.length * (nodeCount - 1);
-  if (requests.length > unbatchedMinimum * (1 + TOLERATED_EXCESS_SHARE))
+  if (requests.filter(isNotLost).length > unbatchedMinimum * (1 + TOLERATED_EXCESS_SHARE))
     return [phrase("advice-one-request-per-node")];
   const isUnbatched = requests.every((request) => routes.carriedBy(request).length === 1);
   return [isUnbatched ? phrase("advice-batch-values") : phrase("advice-batch-longer")];

@@ -2,6 +2,7 @@
 import { type DropReason, isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../wording/drops.ts";
 import { formatTimes, listNodes, pluralize } from "../wording/english.ts";
+import { firstWords } from "../wording/excerpts.ts";
 import { type HistoryValue, historyValue, type Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 import { formatOperand } from "../wording/values.ts";
@@ -61,6 +62,17 @@ interface LostMessages extends ValueOnLink {
   readonly isFinal: boolean;
 }
 
+interface MisdirectedCopies {
+  readonly senders: readonly string[];
+  readonly type: string;
+  readonly to: string;
+  /** How many of the senders' `total` requests of that type went to `to`. */
+  readonly count: number;
+  readonly total: number;
+  /** How many of those came from `to` itself. */
+  readonly toItselfCount: number;
+}
+
 /** The headlines, which state the symptom that clients observed. */
 export const SET_CLAIMS = {
   "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
@@ -114,15 +126,24 @@ export const SET_CAUSE_CLAIMS = {
     lackingNodes: readonly string[];
   }): string =>
     `${p.value} reached ${listNodes(p.holders)}, but none of them told ${listNodes(p.lackingNodes)}.`,
+  "topology-named-neighbours": (p: { node: string; neighbours: readonly string[] }): string =>
+    `"topology" had named ${listNodes(p.neighbours)} as ${p.node}'s ${p.neighbours.length === 1 ? "neighbour" : "neighbours"}.`,
   "node-logged": (p: { node: string; text: string }): string => `${p.node} logged: ${p.text}.`,
   "silent-without-input": (p: { node: string; duration: Nanoseconds }): string =>
     `${p.node} had the value, but sent nothing during ${formatRoughDuration(p.duration)} without input.`,
   "sends-only-on-input": (p: { node: string }): string =>
     `${p.node} only ever sends right after it receives a message.`,
 
+  // A node sent its requests to the wrong peer.
+  "copies-sent-to-one-node": (p: MisdirectedCopies): string => {
+    const share = `${p.count} of ${p.total} "${firstWords(p.type, 2)}"`;
+    const toItself = p.toItselfCount === 0 ? "" : ` ${p.to} sent itself ${p.toItselfCount}.`;
+    return `${listNodes(p.senders)} sent ${share} to ${p.to}, in bursts of copies.${toItself}`;
+  },
+
   // A node invented values.
-  "reads-padded-with-zeros": (p: { node: string }): string =>
-    `In every list that ${p.node} returns, the first half is zeros.`,
+  "reads-padded": (p: { nodes: readonly string[]; filler: HistoryValue }, renderer: Renderer): string =>
+    `In every list from ${listNodes(p.nodes)}, the first half is nothing but ${renderer.value(p.filler)}.`,
   "read-has-indexes-of-list": (p: { node: string; from: string; type: string; length: number }): string =>
     `${p.from} had sent ${p.node} ${formatMessageType(p.type)} with a list of ${p.length}, and the read has every number from 0 to ${p.length - 1}.`,
 } as const;

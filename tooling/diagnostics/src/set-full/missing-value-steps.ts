@@ -4,7 +4,7 @@
  */
 import { typeOf } from "@gossip-glomers/checkers";
 import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes } from "../evidence/journal.ts";
+import { isFromPeer } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
 import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
@@ -158,6 +158,7 @@ function findGossipBeforeLoss(
   return flow
     .receiptsAt(node)
     .filter(({ position }) => readWith.requestPosition < position && position < readWithout.replyPosition)
+    .filter(({ message }) => isFromPeer(message))
     .findLast(({ message, values }) => flow.hasCarrierType(message) && !values.includes(spread.value))
     ?.message;
 }
@@ -208,7 +209,7 @@ function recoverySteps({ flow, spread, value, readsAt }: MissingValue, node: str
   const next = journal
     .deliveriesTo(node)
     .filter(({ position }) => journal.timeAt(position) > since && position < lastReadPosition)
-    .find(({ message }) => isBetweenNodes(message));
+    .find(({ message }) => isFromPeer(message));
   // The step says that the value did not come, which is known only if all carriers are.
   if (next !== undefined && spread.listsAllCarriersTo([node])) {
     const receivesOthers = phrase("step-receives-other-values", { to: node, value });

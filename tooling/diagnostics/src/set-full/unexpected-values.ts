@@ -78,7 +78,9 @@ function findUnexpectedValues({ reads, elements }: SetHistory): readonly Unexpec
     for (const value of read.values) {
       const identity = identityOf(value);
       const add = addsByElement.get(identity);
-      const kind = seenInRead.has(identity) ? "duplicate-in-read" : classifyValue(read, add);
+      // A value that no client added is wrong however often it occurs, so one finding covers its copies.
+      const isDuplicate = add !== undefined && seenInRead.has(identity);
+      const kind = isDuplicate ? "duplicate-in-read" : classifyValue(read, add);
       seenInRead.add(identity);
       if (kind === undefined) continue;
 
@@ -108,7 +110,7 @@ function explainValue(
   const isInvented = kind === "value-nobody-sent" || kind === "read-before-sent";
   const indexes =
     isInvented && reply !== undefined ? explainIndexesAsValues(run, read, reply, value) : undefined;
-  const padding = value === 0 && node !== null ? explainPaddedList(run, node, reads) : undefined;
+  const padding = node === null ? undefined : explainPaddedList(run, node, value, reads);
   const cause = indexes ?? padding;
 
   // If the node stored a list's indexes, the message with that list is the root cause instead of the read.
@@ -123,6 +125,7 @@ function explainValue(
     claims: cause?.claims ?? [],
     advice: cause?.advice,
     at: completion.time,
+    needsNoContext: padding !== undefined,
     steps,
   });
 }

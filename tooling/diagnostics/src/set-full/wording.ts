@@ -82,10 +82,14 @@ export const SET_WORDING = {
     "A restarted process has an empty memory: save values, or fetch them from peers.",
 
   // Advice on sending values
-  "advice-tell-others": "A node that gets a value must tell the others.",
-  "advice-no-neighbours": "If it tries to, is its list of neighbours empty?",
+  /** `hasList`: the sentence before it lists the node's neighbours. */
+  "advice-tell-others": (p: { hasList: boolean }): string =>
+    p.hasList
+      ? "Check that it stores that list, and tells them of each value."
+      : "A node that gets a value must tell the others.",
   "advice-init-names-nodes": '"init" names them: this workload sends no "topology".',
   "advice-send-to-all-neighbours": "Does each send to all its neighbours?",
+  "advice-shared-destination": "Do a loop's concurrent sends share one destination variable?",
   "advice-ignores-values-from-peers":
     "Does it ignore values from other nodes, or assume that every neighbour has them already?",
   "advice-remove-only-acknowledged":

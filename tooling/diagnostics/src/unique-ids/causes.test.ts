@@ -102,6 +102,19 @@ describe("an id that one node repeats", () => {
     addReplies(script, [{ atMs: 100, node: "n0", id: "n0-1" }]);
     expect(explainScript(script)).toContain("n0 was killed at 0.050 s, and lost what was in its memory.");
   });
+
+  test("does not point to a restart if the node repeated an id before it, too", () => {
+    const issue = (atMs: number, id: string): Reply => ({ atMs, node: "n0", id });
+    const script = addReplies(new Script(), [issue(10, "a"), issue(20, "b"), issue(30, "b")]);
+    const kill = { index: 90, time: 50e6, type: "info", process: "nemesis", f: "kill" } as const;
+    const value = new Map([["n0", keyword("killed")]]);
+    script.events.push({ kind: "op", at: 50e6, op: { ...kill, value } });
+    addReplies(script, [issue(100, "a")]);
+    const [finding] = checkUniqueIds(runOfEvents(script.events), { maelstromCompat: false }).findings;
+    expect(finding?.story.others.map(({ because }) => because)).toEqual([
+      "Around then, n0 gave out a, b, b, a.",
+    ]);
+  });
 });
 
 describe("the scheme of all ids", () => {
@@ -152,9 +165,17 @@ describe("the scheme of all ids", () => {
     ).not.toContain("float");
   });
 
-  test("may lack the node's part if rounded ids repeat across nodes", () => {
+  test("may lack the node's part if nodes share more rounded ids than by chance", () => {
     expect(explain(...issueOnBothNodes([2n ** 57n, 2n ** 57n + 4096n]))).toMatch(
       /its name is known only after init/,
+    );
+  });
+
+  test("is only rounded if two nodes share a single id", () => {
+    const other: Reply = { atMs: 50, node: "n0", id: 2n ** 57n + 4096n };
+    expect(explain(...issueOnBothNodes([2n ** 57n]), other)).toBe(
+      "Ids exceed 2^53, and all 3 look rounded to 64-bit floats, up to 32 apart. " +
+        "Many JSON libraries round such integers. Send the id as a string, with the node's name in it.",
     );
   });
 

@@ -33,8 +33,8 @@ export const ID_CLAIMS = {
 
   // About all ids of the run
   "ids-all-equal": (p: { count: number }): string => `All ${p.count} ids of this run are the same.`,
-  "ids-fit-floats": (p: { spacing: number }): string =>
-    `Every id fits a 64-bit float, and such floats lie up to ${p.spacing} apart.`,
+  "ids-look-rounded": (p: { count: number; spacing: number }): string =>
+    `Ids exceed 2^53, and all ${p.count} look rounded to 64-bit floats, up to ${p.spacing} apart.`,
   "ids-contain-time": (p: { count: number; unit: string }): string =>
     `All ${p.count} ids contain the time in ${p.unit}.`,
   "ids-in-small-range": (p: { count: number; min: number; max: number }): string =>

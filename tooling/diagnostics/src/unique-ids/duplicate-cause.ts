@@ -39,17 +39,22 @@ export function explainDuplicate(
   schemeCause: Cause | undefined,
 ): Cause {
   if (duplicate.first.node === duplicate.second.node) {
-    return schemeCause ?? explainRestart(run, duplicate) ?? showIdsOfOneNode(ids, duplicate);
+    return schemeCause ?? explainRestart(run, ids, duplicate) ?? showIdsOfOneNode(ids, duplicate);
   }
   return schemeCause ?? showIdsOfTwoNodes(ids, duplicate);
 }
 
 /** Recognises a counter that starts again after a restart: `n0-1`, `n0-2`, a kill, and then `n0-1`. */
-function explainRestart(run: Run, { first, second }: Duplicate): Cause | undefined {
+function explainRestart(run: Run, { byNode }: IssuedIds, { first, second }: Duplicate): Cause | undefined {
   const { node } = first;
   const kills = allFaultSteps(run).filter((step) => step.role === "killed" && step.node === node);
   const kill = kills.find(({ at }) => first.issuedAt < at && at < second.issuedAt);
   if (kill === undefined) return undefined;
+
+  // A node that repeats ids before it is ever killed has a mistake that the restart does not explain.
+  const firstKillAt = kills[0]?.at ?? kill.at;
+  const earlyIds = (byNode.get(node) ?? []).filter(({ issuedAt }) => issuedAt < firstKillAt);
+  if (new Set(earlyIds.map(({ text }) => text)).size < earlyIds.length) return undefined;
   return cause({ kind: "killed-between-ids", node, at: kill.at }, phrase("advice-add-incarnation-to-id"));
 }
 

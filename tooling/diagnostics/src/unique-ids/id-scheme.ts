@@ -39,16 +39,20 @@ const FLOAT_PRECISION_BITS = 53;
  */
 function explainRounding({ all, repeatsAcrossNodes }: IssuedIds): Cause | undefined {
   if (!all.every(isFloat64)) return undefined;
-  const { max } = findRange(all.map(({ text }) => Math.abs(Number(text))));
+  const magnitudes = all.map(({ text }) => Math.abs(Number(text)));
+  const { min, max } = findRange(magnitudes);
   if (max <= 2 ** FLOAT_PRECISION_BITS) return undefined;
 
   const bitCount = Math.floor(Math.log2(max)) + 1;
-  const claim: Claim = { kind: "ids-fit-floats", spacing: 2 ** (bitCount - FLOAT_PRECISION_BITS) };
+  const spacing = 2 ** (bitCount - FLOAT_PRECISION_BITS);
+  const claim: Claim = { kind: "ids-look-rounded", count: all.length, spacing };
   const sendsStrings = all.some(({ value }) => typeof value === "string");
   if (sendsStrings) return cause(claim, phrase("advice-rounded-before-string"));
-  // Rounding need not be why two nodes collide: the node's part may be missing anyway.
-  if (repeatsAcrossNodes) return cause(claim, phrase("advice-node-bits-missing-or-rounded"));
-  return cause(claim, phrase("advice-send-id-as-string"));
+  // Nodes that collide more often than by chance compute the same ids, so nothing in an id tells them apart.
+  const floatCount = (max - min) / spacing + 1;
+  const computeSameIds = repeatsAcrossNodes && repeatsBeyondChance(magnitudes, floatCount);
+  if (computeSameIds) return cause(claim, phrase("advice-node-bits-missing-or-rounded"));
+  return cause(claim, phrase("advice-send-id-as-string", { needsName: repeatsAcrossNodes }));
 }
 
 /** Whether an id is a number that a float can hold, or the decimal form of one. */
@@ -136,10 +140,21 @@ function countDescents(numbers: readonly number[]): number {
  * The birthday problem: n random draws from r values give about n²/2r duplicates. That count is roughly
  * Poisson-distributed, and two standard deviations are allowed.
  */
-function repeatsAsByChance(draws: readonly number[], rangeSize: number): boolean {
+function compareWithChance(draws: readonly number[], rangeSize: number) {
   const duplicateCount = draws.length - new Set(draws).size;
   const expectedCount = draws.length ** 2 / (2 * rangeSize);
-  return Math.abs(duplicateCount - expectedCount) < 2 * Math.sqrt(expectedCount);
+  return { excess: duplicateCount - expectedCount, tolerance: 2 * Math.sqrt(expectedCount) };
+}
+
+function repeatsAsByChance(draws: readonly number[], rangeSize: number): boolean {
+  const { excess, tolerance } = compareWithChance(draws, rangeSize);
+  return Math.abs(excess) < tolerance;
+}
+
+/** One duplicate is not counted: however unlikely it was, it is why the run is being explained. */
+function repeatsBeyondChance(draws: readonly number[], rangeSize: number): boolean {
+  const { excess, tolerance } = compareWithChance(draws, rangeSize);
+  return excess - 1 > tolerance;
 }
 
 /** Returns the id's number, apart from the one in the node's name. NaN unless there is exactly one. */

@@ -12,8 +12,8 @@ export const ID_WORDING = {
     "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
 
   "advice-id-not-set": "Was it not set yet?",
-  "advice-send-id-as-string":
-    "Integers above 2^53 are rounded wherever they pass through a float64, as in many JSON libraries. Send the id as a string.",
+  "advice-send-id-as-string": (p: { needsName: boolean }): string =>
+    `Many JSON libraries round such integers. Send the id as a string${p.needsName ? ", with the node's name in it" : ""}.`,
   "advice-rounded-before-string": "Is the number computed as a float before it becomes a string?",
   "advice-node-bits-missing-or-rounded":
     "Is the node's part missing (its name is known only after init), or rounded away (send a string)?",

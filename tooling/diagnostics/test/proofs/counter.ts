@@ -1,10 +1,12 @@
 /** Proofs of the claims about counters. */
 import { isDeepStrictEqual } from "node:util";
 import type { COUNTER_CLAIMS } from "../../src/counter/claims.ts";
+import type { ClaimOf } from "../../src/wording/claim.ts";
 import { wasKilledAt } from "./kills.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
   cachePerTrace,
+  hasType,
   isClient,
   isNode,
   isOnLink,
@@ -125,6 +127,10 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     return earlier.arrivalPosition < later.arrivalPosition && wasEarlierOpen;
   },
 
+  "deltas-lost": proveDeltasLost,
+
+  "total-matches-merge": proveMerge,
+
   "add-never-reached": (claim, raw) => {
     const { add } = raw.cited(claim, "add");
     const betweenNodes = raw.messages.filter(({ src, dest }) => isNode(src) && isNode(dest));
@@ -186,3 +192,72 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     return usesService && isAddedSumRight && sumStoredBy(raw, node, service) === storedSum;
   },
 };
+
+function proveDeltasLost(claim: ClaimOf<"deltas-lost">, raw: RawTrace): boolean {
+  const { type, field, senders, to, reason } = claim;
+  const sumField = (messages: readonly RawMessage[]) => sum(messages.map(({ body }) => body[field]));
+  const sent = raw
+    .to(to)
+    .filter((message) => isNode(message.src) && hasType(message, type) && field in message.body);
+  const findDrop = ({ id }: RawMessage) =>
+    raw.events.find((event) => event.kind === "drop" && event.id === id);
+  const lost = sent.filter((message) => findDrop(message) !== undefined && !wasDelivered(message));
+  const hasReason = (message: RawMessage) => {
+    const drop = findDrop(message);
+    return reason === null || (drop?.kind === "drop" && drop.reason === reason);
+  };
+  // A delta that was sent again would make the messages sum to more than the adds.
+  const sentEachAddOnce = (sender: string) =>
+    sumField(sent.filter(({ src }) => src === sender)) === sumDeltas(listAddsAt(raw, sender));
+  const acknowledged = listAdds(raw).filter(({ id }) => indexOutcomes(raw).get(id) === "ok");
+  return (
+    lost.length === claim.count &&
+    lost.every(hasReason) &&
+    isDeepStrictEqual([...new Set(lost.map(({ src }) => src))], senders) &&
+    senders.every(sentEachAddOnce) &&
+    sumField(lost) === claim.sum &&
+    isFinalTotal(raw, sumDeltas(acknowledged) - claim.sum) &&
+    raw.allCited(claim).every((message) => lost.includes(message))
+  );
+}
+
+const MERGE_RULES = new Map<string, (own: number, received: number) => number>([
+  ["add", (own, received) => own + received],
+  ["maximum", (own, received) => Math.max(own, received)],
+  ["replace", (_, received) => received],
+]);
+
+/** Replays the node's deliveries with the claimed rule. That must yield the wrong total. */
+function proveMerge(claim: ClaimOf<"total-matches-merge">, raw: RawTrace): boolean {
+  const { node, total, type, field, target, rule } = claim;
+  const merge = MERGE_RULES.get(rule);
+  if (merge === undefined || !isFinalTotal(raw, total)) return false;
+  const listReceived = ({ src, body }: RawMessage): readonly (readonly [string, unknown])[] => {
+    if (target === "total") return [[node, body[field]]];
+    if (target === "sender") return [[src, body[field]]];
+    const entries = Object.entries(body[field] ?? {});
+    if (target === "peer-entries") return entries.filter(([owner]) => owner !== node);
+    return target === "entries" ? entries : [];
+  };
+
+  const adds = listAddsAt(raw, node);
+  const deliveries = raw
+    .to(node)
+    .flatMap((message) => message.arrivalPositions.map((position) => ({ message, position })))
+    .sort((a, b) => a.position - b.position);
+  const counts = new Map<string, number>();
+  let hasMerged = false;
+  for (const { message, position } of deliveries) {
+    const isAdd = adds.includes(message) && position === message.arrivalPosition;
+    if (isAdd) counts.set(node, (counts.get(node) ?? 0) + message.body.delta);
+    const isGossip = isNode(message.src) && hasType(message, type);
+    for (const [owner, received] of isGossip ? listReceived(message) : []) {
+      if (typeof received !== "number") continue;
+      counts.set(owner, merge(counts.get(owner) ?? 0, received));
+      hasMerged = true;
+    }
+    // Messages that arrive after the read may change the counts again.
+    if (hasMerged && sum([...counts.values()]) === total) return true;
+  }
+  return false;
+}

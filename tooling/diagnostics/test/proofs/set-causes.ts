@@ -1,4 +1,5 @@
 /** Proofs of the claims that the recognisers in src/set-full/causes make. */
+import { readEdn } from "@gossip-glomers/history";
 import type { SET_CAUSE_CLAIMS } from "../../src/set-full/claims.ts";
 import type { ClaimOf } from "../../src/wording/claim.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
@@ -122,6 +123,11 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return areOtherNodes && holders.length > 0 && holders.every(withheldIt);
   },
 
+  "topology-named-neighbours": ({ node, neighbours }, raw) =>
+    raw
+      .to(node)
+      .some(({ body }) => body.type === "topology" && toJson(body.topology[node]) === toJson(neighbours)),
+
   "node-logged": ({ node, text }, raw) =>
     raw.events.some(
       (event) => event.kind === "log" && event.node === node && isQuotationOf(text, event.line),
@@ -146,11 +152,34 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return toPeers.length > 0 && toPeers.every(followsDelivery);
   },
 
-  "reads-padded-with-zeros": ({ node }, raw) => {
-    const reads = listReads(raw, node);
+  "copies-sent-to-one-node": (claim, raw) => {
+    const { senders, type, to } = claim;
+    const requests = raw.messages.filter(
+      (message) => senders.includes(message.src) && isNode(message.dest) && hasType(message, type),
+    );
+    const toOneNode = requests.filter(({ dest }) => dest === to);
+    const isCopyOf = (a: RawMessage, b: RawMessage) =>
+      a !== b &&
+      a.src === b.src &&
+      Math.abs(raw.timeAt(a.sendPosition) - raw.timeAt(b.sendPosition)) <= MAX_REACTION_TIME_NS &&
+      toJson({ ...a.body, msg_id: 0 }) === toJson({ ...b.body, msg_id: 0 });
+    const inBursts = toOneNode.filter((request) => toOneNode.some((other) => isCopyOf(request, other)));
+    const { first, second } = raw.cited(claim, "first", "second");
+    return (
+      senders.every((sender) => toOneNode.some(({ src }) => src === sender)) &&
+      requests.length === claim.total &&
+      toOneNode.length === claim.count &&
+      toOneNode.filter(({ src }) => src === to).length === claim.toItselfCount &&
+      inBursts.length > toOneNode.length / 2 &&
+      inBursts.includes(first) &&
+      isCopyOf(first, second)
+    );
+  },
+
+  "reads-padded": ({ nodes, filler }, raw) => {
     const isPadded = ({ values }: RawRead) =>
-      values.every((value, index) => value === 0 || index >= values.length / 2);
-    return reads.length > 0 && reads.every(isPadded);
+      values.every((value, index) => value === readEdn(filler.edn) || index >= values.length / 2);
+    return nodes.every((node) => raw.nodes.includes(node) && listReads(raw, node).every(isPadded));
   },
 
   "read-has-indexes-of-list": (claim, raw) => {

@@ -76,8 +76,9 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     return texts.length === count && new Set(texts).size === 1;
   },
 
-  "ids-fit-floats": ({ spacing }, raw) => {
+  "ids-look-rounded": ({ count, spacing }, raw) => {
     const ids = listIds(raw);
+    if (ids.length !== count || spacing < 2) return false;
     const survivesFloat = ({ value, text }: RawId): boolean =>
       typeof value === "number" || `${Number(text)}` === text || `${BigInt(Number(text))}` === text;
     const largest = Math.max(...ids.map(({ text }) => Math.abs(Number(text))));

@@ -13,6 +13,9 @@ import { fullStateNode, queueingNode } from "./nodes.ts";
 
 const SEEDS = [1, 2, 3, 4, 5];
 
+/** It takes this many values to establish which field of a message carries them. */
+const VALUES = Array.from({ length: 20 }, (_, index) => 100 + index);
+
 /** Also verifies every claim and step against the trace. */
 function diagnose(scenario: Scenario, seed: number): readonly Finding[] {
   return diagnoseEvents(simulateCluster(scenario, seed));
@@ -23,6 +26,10 @@ function diagnoseEvents(events: readonly TraceEvent[]): readonly Finding[] {
   const { findings } = judgeAndDiagnose(runOfEvents(events), checkSetFull, options);
   expect(verifyFindings(findings, events, decodeSetValues).problems).toEqual([]);
   return findings;
+}
+
+function readSet(run: RunBuilder, node: string, value: readonly number[]): void {
+  run.reply(run.call(node, { type: "read" }), { type: "read_ok" }, { type: "ok", value });
 }
 
 /** For each case of the leading finding, the ids of the phrases that explain it. */
@@ -80,8 +87,6 @@ test.each<[string, boolean, PhraseId]>([
   const run = new RunBuilder();
   const gossip = (value: number) =>
     run.sendInFlight("n0", "n1", { type: "gossip", values: [value], msg_id: 1 });
-  const read = (node: string, value: number[]) =>
-    run.reply(run.call(node, { type: "read" }), { type: "read_ok" }, { type: "ok", value });
   for (const value of [10, 11]) {
     run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
     run.drop(gossip(value));
@@ -89,9 +94,102 @@ test.each<[string, boolean, PhraseId]>([
   run.wait(1000);
   if (doesResend) run.deliver(gossip(11));
   run.wait(5000);
-  read("n0", [10, 11]);
-  read("n1", doesResend ? [11] : []);
+  readSet(run, "n0", [10, 11]);
+  readSet(run, "n1", doesResend ? [11] : []);
   expect(diagnoseEvents(run.events)[0]?.story.phrases.because.at(-1)?.id).toBe(expected);
+});
+
+describe("a node whose requests all go to one peer", () => {
+  /** n0 sends each value twice to n1, and never to n2. */
+  function explainCopies(gapMs: number): readonly PhraseId[] {
+    const run = new RunBuilder();
+    const values = VALUES;
+    for (const value of values) {
+      run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+      for (const _ of ["n1", "n2"]) run.wait(gapMs).send("n0", "n1", { type: "gossip", values: [value] });
+      readSet(
+        run,
+        "n1",
+        values.filter((earlier) => earlier <= value),
+      );
+    }
+    run.wait(5000);
+    for (const node of ["n0", "n1", "n2"]) readSet(run, node, node === "n2" ? [] : values);
+    return diagnoseEvents(run.events)[0]?.story.phrases.because.map(({ id }) => id) ?? [];
+  }
+
+  test("is asked about its loop if it sends the copies together", () => {
+    expect(explainCopies(1)).toEqual([
+      "value-not-sent-by-holders",
+      "copies-sent-to-one-node",
+      "advice-shared-destination",
+    ]);
+  });
+
+  test("is not asked about its loop if the copies may be retries", () => {
+    expect(explainCopies(200)).toEqual(["value-not-sent-by-holders", "advice-send-to-all-neighbours"]);
+  });
+});
+
+test("tells a node that sends nothing who its neighbours are", () => {
+  const run = new RunBuilder();
+  run.send("c9", "n0", { type: "topology", topology: { n0: ["n1"], n1: ["n0"] } });
+  run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+  readSet(run.wait(5000), "n1", []);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toMatch(
+    /"topology" had named n1 as n0's neighbour\. Check that it stores that list/,
+  );
+});
+
+test("does not blame a check for 0 if another node accepted 0 from the same peer", () => {
+  const run = new RunBuilder();
+  const values = [0, ...VALUES];
+  for (const value of values) {
+    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+    for (const peer of ["n1", "n2"]) run.send("n0", peer, { type: "gossip", values: [value] });
+    readSet(
+      run,
+      "n1",
+      values.filter((earlier) => earlier <= value),
+    );
+  }
+  run.wait(5000);
+  for (const node of ["n0", "n1", "n2"]) readSet(run, node, node === "n2" ? values.slice(1) : values);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
+    "n0 told n2 of 0, but even n2's next read lacks it.",
+  );
+});
+
+test.each([
+  ["after its last gossip", true],
+  ["while it still gossiped", false],
+])("blames an error that a silent node logged %s: %s", (_, isLoggedLast) => {
+  const run = new RunBuilder();
+  const logError = () => run.log("n0", "TypeError: peers is not iterable");
+  if (!isLoggedLast) logError();
+  for (const [index, value] of VALUES.entries()) {
+    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+    run.send("n0", "n1", { type: "gossip", values: [value] });
+    readSet(run, "n1", VALUES.slice(0, index + 1));
+  }
+  run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+  if (isLoggedLast) logError();
+  readSet(run.wait(5000), "n0", [...VALUES, 5]);
+  readSet(run, "n1", VALUES);
+  const because = diagnoseEvents(run.events)[0]?.story.because;
+  expect(because).toMatch(/^n0 had 5, but told no other node\./);
+  expect(because?.includes("TypeError")).toBe(isLoggedLast);
+});
+
+test("does not ask a node to keep its peers' values if no peer's message reached it", () => {
+  const run = new RunBuilder();
+  for (const value of VALUES) run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  run.send("n1", "n1", { type: "tick" });
+  run.send("n1", "n0", { type: "packed", text: "BQ==" });
+  readSet(run.wait(5000), "n0", [...VALUES, 5]);
+  readSet(run, "n1", [5]);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
 describe("the steps", () => {

@@ -45,5 +45,22 @@ test.each([
   [[0, 0, 1], false],
 ])("blames a list that was created at its full length for %j: %s", (returned, isBlamed) => {
   const [duplicate] = gossipAndRead([0, 1], returned);
-  expect(duplicate?.includes("the first half is zeros")).toBe(isBlamed);
+  expect(duplicate?.includes("the first half is nothing but 0")).toBe(isBlamed);
+});
+
+test("reports padding with nulls once, and shows only the padded read", () => {
+  const run = new RunBuilder();
+  for (const value of [1, 2]) run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+  run.send("n0", "n1", { type: "gossip", values: [1, 2] });
+  const value = [null, null, 1, 2];
+  for (const node of ["n1", "n0"]) {
+    run.reply(run.call(node, { type: "read" }), { type: "read_ok", messages: value }, { type: "ok", value });
+  }
+  const findings = run.diagnose(checkSetFull);
+  expect(summarize(findings)).toEqual([
+    expect.stringContaining(
+      "In every list from n0 and n1, the first half is nothing but nil. Is the list created",
+    ),
+  ]);
+  expect(findings[0]?.story.steps.map(({ sentence }) => sentence)).toEqual(["n1 answers [nil nil 1 2]"]);
 });

@@ -38,7 +38,8 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-resend": ({ hasSync }) =>
     `Send it again until a reply comes${hasSync ? ", or make sure that a later sync notices the gap" : ""}.`,
   "advice-send-to-all-neighbours": "Is there a loop that sends it to each one?",
-  "advice-no-neighbours": "",
+  "topology-named-neighbours": "",
+  "advice-tell-others": () => render(phrase("advice-tell-others", { hasList: false })),
   "advice-maelstrom-misses-stale-reads": "",
 
   // Key-value stores

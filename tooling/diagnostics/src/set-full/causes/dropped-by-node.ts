@@ -31,7 +31,7 @@ export function explainDroppedByNode(missing: MissingValue): MissingValueCause |
   const kill = explainKillBeforeDrop(missing, node);
   if (kill !== undefined) return { ...kill, site, claims: [symptom, ...kill.claims] };
 
-  if (dropsOnlyZero(missing, node)) {
+  if (dropsOnlyZero(missing, node) && !isAcceptedElsewhere(missing, node)) {
     const claims: Claim[] = [symptom, { kind: "returns-all-but-zero", node }];
     return { site, claims, advice: phrase("advice-zero-is-falsy") };
   }
@@ -113,6 +113,16 @@ function dropsOnlyZero({ flow, value, missingSpreads, readsAt }: MissingValue, n
     if (isDropped && received.value !== 0) return false;
   }
   return true;
+}
+
+/**
+ * Whether the node itself once returned the value, or another that also got it from a peer. All nodes run the
+ * same code, so that code does not reject the value as such.
+ */
+function isAcceptedElsewhere(missing: MissingValue, node: string): boolean {
+  const { flow, origin } = missing;
+  const comparable = node === origin ? [node] : flow.nodes.filter((other) => other !== origin);
+  return comparable.some((other) => findLastReadWith(missing, other) !== undefined);
 }
 
 /**

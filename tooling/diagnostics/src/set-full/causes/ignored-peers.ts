@@ -7,10 +7,12 @@
  *     n1 → c1   read_ok     messages [7]
  *
  * If all nodes ignore their peers, no read shows that a message carried a value, so no message is certain to
- * be a carrier. This recogniser therefore needs only the reads and the clients' requests.
+ * be a carrier. This recogniser therefore needs only the reads, the clients' requests, and that some peer's
+ * message reached the node.
  */
 import { typeOf } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
+import { isFromPeer } from "../../evidence/journal.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
@@ -43,7 +45,8 @@ export function explainIgnoredPeers(missing: MissingValue): MissingValueCause | 
 
 /** Returns undefined unless the node's last read has some of its own clients' values, and no others. */
 export function explainOnlyOwnValues({ flow, readsAt }: MissingValue, node: string): Cause | undefined {
-  if (flow.nodes.length === 1) return undefined;
+  // A node that never hears from a peer has nothing to ignore.
+  if (!flow.journal.deliveriesTo(node).some(({ message }) => isFromPeer(message))) return undefined;
   const ownValues = new Set<Datum>();
   for (const { message } of flow.journal.deliveriesTo(node)) {
     for (const { value } of flow.writtenValues.inRequest(message.id)) ownValues.add(value);

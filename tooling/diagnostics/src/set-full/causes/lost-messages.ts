@@ -9,7 +9,8 @@
  * it was killed, its retry was replaced by another, it has a limit on attempts, or it never retries at all.
  */
 import { bodyField, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
-import { type DropReason, type Nanoseconds, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { type Nanoseconds, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { findCommonDropReason } from "../../causes/drop-reason.ts";
 import { isBetweenNodes, type Journal } from "../../evidence/journal.ts";
 import type { Spread, ValueFlow } from "../../evidence/value-flow.ts";
 import type { Claim } from "../../wording/claim.ts";
@@ -136,12 +137,6 @@ function listLaterMessages(journal: Journal, { id, src }: SendEvent): readonly S
 function containsRetry(messages: readonly SendEvent[]): boolean {
   const distinct = new Set(messages.map(({ dest, body }) => `${dest} ${printExactJson(body)}`));
   return distinct.size < messages.length;
-}
-
-/** Returns null if the messages were dropped for different reasons. */
-function findCommonDropReason(run: Run, messages: readonly SendEvent[]): DropReason | null {
-  const [reason = null, ...otherReasons] = messages.map(({ id }) => run.drops.get(id)?.reason ?? null);
-  return otherReasons.every((other) => other === reason) ? reason : null;
 }
 
 function chooseRetryAdvice(missing: MissingValue, { last, attempts }: FailedLink): Phrase | undefined {

@@ -13,7 +13,8 @@
  * 3. The value got to some nodes, but no further.
  * 4. The value never left the node that got it from the client.
  */
-import { typeOf } from "@gossip-glomers/checkers";
+import { bodyField, typeOf } from "@gossip-glomers/checkers";
+import { isExactList, isExactRecord } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
 import { isBetweenNodes } from "../../evidence/journal.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
@@ -22,7 +23,8 @@ import type { Claim } from "../../wording/claim.ts";
 import { firstWords } from "../../wording/excerpts.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { listHolders, type MissingValue } from "../missing-value.ts";
-import type { MissingValueCause } from "./missing-value-cause.ts";
+import { explainMisdirectedCopies } from "./misdirected-copies.ts";
+import type { CauseWithoutSite, MissingValueCause } from "./missing-value-cause.ts";
 import { explainOmittedOnLink } from "./omitted-on-link.ts";
 
 /** The quotation shares the story's word limit with the cause before it. */
@@ -41,35 +43,69 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const doNodesTalk = [...flow.run.messages.values()].some(isBetweenNodes);
   const silence = doNodesTalk ? explainSilence(missing) : explainIsolation(missing);
   if (silence === undefined) return undefined;
-  return { site: { kind: "sender", from: origin, to: lackingNodes[0] }, ...addLoggedError(missing, silence) };
+  return { site: { kind: "sender", from: origin, to: lackingNodes[0] }, ...silence };
 }
 
-function explainIsolation({ flow, origin }: MissingValue): Cause | undefined {
-  const hasTopology = flow.journal.deliveriesTo(origin).some(({ message }) => typeOf(message) === "topology");
-  // The broadcast workload names a node's neighbours, but the g-set workload does not.
-  const whomToTell = hasTopology ? phrase("advice-no-neighbours") : phrase("advice-init-names-nodes");
-  return explainIsolatedNodes(flow.run, origin, [phrase("advice-tell-others"), whomToTell]);
+function explainIsolation(missing: MissingValue): Cause | undefined {
+  const { flow, origin } = missing;
+  const isolation = explainIsolatedNodes(flow.run, origin);
+  if (isolation === undefined) return undefined;
+  const withError = addLoggedError(missing, isolation);
+  if (withError !== undefined) return withError;
+
+  // The run cannot show whether the node never tries to send, or has nobody to send to. So the cause only
+  // says where its peers are named: the broadcast workload sends a topology, but the g-set workload does not.
+  const neighbours = describeNeighbours(missing);
+  const tellOthers = phrase("advice-tell-others", { hasList: neighbours !== undefined });
+  if (neighbours === undefined)
+    return { ...isolation, advice: [tellOthers, phrase("advice-init-names-nodes")] };
+  return { claims: [...isolation.claims, neighbours], advice: tellOthers };
+}
+
+/** Returns undefined if the node that got the value was sent no topology. */
+function describeNeighbours({ flow, origin }: MissingValue): Claim | undefined {
+  const delivery = flow.journal.deliveriesTo(origin).find(({ message }) => typeOf(message) === "topology");
+  const topology = delivery && bodyField(delivery.message, "topology");
+  const neighbours = isExactRecord(topology) ? topology[origin] : undefined;
+  if (!isExactList(neighbours)) return undefined;
+  return { kind: "topology-named-neighbours", node: origin, neighbours: neighbours.map(String) };
 }
 
 /** Nodes do talk, but none that had the value sent any values to the lacking nodes afterwards. */
-function explainSilence(missing: MissingValue): Cause {
-  const { spread, value, origin, lackingNodes } = missing;
+function explainSilence(missing: MissingValue): CauseWithoutSite {
+  const { flow, spread, value, origin, lackingNodes } = missing;
   const hasLeftOrigin = spread.messages.some(({ src }) => src === origin);
-  if (!hasLeftOrigin) return cause({ kind: "value-sent-to-no-node", node: origin, value });
+  if (!hasLeftOrigin) {
+    const unsent = cause({ kind: "value-sent-to-no-node", node: origin, value });
+    return addLoggedError(missing, unsent) ?? unsent;
+  }
 
   const holders = listHolders(missing);
   const claim: Claim = { kind: "value-not-sent-by-holders", holders, lackingNodes, value };
-  return cause(claim, phrase("advice-send-to-all-neighbours"));
+  const misdirection = explainMisdirectedCopies(missing, holders);
+  if (misdirection !== undefined) return { ...misdirection, claims: [claim, ...misdirection.claims] };
+
+  // If values travel only in replies, it is for the lacking nodes to ask, and not for the holders to send.
+  const isPushed = spread.messages.some((message) => flow.journal.requestOf(message) === undefined);
+  const partlySent = cause(claim, isPushed ? phrase("advice-send-to-all-neighbours") : undefined);
+  return addLoggedError(missing, partlySent) ?? partlySent;
 }
 
-/** A background task that dies leaves the node running but silent. Its error is better than any guess. */
-function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause {
-  const lines = (flow.run.logs.get(origin) ?? []).map(({ line }) => line);
-  const error = findLoggedError(lines);
-  if (error === null) return silence;
+/**
+ * A background task that dies leaves the node running but silent. Its error is better than any guess. Returns
+ * undefined unless the node logged an error after its last request to a peer.
+ */
+function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause | undefined {
+  const { run, journal } = flow;
+  const lastRequest = journal
+    .sentBy(origin)
+    .findLast((message) => isBetweenNodes(message) && journal.requestOf(message) === undefined);
+  const laterLogs = (run.logs.get(origin) ?? []).filter(({ at }) => at >= (lastRequest?.at ?? 0));
+  const error = findLoggedError(laterLogs.map(({ line }) => line));
+  if (error === null) return undefined;
   // Python begins a warning with the full path of the file.
   const withoutDirectory = error.message.replace(/^\/\S*\//, "");
   const text = firstWords(withoutDirectory, MAX_QUOTED_LOG_WORDS);
   const logged: Claim = { kind: "node-logged", node: origin, text };
-  return { ...silence, claims: [...silence.claims, logged], advice: phrase("advice-error-stops-sending") };
+  return { claims: [...silence.claims, logged], advice: phrase("advice-error-stops-sending") };
 }

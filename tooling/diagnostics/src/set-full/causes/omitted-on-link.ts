@@ -70,7 +70,7 @@ export function explainOmittedOnLink(missing: MissingValue): MissingValueCause |
 
 /** Returns undefined if the omission is by design. */
 function explainOmission(missing: MissingValue, link: Link, wait: Wait): MissingValueCause | undefined {
-  const { flow, value, origin, missingSpreads } = missing;
+  const { flow, spread, value, origin, missingSpreads } = missing;
   const { from, to } = link;
   const site = { kind: "sender", from, to } as const;
 
@@ -88,7 +88,9 @@ function explainOmission(missing: MissingValue, link: Link, wait: Wait): Missing
   if (clearedQueue !== undefined) return { site, ...clearedQueue };
 
   const isOnlyZeroMissing = missingSpreads.length === 1 && value === 0;
-  return { site, claims: [omitted], advice: isOnlyZeroMissing ? phrase("advice-zero-is-falsy") : undefined };
+  // A check that filters out 0 would keep it from the node's other peers, too.
+  const mayFilterZero = isOnlyZeroMissing && !spread.messages.some(({ src }) => src === from);
+  return { site, claims: [omitted], advice: mayFilterZero ? phrase("advice-zero-is-falsy") : undefined };
 }
 
 function explainMissingForward(value: number, { from: node, to }: Link, { receipt }: Wait): Cause {

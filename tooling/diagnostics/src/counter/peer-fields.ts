@@ -1,0 +1,34 @@
+/** The fields in which nodes may send each other counts. Their names do not matter: each one is tried. */
+import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import { type ExactJson, isExactRecord, type SendEvent } from "@gossip-glomers/history";
+import { isBetweenNodes } from "../evidence/journal.ts";
+import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
+
+/** One field of one type of message, such as the `delta` of a `gossip`. */
+export interface PeerField {
+  readonly type: string;
+  readonly field: string;
+}
+
+/** Limits the work if a node puts ids into its field names. */
+const MAX_FIELDS = 16;
+
+export const listPeerMessages: (run: Run) => readonly SendEvent[] = perRun((run) =>
+  [...run.messages.values()].filter(isBetweenNodes),
+);
+
+export const listPeerFields: (run: Run) => readonly PeerField[] = perRun((run) => {
+  const fields: PeerField[] = [];
+  for (const [type, messages] of groupBy(listPeerMessages(run), typeOf)) {
+    const names = new Set(messages.flatMap(({ body }) => (isExactRecord(body) ? Object.keys(body) : [])));
+    for (const field of names) {
+      if (!ENVELOPE_FIELDS.includes(field)) fields.push({ type, field });
+    }
+  }
+  return fields.slice(0, MAX_FIELDS);
+});
+
+/** Returns undefined for a message of another type. */
+export function readPeerField({ type, field }: PeerField, message: SendEvent): ExactJson | undefined {
+  return typeOf(message) === type ? bodyField(message, field) : undefined;
+}
