@@ -75,7 +75,7 @@ function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly 
   return sent;
 }
 
-/** Picks the first losses that did harm. The last cited message is the root cause, so the order is reversed. */
+/** Picks the first losses that did harm, in reverse: the last cited message is marked as the root cause. */
 function pickExamples(lost: readonly SentDelta[]): readonly number[] {
   const harmful = lost.filter(({ delta }) => delta !== 0).slice(0, MAX_CITED_MESSAGES);
   return harmful.map(({ message }) => message.id).reverse();

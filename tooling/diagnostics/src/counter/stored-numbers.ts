@@ -17,8 +17,8 @@ export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
 }
 
 /**
- * Lists the writes and cas requests with integers, failed ones included, in the order of execution. A key that
- * no node reads is not part of the total: it may only serve to refresh seq-kv.
+ * Lists the writes and cas requests with integers, failed ones included, in the order of execution. A key
+ * that no node reads is not part of the total: it may only serve to refresh seq-kv.
  */
 export const listCounterUpdates: (run: Run) => readonly ServiceCall[] = perRun((run) => {
   const calls = listServiceCalls(run).filter(({ value }) => Number.isInteger(value));

@@ -1,6 +1,6 @@
 /**
  * Recognises a node that merges its peers' counts by the wrong rule. A G-counter keeps one count per node,
- * and takes the maximum of each (Shapiro et al. 2011). If n0 has added 3 and n1 has added 4, n0 must answer 7:
+ * and takes the maximum of each (Shapiro et al. 2011). If n0 added 3 and n1 added 4, n0 must answer 7:
  *
  *     n1 → n0                                  the mistake                    n0 answers
  *     count 4, and later count 4 again         it adds what it receives       11
