@@ -41,13 +41,18 @@ export function renderVerdict(
   const status = formatValidity(valid, style.palette);
   const [first] = findings;
   if (first === undefined) return renderStatusLine(status, `${escapeControls(summary)}.`, style);
-  const headline = renderHeadline(first.story, style.palette);
-  if (leadsWithError(valid, findings)) return renderStatusLine(status, headline, style);
+  if (leadsWithError(valid, findings)) {
+    return renderStatusLine(status, renderHeadline(first.story, style.palette), style);
+  }
   const warnings = findings.length === 1 ? "a warning" : `${findings.length} warnings`;
   return [
     renderStatusLine(status, `${escapeControls(summary)}, with ${warnings}.`, style),
-    renderStatusLine(style.palette.yellow("WARNING"), headline, style),
+    renderWarning(first, style),
   ].join("\n");
+}
+
+export function renderWarning({ story }: Finding, style: Style): string {
+  return renderStatusLine(style.palette.yellow("WARNING"), renderHeadline(story, style.palette), style);
 }
 
 /** Whether the verdict shows an error's headline in place of the run's summary. */

@@ -15,7 +15,7 @@ import { explainOverload, explainSlowStart } from "../summary/overload.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
 import { escapeControls } from "./escape.ts";
-import { leadsWithError, renderEvidence, renderOverload, renderVerdict } from "./findings.ts";
+import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { createStyle, DEFAULT_COLUMNS, type Palette } from "./style.ts";
 import { renderField, wrapText } from "./text.ts";
@@ -78,8 +78,8 @@ export function renderRunVerdict(
     const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
     // Other findings may only reflect that the run is incomplete, but a storm is certain, and may be why it is.
     const [first] = findings;
-    const storm = first?.kind === "flood" ? [{ ...first, severity: "warning" as const }] : [];
-    return renderVerdict("unknown", `${summary}, so there is no verdict`, storm, style);
+    const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
+    return first?.kind === "flood" ? `${verdict}\n${renderWarning(first, style)}` : verdict;
   }
   const overload = renderOverload(explainOverload(judged, summarizeLatencies(run)), style);
   return [...overload, renderVerdict(valid, summarizeRun(judged), findings, style)].join("\n");
