@@ -89,16 +89,7 @@ test("failures groups the runs of one model by the operation that was wrong, and
 
 test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
   const path = createProject();
-  const { code, out } = await glomers(
-    path,
-    "sweep",
-    ...SERVER,
-    "--max-failures",
-    "1",
-    "--budget",
-    "2",
-    ...BUG,
-  );
+  const { code, out } = await glomers(path, "sweep", ...SERVER, "--max-failures", "1", ...BUG);
   expect(code).toBe(1);
   const again = findAgain(out.slice(out.indexOf("Shrunk")));
   expect(again.slice(0, 3)).toEqual(["test", "-w", "./lock.ts"]);

@@ -117,11 +117,13 @@ describe("a sweep", () => {
   it("runs a program's seeds concurrently, and shrinks the first failure", async () => {
     const { path } = createScratch();
     const program = ["-w", "unique-ids", "--bin", fixture("five-ids.sh"), "--node-counts", "1"];
-    const short = ["--time-limit", "1", "--recovery", "0", "--jobs", "2", "--budget", "2"];
+    const short = ["--time-limit", "1", "--recovery", "0", "--jobs", "2"];
     const { code, out } = await glomers(path, "sweep", ...program, ...short);
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^[12] seeds?: 0 valid, [12] invalid/m);
-    const [, operations = ""] = /Shrunk seed \d+ in \d+ runs: 1 node, (\d+) operations,/.exec(out) ?? [];
+    const shrunk = /Shrunk seed \d+ in \d+ runs: 1 node, (\d+) operations,/;
+    expect(out).toMatch(shrunk);
+    const [, operations = ""] = shrunk.exec(out) ?? [];
     // The sixth id is the first duplicate.
     expect(Number(operations)).toBeGreaterThanOrEqual(6);
     expect(Number(operations)).toBeLessThan(30);
