@@ -26,6 +26,9 @@ const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 /** Every run is examined, so only this many of its last messages are compared. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
+/** The first value that a node forwards is sought among this many requests. */
+const MAX_SAMPLED_REQUESTS = 50;
+
 /** Values go round equally fast, so the most frequent one at the end may be too young to have many copies. */
 const MAX_EXAMINED_VALUES = 5;
 
@@ -100,7 +103,32 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   if (busiest.length < MIN_REPEATS * originCount) return null;
 
   const isDrivenByReceipts = copiesByLink.every((copies) => areReactions(run, copies, isCopy));
-  return isDrivenByReceipts ? (busiest[0] ?? null) : null;
+  if (!isDrivenByReceipts || waitsForTimer(run, measureMaxReactionDelay(busiest))) return null;
+  return busiest[0] ?? null;
+}
+
+/**
+ * Whether the first value that a node passed on had to wait. If a timer's period is just above the latency,
+ * each copy leaves right after one has arrived, and looks like a reaction. But the first client does not keep
+ * the timer's pace. Later requests may, because they queue behind the copies on their way to a node.
+ */
+function waitsForTimer(run: Run, maxReactionDelay: Nanoseconds): boolean {
+  const journal = Journal.of(run);
+  for (const { node, request, at } of clientRequests(run).slice(0, MAX_SAMPLED_REQUESTS)) {
+    const fields = fingerprintFields(request);
+    if (fields === "{}") continue;
+    const forward = journal
+      .sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY)
+      .slice(0, MAX_SAMPLED_MESSAGES)
+      .find((message) => isBetweenNodes(message) && fingerprintFields(message) === fields);
+    if (forward !== undefined) return forward.at - at > maxReactionDelay;
+  }
+  return false;
+}
+
+function measureMaxReactionDelay(copies: readonly SendEvent[]): Nanoseconds {
+  const duration = (copies.at(-1)?.at ?? 0) - (copies[0]?.at ?? 0);
+  return (duration / copies.length) * MAX_REACTION_FRACTION;
 }
 
 /** Counts the clients' requests that have a message's fields. A message without fields matches none. */
@@ -127,10 +155,8 @@ function areReactions(
 ): boolean {
   const journal = Journal.of(run);
   const first = copies[0];
-  const last = copies.at(-1);
-  if (first === undefined || last === undefined || copies.length < MIN_REPEATS) return true;
-  const meanInterval = (last.at - first.at) / copies.length;
-  const maxDelay = meanInterval * MAX_REACTION_FRACTION;
+  if (first === undefined || copies.length < MIN_REPEATS) return true;
+  const maxDelay = measureMaxReactionDelay(copies);
 
   // Both lists are in order, so one pass pairs each receipt with at most one copy.
   let reactionCount = 0;

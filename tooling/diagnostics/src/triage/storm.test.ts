@@ -72,6 +72,18 @@ test("timers that resend a value are not a storm", () => {
   expect(explainStorm(run)).toBeUndefined();
 });
 
+test("timers whose period is just above the latency are not a storm", () => {
+  // The client's value waits for n0's next tick.
+  const run = startBroadcast().wait(100);
+  for (let tick = 0; tick < 30; tick++) {
+    const copies = [run.sendInFlight("n0", "n1", GOSSIP), run.sendInFlight("n1", "n0", GOSSIP)];
+    run.wait(170);
+    for (const copy of copies) run.deliver(copy);
+    run.wait(30);
+  }
+  expect(explainStorm(run)).toBeUndefined();
+});
+
 /** n1 and n0 take turns to reply to the previous message, 40 times. */
 function replyInTurns(run: RunBuilder, readFields: (hop: number) => { [name: string]: number }): RunBuilder {
   run.send("n0", "n1", { type: "gossip", msg_id: 0 });
