@@ -124,6 +124,12 @@ const CAUSE_CLAIMS = {
   /** Cites the reader. */
   "txn-read-was-settled": (p: { node: string; quietTime: Nanoseconds }): string =>
     `${p.node}'s read followed ${formatRoughDuration(p.quietTime)} without a fault, in which those writes could have spread.`,
+  /** Cites the writers of `olderValue` and `value`. */
+  "txn-writes-confirmed-in-turn": (p: ValueAtNode & { olderValue: string }): string =>
+    `${p.node} itself had confirmed ${p.olderValue} before it was asked to write ${p.value}.`,
+  /** Cites the reader that missed `value`, and its writer. */
+  "txn-write-never-shown-again": (p: ValueAtNode): string =>
+    `No later read on ${p.node} showed ${p.value} either.`,
 
   /** Cites the lost message. */
   "txn-write-lost": (p: ValueAtNode & { to: string }): string =>

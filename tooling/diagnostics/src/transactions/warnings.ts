@@ -7,6 +7,7 @@
  *     misused-state         it corrupts or ignores what it stores at a service (causes/misused-state.ts)
  *     not-replicated        it never sends anything to another node or to a service
  *     internal, G1a, G1b    a read missed its own write, or saw an aborted or intermediate one
+ *     vanished-write        it lost a write that it had confirmed itself (vanished-writes.ts)
  *     diverged-replicas     replicas of a register stay different (divergence.ts, abandoned-writes.ts)
  */
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
@@ -23,6 +24,7 @@ import { warnOfDivergence } from "./divergence.ts";
 import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";
 import { describeGarbageRead, findAlteredReply } from "./read-anomalies.ts";
 import { listCauseSteps } from "./steps.ts";
+import { warnOfVanishedWrites } from "./vanished-writes.ts";
 
 /** Anomalies that no author intends, even under a model that allows them. */
 const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"];
@@ -42,6 +44,7 @@ function findFirstWarnings(context: TransactionContext, analysis: TransactionAna
     () => warnOfMisusedState(context),
     () => warnOfMissingReplication(context),
     () => warnOfUnintendedAnomalies(context, analysis),
+    () => warnOfVanishedWrites(context),
     () => warnOfDivergence(context),
   ];
   for (const check of checks) {

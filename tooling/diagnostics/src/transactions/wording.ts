@@ -97,6 +97,8 @@ export const TRANSACTION_WORDING = {
     "Send a transaction's writes in one message, and apply them together.",
   "advice-keep-newest-version": "Keep the newest value, not the last to arrive: give each a version.",
   "advice-write-dropped-or-old-copy": "Did it drop or overwrite that write, or answer from an old copy?",
+  "advice-own-write-replaced":
+    "Can an older state, its own or a peer's, replace a newer one? Or is the write never stored?",
   "advice-confirm-only-after-cas":
     "Confirm only after the cas has succeeded. If it fails, start over or abort.",
   "advice-rerun-after-failed-cas":

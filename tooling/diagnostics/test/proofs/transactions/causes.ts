@@ -34,6 +34,7 @@ import {
   misses,
   type RawRead,
   type RawTransaction,
+  sees,
   writes,
 } from "./raw-transactions.ts";
 
@@ -115,6 +116,21 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     return both.every(
       (txn) => mayHaveExecuted(raw, txn, claim.node) && txn.request.arrivalPosition < firstReply,
     );
+  },
+
+  "txn-writes-confirmed-in-turn": (claim, raw) => {
+    const { older, newer } = citedTransactions(raw, claim, "older", "newer");
+    const areAtNode = [older, newer].every(({ request }) => request.dest === claim.node);
+    const areQuoted = writes(older, claim.key, claim.olderValue) && writes(newer, claim.key, claim.value);
+    return areAtNode && areQuoted && older.end.type === "ok" && older.completed < newer.invoked;
+  },
+
+  "txn-write-never-shown-again": (claim, raw) => {
+    const { node, key, value } = claim;
+    const { reader, writer } = citedTransactions(raw, claim, "reader", "writer");
+    if (reader.request.dest !== node || !writes(writer, key, value)) return false;
+    const later = listTransactions(raw).filter((txn) => txn.invoked > reader.invoked);
+    return !later.some((txn) => txn.request.dest === node && sees(txn, key, value));
   },
 
   "txn-read-was-settled": (claim, raw) => {

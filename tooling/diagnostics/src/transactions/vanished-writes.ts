@@ -1,0 +1,171 @@
+/**
+ * Warns of a node that loses a write which it has confirmed itself.
+ *
+ *     c1 -> n1   write 5 to key 7, which n1 confirms
+ *     c2 -> n1   read key 7, which returns null
+ *
+ * The weak isolation levels let a read return any old state, so such a node passes. But no way of resolving
+ * conflicts makes a register empty again, or prefers the earlier of two writes that one node executed in turn.
+ *
+ * A correct node can also miss its own write. These cases get no warning:
+ *
+ *     the read returns a write of another node    last-write-wins may prefer it, even if it is the older one
+ *     the two writes overlapped                   either may have been applied last
+ *     a node was killed                           it may have kept its data only in memory
+ *     a transaction was forwarded                 the node's own copy may lag behind its leader
+ *     the nodes use lww-kv                        that service returns old values even to their writer
+ *     a missed write shows up later               the node applies writes late, but does not lose them
+ */
+import {
+  completedBefore,
+  countBefore,
+  formatValue,
+  getOrAdd,
+  groupBy,
+  type Identity,
+  isSameDatum,
+  isWrite,
+  lastWrite,
+  type Run,
+  type Transaction,
+  type TransactionAccess,
+} from "@gossip-glomers/checkers";
+import { findHandling } from "../evidence/handling.ts";
+import { Journal } from "../evidence/journal.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { hasKills } from "../steps/fault-steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import type { TransactionContext } from "./context.ts";
+import { toReadResult } from "./read-result.ts";
+import { listTransactionSteps } from "./steps.ts";
+
+/** One key on one node, as the committed transactions of the node's own clients used it. */
+interface Register {
+  readonly node: string;
+  /** Each transaction's final write, in the order of their confirmations. */
+  readonly writes: TransactionAccess[];
+  /** Only reads of a key that their transaction had not written, because those show the node's state. */
+  readonly reads: TransactionAccess[];
+}
+
+interface MissedWrite {
+  readonly register: Register;
+  readonly read: TransactionAccess;
+  /** The last write that the node confirmed before the read began. */
+  readonly write: TransactionAccess;
+  /** The write that the read returned instead. Undefined if it returned null. */
+  readonly olderWrite: TransactionAccess | undefined;
+}
+
+export function warnOfVanishedWrites(context: TransactionContext): readonly Finding[] {
+  const { run } = context;
+  if (context.isList || run.events.length === 0) return [];
+  const usesLwwKv = Journal.of(run).deliveriesTo("lww-kv").length > 0;
+  if (usesLwwKv || hasKills(run)) return [];
+
+  const missed = listRegisters(context)
+    .flatMap((register) => register.reads.flatMap((read) => findMissedWrite(context, register, read) ?? []))
+    .filter(({ read, write }) => !wasForwarded(run, read) && !wasForwarded(run, write));
+  if (missed.some(showsUpLater)) return [];
+
+  missed.sort((a, b) => a.read.transaction.completion.index - b.read.transaction.completion.index);
+  // A write counts once, however many reads miss it.
+  const firstMisses = [...groupBy(missed, ({ write }) => write).values()].flatMap((all) => all.slice(0, 1));
+  const cases = firstMisses.map((miss) => () => explainMissedWrite(context, miss));
+  return buildFindings(run, "vanished-write", "warning", cases);
+}
+
+function listRegisters(context: TransactionContext): readonly Register[] {
+  const registersByNode = new Map<string, Map<Identity, Register>>();
+  function findRegister({ transaction, step }: TransactionAccess): Register | undefined {
+    const node = findAskedNode(context.run, transaction);
+    if (node === undefined) return undefined;
+    const registers = getOrAdd(registersByNode, node, () => new Map<Identity, Register>());
+    return getOrAdd(registers, step.keyIdentity, () => ({ node, writes: [], reads: [] }));
+  }
+
+  const committed = context.transactions.filter(({ status }) => status === "ok");
+  for (const transaction of committed.sort((a, b) => a.completion.index - b.completion.index)) {
+    for (const step of transaction.steps) {
+      const isFinalWrite = isWrite(step) && lastWrite(transaction.steps, step) === step;
+      if (isFinalWrite) findRegister({ transaction, step })?.writes.push({ transaction, step });
+    }
+  }
+  for (const read of context.listReads()) {
+    if (read.ownWrite === undefined) findRegister(read)?.reads.push(read);
+  }
+  return [...registersByNode.values()].flatMap((registers) => [...registers.values()]);
+}
+
+function findMissedWrite(
+  context: TransactionContext,
+  register: Register,
+  read: TransactionAccess,
+): MissedWrite | undefined {
+  const getConfirmation = ({ transaction }: TransactionAccess) => transaction.completion.index;
+  const confirmedCount = countBefore(register.writes, getConfirmation, read.transaction.invocation.index);
+  const write = register.writes[confirmedCount - 1];
+  if (write === undefined) return undefined;
+  if (read.step.value === null) return { register, read, write, olderWrite: undefined };
+
+  const returned = context.findWrite(read.step, read.step.value);
+  if (returned?.transaction.status !== "ok") return undefined;
+  const isOwnWrite = findAskedNode(context.run, returned.transaction) === register.node;
+  const isOlder = completedBefore(returned.transaction, write.transaction);
+  if (!isOwnWrite || !isOlder || wasForwarded(context.run, returned)) return undefined;
+  return { register, read, write, olderWrite: returned };
+}
+
+function findAskedNode(run: Run, { completion }: Transaction): string | undefined {
+  return run.operationEvents.get(completion.index)?.node;
+}
+
+function wasForwarded(run: Run, { transaction }: TransactionAccess): boolean {
+  return findHandling(run, transaction.completion)?.forwards.length !== 0;
+}
+
+function showsUpLater({ register, read, write }: MissedWrite): boolean {
+  return register.reads.some(
+    ({ transaction, step }) =>
+      isSameDatum(step.value, write.step.value) && !completedBefore(transaction, read.transaction),
+  );
+}
+
+function explainMissedWrite(context: TransactionContext, miss: MissedWrite): FindingCase {
+  const { read, write, olderWrite } = miss;
+  const { node } = miss.register;
+  const key = formatValue(read.step.key);
+  const value = formatValue(write.step.value);
+  const messages = context.citeRequests(read.transaction, write.transaction);
+
+  const claims: Claim[] = [];
+  if (olderWrite !== undefined) {
+    claims.push({
+      kind: "txn-writes-confirmed-in-turn",
+      node,
+      key,
+      olderValue: formatValue(olderWrite.step.value),
+      value,
+      messages: context.citeRequests(olderWrite.transaction, write.transaction),
+    });
+  }
+  claims.push({ kind: "txn-write-never-shown-again", node, key, value, messages });
+
+  const accesses = olderWrite === undefined ? [write, read] : [olderWrite, write, read];
+  const keys = new Set([read.step.keyIdentity]);
+  const result = toReadResult(read.step.value);
+  return buildCase({
+    headline: { kind: "txn-stale-read", node, writer: node, key, value, result, messages },
+    claims,
+    advice: phrase("advice-own-write-replaced"),
+    details: [phrase("detail-allowed-by-model")],
+    steps: accesses.flatMap((access) =>
+      listTransactionSteps(context, access.transaction, keys, { isWrong: access === read }),
+    ),
+    at: read.transaction.completion.time,
+    operations: accesses.map(({ transaction }) => transaction.completion.index),
+  });
+}
