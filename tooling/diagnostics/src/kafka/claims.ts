@@ -15,6 +15,8 @@ import { formatRecord } from "./wording.ts";
 /** What had not happened to a record yet when a poll went past it. */
 export type PendingStage = "received" | "acknowledged";
 
+export type LogEnd = "first" | "last";
+
 interface RecordAtNode extends RecordParams {
   readonly node: string;
 }
@@ -176,6 +178,10 @@ export const KAFKA_CAUSE_CLAIMS = {
     `${p.node} sent it to ${p.to} ${formatTimes(p.attemptCount)}, but it never arrived.`,
   "all-polls-start-late": (p: { count: number }): string =>
     `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
+  "all-polls-return-one-record": (p: { skipCount: number }): string =>
+    `No poll returned more than one message per key, and ${p.skipCount} polls skipped earlier ones.`,
+  "only-log-ends-never-polled": (p: { end: LogEnd; count: number }): string =>
+    `Each of the ${p.count} messages that no poll showed is the ${p.end} acknowledged one of its key.`,
   "poll-served-locally": (p: { node: string }): string =>
     `${p.node} answered the poll without asking any node or service.`,
   "poll-empty-long-after-send": (p: { sendNode: string; age: Nanoseconds }): string =>

@@ -94,6 +94,16 @@ export function readOffset(pair: ExactJson | undefined): number | undefined {
   return isExactList(pair) && typeof pair[0] === "number" ? pair[0] : undefined;
 }
 
+export function readValue(pair: ExactJson): ExactJson | undefined {
+  return isExactList(pair) ? pair[1] : undefined;
+}
+
+/** Whether the polled node had itself acknowledged the record, at or after the requested offset. */
+export function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
+  if (send.offset === null || send.node !== poll.node) return false;
+  return send.reply.id < poll.request.id && send.offset >= (poll.offset ?? 0);
+}
+
 function parseRequest(request: SendEvent): readonly Exchange[] {
   const type = EXCHANGE_TYPES.find((name) => name === typeOf(request));
   if (type === undefined) return [];

@@ -14,10 +14,10 @@
  *     a service returned an outdated value                     see causes/service-reads.ts
  *     the node had the record, and left it out                 record-left-out
  *
- * An off-by-one in every poll (all-polls-start-late) is stated in addition. If the trace shows none of these,
- * there is no cause, and the story only quotes the messages.
+ * A mistake that all polls share (omission-patterns.ts) is stated in addition. If the trace shows none of
+ * these, there is no cause, and the story only quotes the messages.
  */
-import { exchangeOf, perRun, type Run } from "@gossip-glomers/checkers";
+import { exchangeOf, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listHandlerPeerCalls, listHandlerReads } from "../evidence/handler-activity.ts";
@@ -29,7 +29,7 @@ import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { PendingStage } from "./claims.ts";
-import { findPoll, listPolls, readOffset } from "./exchanges.ts";
+import { findOmissionPattern } from "./omission-patterns.ts";
 import { keyParam, recordParams, type SentRecord } from "./records.ts";
 import {
   explainLocalPoll,
@@ -53,9 +53,6 @@ interface TracedOmission extends Omission {
   readonly pollHandling: Handling;
 }
 
-/** Fewer polls may all start one offset late by chance. */
-const MIN_LATE_POLLS = 3;
-
 export function explainOmission(run: Run, omission: Omission): Cause | undefined {
   const sendHandling = findHandling(run, omission.record.send);
   const pollHandling = findHandling(run, omission.poll);
@@ -65,10 +62,10 @@ export function explainOmission(run: Run, omission: Omission): Cause | undefined
   const storingCall = findStoringCall(run, omission.record);
   const brokenLink =
     storingCall === undefined ? explainAmongNodes(run, traced) : explainAtService(run, traced, storingCall);
-  const offByOne = explainExclusiveStart(run, omission);
-  if (brokenLink === undefined || offByOne === undefined) return brokenLink ?? offByOne;
+  const pattern = findOmissionPattern(run, omission);
+  if (brokenLink === undefined || pattern === undefined) return brokenLink ?? pattern;
   // If both fit, the mistake that affects every poll is the one to fix first, so its advice is given.
-  return { ...brokenLink, claims: [...brokenLink.claims, ...offByOne.claims], advice: offByOne.advice };
+  return { ...brokenLink, claims: [...brokenLink.claims, ...pattern.claims], advice: pattern.advice };
 }
 
 /**
@@ -176,18 +173,3 @@ function explainOmittedRecord(run: Run, omission: TracedOmission, receipt: Deliv
   const age = polledAt - journal.timeAt(receipt.position);
   return cause({ kind: "record-left-out", ...recordParams(record), node: pollHandling.node, age });
 }
-
-/** The poll asked for exactly the record's offset, and polls always start one after the requested offset. */
-function explainExclusiveStart(run: Run, { record, poll }: Omission): Cause | undefined {
-  const requestedOffset = findPoll(run, poll.index, String(record.key))?.offset;
-  if (requestedOffset !== record.offset) return undefined;
-  const { count, areAllLate } = surveyNonEmptyPolls(run);
-  if (!areAllLate || count < MIN_LATE_POLLS) return undefined;
-  return cause({ kind: "all-polls-start-late", count }, phrase("advice-poll-includes-offset"));
-}
-
-const surveyNonEmptyPolls = perRun((run) => {
-  const nonEmpty = listPolls(run).filter(({ pairs }) => pairs.length > 0);
-  const areAllLate = nonEmpty.every(({ offset, pairs }) => readOffset(pairs[0]) === (offset ?? 0) + 1);
-  return { count: nonEmpty.length, areAllLate };
-});

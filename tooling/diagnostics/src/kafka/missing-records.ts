@@ -13,17 +13,22 @@ import {
   getOrAdd,
   type LogAnalysis,
   messagesOf,
+  type Run,
   type Unseen,
 } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
+import { quotedStep } from "../steps/quoted-steps.ts";
+import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findPoll, listPolls, readOffset } from "./exchanges.ts";
 import { explainOmission, type Omission } from "./missing-record-cause.ts";
 import { buildRecordCase, nameClient } from "./record-case.ts";
 import { findSentRecord, type LogRecord, recordParams, type SentRecord, wasPolled } from "./records.ts";
+import { findStoringCall } from "./replication.ts";
 import { explainUncommittedPoll, findPollOfRecord } from "./uncommitted-polls.ts";
 
 export interface MissingRecord extends SentRecord {
@@ -102,13 +107,23 @@ export function explainMissingRecord(
   const headline: Claim = wasEverReturned
     ? { kind: "record-skipped", ...recordParams(record), client: nameClient(analysis, poll) }
     : { kind: "record-never-polled", ...recordParams(record) };
+  const cause = omission && explainOmission(run, omission);
   return buildRecordCase(analysis, {
     headline,
     record,
     operations: [record.send, poll],
-    cause: omission && explainOmission(run, omission),
+    cause,
+    context: quoteStoringCall(run, record, cause),
     at: record.send.time,
   });
+}
+
+/** The update that put the record into a service shows that the send did its part, and under which name. */
+function quoteStoringCall(run: Run, record: SentRecord, cause: Cause | undefined): readonly Step[] {
+  const call = findStoringCall(run, record);
+  if (call === undefined) return [];
+  const isCited = cause?.claims.some(({ messages }) => messages?.includes(call.request.id));
+  return isCited ? [] : [quotedStep(run, call.reply, String(record.key))];
 }
 
 /** No successful poll is known to have asked for the record. */

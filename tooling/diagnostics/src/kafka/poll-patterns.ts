@@ -23,6 +23,7 @@ import {
   type Exchange,
   groupExchangesByKey,
   isAcknowledged,
+  isDueAtSameNode,
   listAcknowledged,
   listPolls,
 } from "./exchanges.ts";
@@ -103,12 +104,6 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
     claims: [{ kind: "polls-asked-for-acknowledged-records", pollCount }],
     advice: phrase("advice-send-and-poll-share-log"),
   });
-}
-
-/** Whether the polled node had itself acknowledged the record, at or after the requested offset. */
-function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
-  if (send.offset === null || send.node !== poll.node) return false;
-  return send.reply.id < poll.request.id && send.offset >= (poll.offset ?? 0);
 }
 
 /** Every pair agrees with a send if it is read as `[value, offset]`. */

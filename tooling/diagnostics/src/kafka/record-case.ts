@@ -25,6 +25,8 @@ interface RecordAnomaly {
   /** The operations that contradict each other. The last one reveals the anomaly, and is marked as wrong. */
   readonly operations: readonly Operation[];
   readonly cause?: Cause | undefined;
+  /** Further steps, which are shown if there is room. */
+  readonly context?: readonly Step[];
   /** The default names the record. */
   readonly label?: Phrase;
   /** The default is the time of the last operation. */
@@ -38,7 +40,7 @@ const MAX_SHOWN_OPERATIONS = 6;
 const MAX_LISTED_RANGES = 4;
 
 export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): FindingCase {
-  const { headline, record, operations, cause = { claims: [] } } = anomaly;
+  const { headline, record, operations, cause = { claims: [] }, context = [] } = anomaly;
   const last = operations.at(-1);
   const operationSteps = operations
     .slice(0, MAX_SHOWN_OPERATIONS)
@@ -51,7 +53,7 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
     headline,
     claims: cause.claims,
     advice: cause.advice,
-    steps: [...operationSteps, ...causeSteps],
+    steps: [...operationSteps, ...causeSteps, ...context],
     label: anomaly.label ?? labelRecord(record),
     at: anomaly.at ?? last?.time ?? 0,
     operations: operations.map(({ index }) => index),

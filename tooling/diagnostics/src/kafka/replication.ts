@@ -7,6 +7,7 @@ import type { Run } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
 import { type Delivery, Journal } from "../evidence/journal.ts";
 import { callContains, listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
+import { listNumbers, mayConcernKey } from "../evidence/service-keys.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
 import { type Cause, cause } from "../finding/cause.ts";
@@ -35,21 +36,26 @@ export function mentionsRecord(run: Run, message: SendEvent, record: LogRecord):
 }
 
 /** Finds the update with which the node that got the send put its record into a key-value service. */
-export function findStoringCall(run: Run, { key, value, send }: SentRecord): ServiceCall | undefined {
+export function findStoringCall(run: Run, { key, value, offset, send }: SentRecord): ServiceCall | undefined {
   const { node, request: sendRequestId = 0 } = run.operationEvents.get(send.index) ?? {};
   if (typeof value !== "number") return undefined;
   const updates = listServiceCalls(run).filter(
-    (call) => call.type !== "read" && namesKey(String(key), call.key),
+    (call) =>
+      call.type !== "read" && namesKey(String(key), call.key) && mayConcernKey(run, call.key, String(key)),
   );
+  const candidates: ServiceCall[] = [];
   for (const update of updates) {
     const mayBeForSend = update.node === node && update.request.id >= sendRequestId;
     if (!update.isOk || !mayBeForSend) continue;
     const addsValue = callContains(update, value) && !callContains(update.previousUpdate, value);
     if (!addsValue) continue;
     // A list or an object is a log. A bare number may also be an offset counter, unless it never changes.
-    if (typeof update.value === "object" || isOnlyUpdateOfKey(update, updates)) return update;
+    if (typeof update.value === "object" || isOnlyUpdateOfKey(update, updates)) candidates.push(update);
   }
-  return undefined;
+  // The counter of a key with one record never changes either, but its name does not have the offset.
+  const namesOffset = (update: ServiceCall) =>
+    listNumbers(update.key).length > 1 && namesKey(offset, update.key);
+  return candidates.find(namesOffset) ?? candidates[0];
 }
 
 function isOnlyUpdateOfKey(update: ServiceCall, updates: readonly ServiceCall[]): boolean {

@@ -47,6 +47,9 @@ export const KAFKA_WORDING = {
   "advice-poll-needs-commit":
     "A poll counts only if its reply is well-formed and the commit_offsets that follows it succeeds.",
   "advice-poll-includes-offset": "A poll must include the requested offset.",
+  "advice-append-each-record": "Does each message overwrite the previous one, instead of being appended?",
+  "advice-poll-reaches-end": "Does a poll stop one offset too early?",
+  "advice-poll-reaches-start": "Does a poll leave out a key's first offset?",
   "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
   "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
 

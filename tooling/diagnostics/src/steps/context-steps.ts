@@ -10,7 +10,7 @@
  *     n0 answers 3
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, type SendEvent } from "@gossip-glomers/history";
+import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import {
   type Delivery,
   isBetweenNodes,
@@ -19,11 +19,10 @@ import {
   type TracePosition,
 } from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
-import { mayStoreKey } from "../evidence/service-calls.ts";
+import { mayConcernKey } from "../evidence/service-keys.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { abbreviateJson } from "../wording/values.ts";
 import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { restartStepsWithin } from "./fault-steps.ts";
 import { quotedStep } from "./quoted-steps.ts";
@@ -65,6 +64,10 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
   const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
   // If the story follows its data from a peer to the node, the services play no part in it.
   const showsReplication = steps.some((step) => isReplicationTo(run, step, wrong.node));
+  const shownCalls = steps.flatMap(({ message: id }) => {
+    const message = id === undefined ? undefined : run.messages.get(id);
+    return (message && findServiceRequest(run, message)) ?? [];
+  });
   const quoted: Step[] = [];
   for (const step of [wrong, ...others]) {
     if (step.operation === undefined) continue;
@@ -72,12 +75,36 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
     if (request === undefined || reply === undefined) continue;
     let messages = findCalls(run, request, reply, key);
     if (showsReplication) messages = messages.filter(({ src }) => !isService(src));
-    // Errors say the most, so they are sorted to the end, which is the part that is kept.
-    messages.sort((a, b) => Number(containsError(a.body)) - Number(containsError(b.body)));
+    // If the explanation has picked the calls that matter for a correct reply, the others are noise.
+    const picked = messages.filter((message) =>
+      shownCalls.some((call) => call === findServiceRequest(run, message)),
+    );
+    if (step !== wrong && picked.length > 0) messages = picked;
+    // The end of the list is the part that is kept.
+    messages.sort((a, b) => rankMessage(run, a, shownCalls) - rankMessage(run, b, shownCalls));
     const limit = step === wrong ? MAX_MESSAGES_PER_WRONG_REPLY : MAX_MESSAGES_PER_OTHER_REPLY;
     for (const message of messages.slice(-limit)) quoted.push(quotedStep(run, message, key));
   }
   return quoted;
+}
+
+/** Returns the request of the service call that a message is part of. */
+function findServiceRequest(run: Run, message: SendEvent): SendEvent | undefined {
+  if (isService(message.dest)) return message;
+  return isService(message.src) ? Journal.of(run).requestOf(message) : undefined;
+}
+
+/** A call about an entry that the story already shows says the most, and then an error. */
+function rankMessage(run: Run, message: SendEvent, shownCalls: readonly SendEvent[]): number {
+  const call = findServiceRequest(run, message);
+  const isAboutShownEntry =
+    call !== undefined && shownCalls.some((shown) => printServiceKey(shown) === printServiceKey(call));
+  if (isAboutShownEntry) return 2;
+  return containsError(message.body) ? 1 : 0;
+}
+
+function printServiceKey(call: SendEvent): string {
+  return printExactJson(bodyField(call, "key") ?? null);
 }
 
 /** Whether a step is a peer's message to `node`, other than a client's request that the peer passed on. */
@@ -104,7 +131,8 @@ function findCalls(run: Run, request: SendEvent, reply: SendEvent, key?: string)
 
     if (isService(call.dest)) {
       // The step of a service's reply repeats the request, so the request needs no step.
-      if (!key || mayStoreKey(abbreviateJson(bodyField(call, "key")), key)) found.push(result);
+      const isForOtherKey = !!key && !mayConcernKey(run, printServiceKey(call), key);
+      if (!isForOtherKey && !isUpdateForOtherRequest(run, call, request)) found.push(result);
     } else if (isAboutKey(call) || isAboutKey(result)) {
       found.push(call);
       // The peer's own calls are followed, but only one level deep.
@@ -113,6 +141,17 @@ function findCalls(run: Run, request: SendEvent, reply: SendEvent, key?: string)
     }
   }
   return found;
+}
+
+/** A poll has nothing to store. So an update during a poll is put down to a send, if the node has one open. */
+function isUpdateForOtherRequest(run: Run, call: SendEvent, request: SendEvent): boolean {
+  if (typeOf(request) !== "poll" || typeOf(call) === "read") return false;
+  const journal = Journal.of(run);
+  const callPosition = journal.sendPosition(call);
+  return journal.deliveriesBetween(call.src, 0, callPosition).some(({ message }) => {
+    const reply = typeOf(message) === "send" ? journal.replyTo(message) : undefined;
+    return reply !== undefined && callPosition < journal.sendPosition(reply);
+  });
 }
 
 /** Quotes the last messages that peers sent to the node before its wrong reply. Gossip shows their state. */

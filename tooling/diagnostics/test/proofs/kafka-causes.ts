@@ -164,6 +164,28 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return nonEmpty.length === count && nonEmpty.every(startsLate);
   },
 
+  "all-polls-return-one-record": ({ skipCount }, raw) => {
+    const skipsOwnRecord = (poll: RawPoll) =>
+      listSends(raw, poll.key)
+        .filter((send) => send.request.dest === poll.request.dest && isDue(send, poll))
+        .some((send) => poll.records.some(({ offset }) => offset > Number(send.offset)));
+    const polls = listPolls(raw);
+    const skipping = new Set(polls.filter(skipsOwnRecord).map(({ request }) => request));
+    return polls.every(({ records }) => records.length <= 1) && skipping.size === skipCount;
+  },
+
+  "only-log-ends-never-polled": ({ end, count }, raw) => {
+    const neverPolled = listSends(raw).filter(
+      ({ key, value, offset }) =>
+        offset !== undefined && !listPolls(raw, key).some((poll) => returnsValue(poll, value)),
+    );
+    const isAtEnd = ({ key, offset }: RawSend) => {
+      const offsets = listSends(raw, key).flatMap((send) => send.offset ?? []);
+      return offset === { first: Math.min(...offsets), last: Math.max(...offsets) }[end];
+    };
+    return neverPolled.length === count && neverPolled.every(isAtEnd);
+  },
+
   "poll-served-locally": (claim, raw) => {
     const { request, reply } = raw.cited(claim, "request", "reply");
     const askedAnybody = raw.messages

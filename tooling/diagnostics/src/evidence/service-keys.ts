@@ -1,0 +1,80 @@
+/**
+ * Infers which number in the name of a service's key is the clients' key.
+ *
+ * A node that stores each record by itself uses names such as `entry_8_3`. That may be offset 3 of key 8, or
+ * offset 8 of key 3. But the node writes the entry when a client has just sent something to that key:
+ *
+ *     c1 -> n0        send 15 to key 8
+ *     n0 -> lin-kv    write entry_8_3
+ *     c1 -> n0        send 16 to key 9
+ *     n0 -> lin-kv    write entry_9_0
+ *
+ * So in names of the *template* `entry_#_#`, the first number is the key.
+ */
+import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import { isClient, printExactJson } from "@gossip-glomers/history";
+import { isService } from "./journal.ts";
+import { mayStoreKey } from "./service-calls.ts";
+
+/** With fewer updates, an offset may equal a key every time by chance. */
+const MIN_UPDATES = 3;
+
+/** A slow update may be sent when its client has already given up and moved on to another key. */
+const MIN_MATCHING_SHARE = 0.9;
+
+/** A write or cas that a node sent to a service. */
+interface Update {
+  readonly template: string;
+  /** For each number in the name, whether it was the key that some client had named last. */
+  readonly matches: readonly boolean[];
+}
+
+/**
+ * Like `mayStoreKey`, but also rules out names with several numbers, if the run shows which one is the key.
+ *
+ * @param serviceKey as JSON
+ */
+export function mayConcernKey(run: Run, serviceKey: string, clientKey: string): boolean {
+  const keyIndex = inferKeyIndexes(run).get(toTemplate(serviceKey));
+  if (keyIndex === undefined) return mayStoreKey(serviceKey, clientKey);
+  return listNumbers(serviceKey)[keyIndex] === clientKey;
+}
+
+export function listNumbers(serviceKey: string): readonly string[] {
+  return serviceKey.match(/\d+/g) ?? [];
+}
+
+function toTemplate(serviceKey: string): string {
+  return serviceKey.replace(/\d+/g, "#");
+}
+
+/** Maps a template to the index of its number that is the key. It omits templates that leave any doubt. */
+const inferKeyIndexes = perRun((run): ReadonlyMap<string, number> => {
+  const keyIndexes = new Map<string, number>();
+  for (const [template, updates] of groupBy(listUpdates(run), (update) => update.template)) {
+    if (updates.length < MIN_UPDATES) continue;
+    const followsClients = (index: number) =>
+      updates.filter(({ matches }) => matches[index]).length >= MIN_MATCHING_SHARE * updates.length;
+    const [keyIndex, ...rivals] = [...(updates[0]?.matches.keys() ?? [])].filter(followsClients);
+    if (keyIndex !== undefined && rivals.length === 0) keyIndexes.set(template, keyIndex);
+  }
+  return keyIndexes;
+});
+
+function listUpdates(run: Run): readonly Update[] {
+  // The clients of all nodes count, because a node may forward a request to the key's owner.
+  const lastKeyByClient = new Map<string, string>();
+  const updates: Update[] = [];
+  for (const message of run.messages.values()) {
+    const key = bodyField(message, "key");
+    if (key === undefined) continue;
+    if (isClient(message.src)) lastKeyByClient.set(message.src, String(key));
+    if (!isService(message.dest) || typeOf(message) === "read") continue;
+
+    const name = printExactJson(key);
+    const currentKeys = [...lastKeyByClient.values()];
+    const matches = listNumbers(name).map((number) => currentKeys.includes(number));
+    updates.push({ template: toTemplate(name), matches });
+  }
+  return updates;
+}
