@@ -97,7 +97,7 @@ export const KAFKA_CLAIMS = {
   "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
     `No poll ever showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
   "record-polled-only-by-failed-polls": (p: RecordParams, renderer: Renderer): string =>
-    `Value ${formatRecord(p, renderer)} was returned only to polls that then failed.`,
+    `Value ${formatRecord(p, renderer)} was polled, but never with a successful commit.`,
   "record-never-polled-at-node": (p: RecordAtNode, renderer: Renderer): string =>
     `Polls at ${p.node} never showed value ${formatRecord(p, renderer)}, which another node acknowledged.`,
 
@@ -179,7 +179,7 @@ export const KAFKA_CAUSE_CLAIMS = {
   "all-polls-start-late": (p: { count: number }): string =>
     `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
   "all-polls-return-one-record": (p: { skipCount: number }): string =>
-    `No poll returned more than one message per key, and ${p.skipCount} polls skipped earlier ones.`,
+    `No poll returned several messages of one key, and at least ${p.skipCount} skipped earlier ones.`,
   "only-log-ends-never-polled": (p: { end: LogEnd; count: number }): string =>
     `Each of the ${p.count} messages that no poll showed is the ${p.end} acknowledged one of its key.`,
   "poll-served-locally": (p: { node: string }): string =>

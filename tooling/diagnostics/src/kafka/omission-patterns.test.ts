@@ -26,7 +26,7 @@ function explain(run: LogRun): string {
 
 test("polls that keep only their last record are recognised", () => {
   expect(explain(pollEachKey(() => LOG.slice(-1)))).toContain(
-    "No poll returned more than one message per key, and 3 polls skipped earlier ones. " +
+    "No poll returned several messages of one key, and at least 3 skipped earlier ones. " +
       "Does each message overwrite the previous one, instead of being appended?",
   );
 });

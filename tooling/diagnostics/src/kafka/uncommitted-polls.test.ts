@@ -11,7 +11,7 @@ test("a poll whose commit times out is not said to omit the record, or to be ref
   const run = new LogRun().send("n0", FIRST).poll("n0", [FIRST]).send("n0", SECOND);
   const findings = run.pollWithoutCommit("n0", [FIRST, SECOND]).poll("n0", [FIRST]).diagnose();
   const story = findings.find(({ kind }) => kind === "unseen")?.story;
-  expect(story?.headline).toBe("Value 2 of key 7 was returned only to polls that then failed.");
+  expect(story?.headline).toBe("Value 2 of key 7 was polled, but never with a successful commit.");
   expect(story?.steps.slice(-2).map(({ sentence }) => sentence)).toEqual([
     "n0 answers c6's poll from offset 0 with 2 at offset 1",
     "n0 gives no answer to the commit_offsets that followed",
@@ -28,7 +28,7 @@ test("a handler that stopped replying leads the polls that failed afterwards", (
   expect(summarize(findings).slice(0, 2)).toEqual([
     "error unanswered: n0 never answered a send request by c6, though it later answered other types. n0 answered send " +
       "requests at first, but none of the last 3. Does the handler wait for something, such as a lock?",
-    expect.stringMatching(/^error unseen: Value 2 of key 7 was returned only/),
+    expect.stringMatching(/^error unseen: Value 2 of key 7 was polled, but never/),
   ]);
 });
 

@@ -91,8 +91,8 @@ const OBSERVATION_CLAIMS = {
   /** Cites an operation that shows `value`, and the one that found no key. */
   "register-key-reported-missing": (p: ValueAtNode & { isNull: boolean }): string =>
     p.isNull
-      ? `${p.node} read null from key ${p.key}, although it had held ${p.value}.`
-      : `${p.node} said that key ${p.key} does not exist, although it had held ${p.value}.`,
+      ? `${p.node} read null from key ${p.key}, although the key had held ${p.value}.`
+      : `${p.node} said that key ${p.key} does not exist, although the key had held ${p.value}.`,
   /** Cites an operation that shows `value`, and the cas. */
   "register-matching-cas-rejected": (p: ValueAtNode): string =>
     `${p.node} rejected a cas of key ${p.key} from ${p.value}, although the key held ${p.value}.`,

@@ -143,8 +143,8 @@ const MISSING_REPLY_CLAIMS = {
   "silent-since-first": (p: { type: string; code: number | null; nodeCount: number }): string => {
     const message = p.code === null ? `"${p.type}"` : `error ${p.code}`;
     return p.nodeCount === 1
-      ? `It fell silent right after its first ${message}.`
-      : `Each of the ${p.nodeCount} nodes that received ${message} fell silent right after its first.`;
+      ? `It fell silent within 0.1 s of its first ${message}.`
+      : `Each of the ${p.nodeCount} nodes that received ${message} fell silent within 0.1 s of its first.`;
   },
 
   // Retry loops

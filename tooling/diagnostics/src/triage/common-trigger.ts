@@ -15,7 +15,7 @@ import { type Cause, cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findSilences, type Silence } from "./unanswered-requests.ts";
 
-/** The handlers of earlier messages may still send for this long after the message has arrived. */
+/** The handlers of earlier messages may still send for this long. The claim's wording states this time. */
 const MAX_AFTERMATH_NS: Nanoseconds = 1e8;
 
 /** A node that still sends this long after the unanswered request has ignored it for another reason. */

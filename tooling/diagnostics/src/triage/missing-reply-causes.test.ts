@@ -125,7 +125,7 @@ describe("nodes that fall silent after the same kind of message", () => {
     const { refusal, findings } = hangAfterRefusals(new RunBuilder());
     expect(summarize(findings)[0]).toBe(
       "error unresponsive: n1 stopped answering: 2 requests had no answer. " +
-        "Each of the 2 nodes that received error 22 fell silent right after its first. " +
+        "Each of the 2 nodes that received error 22 fell silent within 0.1 s of its first. " +
         "Can it parse and handle an error reply?",
     );
     expect(findings[0]?.story.steps.map(({ message }) => message)).toContain(refusal);

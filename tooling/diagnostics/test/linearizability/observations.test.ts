@@ -25,7 +25,9 @@ const LOST_KEY = withError(
 test("a lost key is shown with its write, and a second finding says that Maelstrom accepts it", () => {
   const [violation, disagreement, ...others] = findingsOf(LOST_KEY);
   expect(violation).toMatchObject({ kind: "not-linearizable", severity: "error", operations: [1, 5] });
-  expect(violation?.story.headline).toBe("process 1 said that key 0 does not exist, although it had held 3.");
+  expect(violation?.story.headline).toBe(
+    "process 1 said that key 0 does not exist, although the key had held 3.",
+  );
   expect(disagreement?.story.phrases.headline).toEqual({
     id: "maelstrom-verdict-differs",
     params: { valid: true },
@@ -66,7 +68,7 @@ test("a read of null is shown with the write before it", () => {
   const [violation] = findingsOf(
     historyOf("0 invoke write 3\n0 ok write 3\n0 invoke read nil\n0 ok read nil"),
   );
-  expect(violation?.story.headline).toBe("process 0 read null from key 0, although it had held 3.");
+  expect(violation?.story.headline).toBe("process 0 read null from key 0, although the key had held 3.");
   expect(violation?.story.steps.at(-1)?.phrase.id).toBe("step-replies");
 });
 

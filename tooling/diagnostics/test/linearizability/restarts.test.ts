@@ -121,7 +121,7 @@ describe("a type of operation that never succeeded", () => {
     run.write(5);
     run.crash();
     run.refuse(run.beginRead(), 20);
-    expectLostChange(run.listFindings(), "n0 said that key 0 does not exist, although it had held 5.");
+    expectLostChange(run.listFindings(), "n0 said that key 0 does not exist, although the key had held 5.");
   });
 
   test("leads if the node refused it for another reason while it was up", () => {

@@ -24,7 +24,7 @@ test.each([
     7,
     [
       expect.stringMatching(
-        /^warning missing-key: n0 said that key 7 does not exist, although it had held 2/,
+        /^warning missing-key: n0 said that key 7 does not exist, although the key had held 2/,
       ),
     ],
   ],
