@@ -39,6 +39,22 @@ function findReplyPosition(run: Run, completion: Operation): TracePosition {
   return reply === undefined ? journal.positionAt(completion.time) : journal.sendPosition(reply);
 }
 
+/**
+ * The least and the greatest sum of any selection of the adds that did not fail: all decrements, and all
+ * increments. Unlike `listAdds`, this needs no trace.
+ */
+export function boundPartialSums(run: Run): { readonly min: number; readonly max: number } {
+  let min = 0;
+  let max = 0;
+  for (const operation of run.history) {
+    const { f, type } = operation;
+    if (f !== "add" || type === "invoke" || type === "fail") continue;
+    min += Math.min(deltaOf(operation), 0);
+    max += Math.max(deltaOf(operation), 0);
+  }
+  return { min, max };
+}
+
 /** Whether some add has a negative delta, as in the pn-counter workload. A total may then rightly fall. */
 export function hasDecrements(adds: readonly Add[]): boolean {
   return adds.some(({ delta }) => delta < 0);

@@ -1,48 +1,53 @@
 /**
- * Classifies the findings that report an absence. There are four classes:
+ * Classifies the findings that report an absence. Each predicate includes those that are indented below it:
  *
- * - a missing reply: the answer to the first question "no-reply"
- * - an unexplained failure: operations failed or timed out, and the finding does not say why
- * - nothing checked: the checker had no successful read to judge, which also counts as an unexplained failure
- * - a missing update: the final reads lack something that was acknowledged
+ *     lacksReplyOrSuccess
+ *         a missing reply           an answer to the first question "no-reply", except a late reply
+ *         isUnexplainedFailure      operations failed, and the finding does not say why
+ *             isAboutTimeout        the operation that it shows timed out
+ *             reportsNoSuccess
+ *                 isSuccessCount    too few operations succeeded, or none of some type
+ *                 isNothingChecked  the checker had no successful read to judge
+ *     isMissingUpdate               the final reads lack something that was acknowledged
  */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
+import { boundPartialSums } from "../counter/adds.ts";
 import { classifyFailure, type Failure } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding.ts";
 import { isExpectedFailure, listFailures, mayFollowFromLoss } from "../stats/expected-failures.ts";
+import { hasKind } from "./kinds.ts";
 import { questionAnsweredBy } from "./questions.ts";
 
-const NOTHING_CHECKED_KINDS: ReadonlySet<string> = new Set([
-  "no-final-read",
-  "nothing-polled",
-  "nothing-to-check",
-]);
-
-/** An acknowledged update did not show up in the final reads. */
-const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
-  "lost-element",
-  "lost-write",
-  "stale-element",
-  "wrong-total",
-]);
-
-export function isMissingUpdate({ kind }: Finding): boolean {
-  return MISSING_UPDATE_KINDS.has(kind);
+export function isMissingUpdate(run: Run, finding: Finding): boolean {
+  if (hasKind(finding, "wrong-total")) return mayAllTotalsLackAdds(run, finding);
+  return hasKind(finding, "lost-element", "lost-write", "stale-element");
 }
 
-export function isNothingChecked({ kind }: Finding): boolean {
-  return NOTHING_CHECKED_KINDS.has(kind);
+/**
+ * After adds of 5 and -3, losing some gives a total from -3 to 5. Any other total has counted an add twice or
+ * invented one, which is a wrong answer and not an absence. One such case suffices to keep the finding.
+ */
+function mayAllTotalsLackAdds(run: Run, { story }: Finding): boolean {
+  const { min, max } = boundPartialSums(run);
+  return [story, ...story.others].every(({ phrases: { headline } }) => {
+    if (headline?.id !== "wrong-total") return false;
+    const total = Number(headline.params.total);
+    return min <= total && total <= max;
+  });
 }
 
-/** Whether a finding only counts operations: too few succeeded, or none of some type. */
-export function countsFailures({ kind }: Finding): boolean {
-  return kind === "never-ok" || kind === "unavailable";
+export function isNothingChecked(finding: Finding): boolean {
+  return hasKind(finding, "no-final-read", "nothing-polled", "nothing-to-check");
+}
+
+export function isSuccessCount(finding: Finding): boolean {
+  return hasKind(finding, "never-ok", "unavailable");
 }
 
 /** Whether a finding says only that operations failed, or that there was nothing to check. */
 export function reportsNoSuccess(finding: Finding): boolean {
-  return countsFailures(finding) || isNothingChecked(finding);
+  return isSuccessCount(finding) || isNothingChecked(finding);
 }
 
 export function isUnexplainedFailure(run: Run, finding: Finding): boolean {
@@ -50,20 +55,20 @@ export function isUnexplainedFailure(run: Run, finding: Finding): boolean {
 }
 
 /** Whether a finding is a missing reply or an unexplained failure. A late reply is not missing. */
-export function isFailure(run: Run, finding: Finding): boolean {
-  if (finding.kind === "late-reply") return false;
+export function lacksReplyOrSuccess(run: Run, finding: Finding): boolean {
+  if (hasKind(finding, "late-reply")) return false;
   return questionAnsweredBy(finding) === "no-reply" || isUnexplainedFailure(run, finding);
 }
 
 /** Whether a finding is about failed operations, and the one that it shows timed out. */
 export function isAboutTimeout(run: Run, finding: Finding): boolean {
-  if (finding.kind !== "unexpected-exception" && !countsFailures(finding)) return false;
+  if (!hasKind(finding, "unexpected-exception") && !isSuccessCount(finding)) return false;
   const [first] = finding.operations;
-  return first !== undefined && hasFailed(run, first, "timeout");
+  return first !== undefined && didOperationFailWith(run, first, "timeout");
 }
 
-/** Whether the operation with this index in the history failed in that way. */
-export function hasFailed(run: Run, index: number, failure: Failure): boolean {
+/** @param index the operation's index in the history */
+export function didOperationFailWith(run: Run, index: number, failure: Failure): boolean {
   const op = findOperation(run, index);
   return op !== undefined && classifyFailure(run, op) === failure;
 }
@@ -75,10 +80,10 @@ export function concernsRead(run: Run, { operations }: Finding): boolean {
 
 /** Whether a finding reports only failures that a correct node would have had, too. */
 export function isExpectedAbsence(run: Run, finding: Finding): boolean {
-  if (!countsFailures(finding)) return false;
+  if (!isSuccessCount(finding)) return false;
   const failures = listFailures(run);
   // A test that demands availability demands it despite lost messages, so a loss is no excuse there.
-  if (finding.kind === "unavailable") return failures.every((failure) => isExpectedFailure(run, failure));
+  if (hasKind(finding, "unavailable")) return failures.every((failure) => isExpectedFailure(run, failure));
 
   // `never-ok` is about the operations with the `f` of its first one.
   const [first] = finding.operations;

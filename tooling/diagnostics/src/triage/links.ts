@@ -3,18 +3,25 @@
  */
 import type { Finding } from "../finding.ts";
 
-/** A finding without a time counts as being at the start of the run. */
-export function isLater(effect: Finding, cause: Finding): boolean {
+/** Two findings, of which one may follow from the other. The names keep them from being swapped. */
+export interface FindingPair {
+  readonly effect: Finding;
+  readonly cause: Finding;
+}
+
+/** Whether the effect is not before the cause. A finding without a time counts as at the start of the run. */
+export function isLater({ effect, cause }: FindingPair): boolean {
   return (cause.at ?? 0) <= (effect.at ?? 0);
 }
 
 /** An effect without a node concerns the whole cluster, and so the cause's node too. */
-export function isLaterOnSameNode(effect: Finding, cause: Finding): boolean {
-  return (effect.node === undefined || effect.node === cause.node) && isLater(effect, cause);
+export function isLaterOnSameNode(pair: FindingPair): boolean {
+  const { effect, cause } = pair;
+  return (effect.node === undefined || effect.node === cause.node) && isLater(pair);
 }
 
 /** Whether the two cite a common operation or message. */
-export function sharesEvidence(effect: Finding, cause: Finding): boolean {
+export function sharesEvidence({ effect, cause }: FindingPair): boolean {
   const { operations, messages } = effect;
   if (cause.operations.some((index) => operations.includes(index))) return true;
   if (cause.messages.some((id) => messages.includes(id))) return true;

@@ -60,3 +60,30 @@ test("waiting for a key that no node wrote says so", () => {
 test("waiting for a key that was written does not say that it was not", () => {
   expect(explainAdd([WRITE, ...repeat(FAILED_READ)]).story.because).toBe(WAITED);
 });
+
+/** n0 never answers an add. It answers twelve reads, and looks for a missing key during or after each. */
+function explainAddAmongReads(lookup: "during" | "after"): string | undefined {
+  const run = new RunBuilder();
+  const [request, reply] = FAILED_READ;
+  const lookUpKey = (msgId: number) => {
+    run.send("n0", "seq-kv", { ...request, key: "sum", msg_id: msgId });
+    run.send("seq-kv", "n0", { ...reply, in_reply_to: msgId });
+  };
+  const add = run.callAdd("n0", 4);
+  for (let msgId = 0; msgId < 12; msgId++) {
+    const read = run.wait(10).call("n0", { type: "read" });
+    if (lookup === "during") lookUpKey(msgId);
+    run.reply(read, { type: "read_ok", value: 0 }, { type: "ok", value: 0 });
+    if (lookup === "after") lookUpKey(msgId);
+  }
+  run.timeOut(add);
+  return run.diagnose(checkCounter).find(({ kind }) => kind === "unanswered")?.story.because;
+}
+
+test("handlers that each read a missing key once are not called a loop", () => {
+  expect(explainAddAmongReads("during")).not.toContain(WAITED);
+});
+
+test("a loop is found although the node serves other requests meanwhile", () => {
+  expect(explainAddAmongReads("after")).toContain(WAITED);
+});

@@ -8,9 +8,11 @@
  *
  * Under contention a cas fails now and then, and a fresh read makes the next one likely to succeed. The loops
  * here have no such way out: the node's last calls on a key are all of one type, and fail with one code.
+ * These calls are the *streak*. A call does not name the request that it serves, so each other request that
+ * was open may account for one of them. Only the rest count as retries.
  */
 
-import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
+import { bodyField, clientRequests, countBefore, groupBy, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { hasFailedPrecondition } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
@@ -41,6 +43,7 @@ export function findRetryLoop(run: Run, request: SendEvent, until: Nanoseconds):
     const [first] = streak;
     const last = streak.at(-1);
     if (first === undefined || last === undefined || streak.length < MIN_FAILURES) continue;
+    if (streak.length - countCallsForOtherRequests(run, request, streak) < MIN_FAILURES) continue;
     const cause = explainStreak(first, last, streak.length);
     if (cause === null) continue;
     return { ...cause, steps: [quotedStep(run, last.request), quotedStep(run, last.reply)] };
@@ -59,13 +62,36 @@ function findFinalStreak(calls: readonly ServiceCall[]): readonly ServiceCall[] 
   return calls.slice(lastOther + 1);
 }
 
+/** Assigns to each other request the first unassigned call that the node made before replying to it. */
+function countCallsForOtherRequests(run: Run, request: SendEvent, streak: readonly ServiceCall[]): number {
+  const journal = Journal.of(run);
+  const positions = streak.map((call) => journal.sendPosition(call.request)).sort((a, b) => a - b);
+  const others = clientRequests(run).filter(
+    (other) => other.node === request.dest && other.request !== request && other.until > request.at,
+  );
+  let count = 0;
+  // Requests and calls are both in order, so the calls before this index are assigned or too early.
+  let next = 0;
+  for (const other of others) {
+    const arrival = journal.arrivalPosition(other.request);
+    const firstAfterArrival = countBefore(positions, (position) => position, arrival);
+    next = Math.max(next, firstAfterArrival);
+    const candidate = positions[next];
+    if (candidate === undefined) break;
+    if (other.reply !== undefined && journal.sendPosition(other.reply) < candidate) continue;
+    count++;
+    next++;
+  }
+  return count;
+}
+
 function explainStreak(first: ServiceCall, last: ServiceCall, count: number): Cause | null {
   const { node, service, type, reply } = last;
   const storeKey = bodyValue(bodyField(last.request, "key"));
-  const streak = { node, service, storeKey, count, messages: [first.reply.id, reply.id] };
+  const params = { node, service, storeKey, count, messages: [first.reply.id, reply.id] };
 
   if (type === "read" && bodyField(reply, "code") === KEY_DOES_NOT_EXIST) {
-    const loop: Claim = { kind: "read-missing-key-repeatedly", ...streak };
+    const loop: Claim = { kind: "read-missing-key-repeatedly", ...params };
     // If the key has been written, the service's reads are stale, and writing it first would not help.
     if (last.previousUpdate !== undefined) return { claims: [loop] };
     const neverWritten: Claim = { kind: "key-never-written", messages: [reply.id] };
@@ -73,7 +99,7 @@ function explainStreak(first: ServiceCall, last: ServiceCall, count: number): Ca
   }
   if (!hasFailedPrecondition(last)) return null;
   return {
-    claims: [{ kind: "cas-retried-without-read", ...streak }, ...describeMismatch(last)],
+    claims: [{ kind: "cas-retried-without-read", ...params }, ...describeMismatch(last)],
     advice: phrase("advice-retry-cas-with-current-value"),
   };
 }

@@ -4,42 +4,44 @@
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { listServiceCalls } from "../evidence/service-calls.ts";
-import type { Finding } from "../finding.ts";
-import { isFailure, isMissingUpdate } from "./absences.ts";
+import { isMissingUpdate, lacksReplyOrSuccess } from "./absences.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
-import { isLater, isLaterOnSameNode } from "./links.ts";
+import { hasKind } from "./kinds.ts";
+import { type FindingPair, isLater, isLaterOnSameNode } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
 
-export function mayFollowFrom(run: Run, effect: Finding, suspect: Finding): boolean {
+/** The pair's `cause` is the suspect. */
+export function mayFollowFrom(run: Run, pair: FindingPair): boolean {
+  const { effect, cause } = pair;
   if (effect.story.phrases.headline.id === "record-polled-only-by-failed-polls") {
-    return mayHaveBlockedCommit(effect, suspect);
+    return mayHaveBlockedCommit(pair);
   }
-  if (suspect.kind === "duplicate-reply") return mayHaveCorruptedHistory(run, effect, suspect);
-  if (suspect.kind === "misused-state")
-    return isFailure(run, effect) && showsRefusalOfEntry(run, effect, suspect);
-  return isMissingUpdate(effect) && mayHaveSwallowedUpdate(suspect, effect);
+  if (hasKind(cause, "duplicate-reply")) return mayHaveCorruptedHistory(run, pair);
+  if (hasKind(cause, "misused-state"))
+    return lacksReplyOrSuccess(run, effect) && showsRefusalOfEntry(run, pair);
+  return mayHaveSwallowedUpdate(pair) && isMissingUpdate(run, effect);
 }
 
 /** A node that sends nothing any more may have acknowledged or received an update, and not passed it on. */
-export function mayHaveSwallowedUpdate(silence: Finding, missingUpdate: Finding): boolean {
-  const hasStoppedSending = silence.story.phrases.because.some(
+export function mayHaveSwallowedUpdate(pair: FindingPair): boolean {
+  const hasStoppedSending = pair.cause.story.phrases.because.some(
     ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate" || id === "silent-since-first",
   );
-  return hasStoppedSending && isLater(missingUpdate, silence);
+  return hasStoppedSending && isLater(pair);
 }
 
 /** A Kafka client follows each poll with a commit. If the node has begun to hang, the whole poll fails. */
-function mayHaveBlockedCommit(effect: Finding, suspect: Finding): boolean {
-  const question = questionAnsweredBy(suspect);
+function mayHaveBlockedCommit(pair: FindingPair): boolean {
+  const question = questionAnsweredBy(pair.cause);
   const leavesRequestsUnanswered = question === "no-reply" || question === "blocked-handler";
-  return leavesRequestsUnanswered && isLaterOnSameNode(effect, suspect);
+  return leavesRequestsUnanswered && isLaterOnSameNode(pair);
 }
 
 /**
  * If a node sends an error and then a success, the history says that an operation failed which took effect.
  * Any later anomaly may come from that.
  */
-function mayHaveCorruptedHistory(run: Run, effect: Finding, suspect: Finding): boolean {
+function mayHaveCorruptedHistory(run: Run, { effect, cause: suspect }: FindingPair): boolean {
   const isAnomaly = questionAnsweredBy(effect) === null;
   const anomalyAt = effect.at;
   if (!isAnomaly || anomalyAt === undefined) return false;
@@ -52,7 +54,7 @@ function mayHaveCorruptedHistory(run: Run, effect: Finding, suspect: Finding): b
  * Whether the effect's story shows a service refusing the update that misused an entry, or a later update of
  * that entry. For example, a node stores JSON with a key twice, and every later cas on it fails.
  */
-function showsRefusalOfEntry(run: Run, effect: Finding, suspect: Finding): boolean {
+function showsRefusalOfEntry(run: Run, { effect, cause: suspect }: FindingPair): boolean {
   const updates = listServiceCalls(run).filter(({ type }) => type !== "read");
   const misuse = updates.find(
     ({ request, reply }) => suspect.messages.includes(request.id) || suspect.messages.includes(reply.id),

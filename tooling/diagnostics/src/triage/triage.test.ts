@@ -66,6 +66,33 @@ describe("a crash", () => {
   });
 });
 
+describe("a wrong total after a crash", () => {
+  function listKindsAfterCrash(deltas: readonly number[], ...totals: readonly number[]): readonly string[] {
+    const run = new RunBuilder();
+    for (const delta of deltas) run.reply(run.callAdd("n0", delta), { type: "add_ok" });
+    run.wait(1).fault("n0", EXIT);
+    for (const value of totals) {
+      const read = run.call("n1", { type: "read" });
+      run.reply(read, { type: "read_ok", value }, { type: "ok", value, final: true });
+    }
+    return listKinds(run.diagnose(checkCounter));
+  }
+
+  test("is dropped if lost adds explain it, even if the lost add was negative", () => {
+    expect(listKindsAfterCrash([2, 3], 2)).toEqual(["error exited"]);
+    expect(listKindsAfterCrash([5, -3], 5)).toEqual(["error exited"]);
+  });
+
+  test("stays if an add must have been counted twice", () => {
+    expect(listKindsAfterCrash([2, 3], 8)).toEqual(["error exited", "error wrong-total"]);
+    expect(listKindsAfterCrash([5, -3], -6)).toEqual(["error exited", "error wrong-total"]);
+  });
+
+  test("stays if only a later read is too high", () => {
+    expect(listKindsAfterCrash([2, 3], 2, 8)).toEqual(["error exited", "error wrong-total"]);
+  });
+});
+
 describe("a malformed reply", () => {
   test("takes the place and the severity of the failures that it caused", () => {
     const run = new RunBuilder();
@@ -252,6 +279,24 @@ describe("a missing reply", () => {
     expect(run.diagnose(checkUniqueIds)[0]?.story.because).toContain(
       `n0 wrote to stderr: "KeyError: 'x'". The innermost frame in its own code is node.py:9.`,
     );
+  });
+
+  function skipThenFallSilent(skippedCount: number, finalCount: number): readonly string[] {
+    const run = new RunBuilder();
+    const call = () => run.call("n0", { type: "generate" });
+    const skipped = Array.from({ length: skippedCount }, call);
+    generate(run, "n0", 1);
+    run.timeOut(...skipped);
+    run.timeOut(...Array.from({ length: finalCount }, call));
+    return listKinds(run.diagnose(checkUniqueIds));
+  }
+
+  test("from a node that skips a few requests and then hangs is reported as both", () => {
+    expect(skipThenFallSilent(6, 20)).toEqual(["warning unanswered", "warning unresponsive"]);
+  });
+
+  test("to the last few requests is no hang if the node skipped more before", () => {
+    expect(skipThenFallSilent(20, 6)).toEqual(["warning unanswered"]);
   });
 
   test("is not confused with a leader's reply to a follower's client", () => {

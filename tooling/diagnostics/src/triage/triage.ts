@@ -74,7 +74,7 @@ function putSuspectsFirst(run: Run, ordered: readonly Finding[]): readonly Findi
   const result = new Set<Finding>();
   for (const effect of ordered) {
     for (const suspect of ordered) {
-      if (mayFollowFrom(run, effect, suspect)) result.add(suspect);
+      if (mayFollowFrom(run, { effect, cause: suspect })) result.add(suspect);
     }
     result.add(effect);
   }
@@ -87,11 +87,11 @@ function dropConsequences(run: Run, ordered: readonly Finding[]): readonly Findi
   const errors = new Set(ordered.filter(({ severity }) => severity === "error"));
   for (const effect of ordered.toReversed()) {
     const others = [...kept].filter((finding) => finding !== effect);
-    const cause = others.find((finding) => followsFrom(run, effect, finding));
+    const cause = others.find((finding) => followsFrom(run, { effect, cause: finding }));
     if (cause !== undefined) kept.delete(effect);
     if (!errors.has(effect)) continue;
     // The finding that replaces or leads an error becomes an error itself.
-    const lead = cause ?? others.find((finding) => mayFollowFrom(run, effect, finding));
+    const lead = cause ?? others.find((finding) => mayFollowFrom(run, { effect, cause: finding }));
     if (lead !== undefined) errors.add(lead);
   }
   // A copy would explain all further cases of a finding, so only those that change are copied.
