@@ -10,7 +10,7 @@
  *
  * So the recognisers compare an update with the node's last read and with the key's previous update.
  */
-import { bodyField, type Run } from "@gossip-glomers/checkers";
+import { bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
@@ -25,8 +25,18 @@ const PRECONDITION_FAILED = 22;
 
 /** States what an update overwrote. Returns undefined if it was the first update of its key. */
 export function describeOverwrite(update: ServiceCall): Claim | undefined {
-  const { previousUpdate: overwritten, lastRead, request } = update;
-  if (overwritten === undefined) return undefined;
+  return update.previousUpdate && classifyOverwrite(update, update.previousUpdate);
+}
+
+/**
+ * The kind of the claim is the classification, on which the advice depends too:
+ *
+ *     writes-reordered        the overwritten update was sent later, but arrived first
+ *     overwrote-newer-value   the key changed after the node's last read
+ *     overwrote-value         the key had not changed since that read, or the node never read it (`isBlind`)
+ */
+function classifyOverwrite(update: ServiceCall, overwritten: ServiceCall): Claim {
+  const { lastRead, request } = update;
   const params = getOverwriteParams(update, overwritten);
 
   // Message ids grow in the order of sending, so the overwritten update overtook this one in the network.
@@ -54,20 +64,18 @@ function getOverwriteParams(update: ServiceCall, overwritten: ServiceCall) {
 
 /** Like `describeOverwrite`, with advice. The caller has established that the overwrite lost something. */
 export function explainOverwrite(update: ServiceCall): Cause | undefined {
-  const claim = describeOverwrite(update);
-  if (claim === undefined) return undefined;
   const { previousUpdate: overwritten, lastRead } = update;
+  if (overwritten === undefined) return undefined;
+  const claim = classifyOverwrite(update, overwritten);
 
   // A node that overwrites its own update races with itself, which it can prevent without a cas.
-  if (overwritten?.node === update.node) {
+  if (overwritten.node === update.node) {
     if (claim.kind === "writes-reordered") return cause(claim, phrase("advice-wait-before-storing-again"));
-    const hadReadOwnUpdate = overwritten.value === lastRead?.value;
+    const hadReadOwnUpdate = lastRead !== undefined && isSameDatum(overwritten.value, lastRead.value);
     if (!hadReadOwnUpdate) return cause(claim, phrase("advice-finish-one-change-first"));
   }
   if (lastRead === undefined) return cause(claim, phrase("advice-read-first-and-cas"));
-
-  const hasChangedSinceRead = claim.kind !== "overwrote-value";
-  if (hasChangedSinceRead) return cause(claim, phrase("advice-cas-would-notice"));
+  if (claim.kind !== "overwrote-value") return cause(claim, phrase("advice-cas-would-notice"));
 
   // The key had not changed since the node's read, so either that read was stale, or the node ignored it.
   const staleRead = explainStaleServiceRead(lastRead);

@@ -119,6 +119,15 @@ describe("a report of Go's race detector", () => {
     expect(findings[0]?.story.count).toBe(1);
   });
 
+  test("keeps races apart whose files have the same name in different packages", () => {
+    const run = startRun();
+    for (const name of ["log", "peers"]) {
+      const access = frame(`node/${name}.Update`, `/my node/${name}/store.go:12`);
+      run.log("n0", ...report(access, access));
+    }
+    expect(run.diagnose(checkUniqueIds)[0]?.story.count).toBe(2);
+  });
+
   test("does not take the line that started a goroutine for an access", () => {
     const run = startRun();
     run.log("n0", ...report(MARSHAL, ["  [failed to restore the stack]"]));

@@ -29,7 +29,9 @@ const FRAME_LOCATION = /^ {6}(?<location>.*?(?<fileAndLine>[^/]+\.(?:go|s):\d+))
 interface Frame {
   /** Whether it is in the author's code, and not in a dependency or the standard library. */
   readonly isOwn: boolean;
-  /** `main.go:41`. */
+  /** `/src/node/main.go:41`. Two packages may have files of the same name, so only this identifies a line. */
+  readonly location: string;
+  /** `main.go:41`, as the report shows it. */
   readonly line: string;
   /** The frame's two lines of stderr. */
   readonly text: readonly string[];
@@ -63,8 +65,8 @@ export function explainLoggedRaces(run: Run): readonly Finding[] {
 
 /** Returns the same key whichever of the two accesses came first. */
 function identifyRacingLines({ stacks }: RaceReport): string {
-  const lines = stacks.map((stack) => selectFrame(stack)?.line);
-  return lines.sort().join();
+  const locations = stacks.map((stack) => selectFrame(stack)?.location);
+  return locations.sort().join();
 }
 
 function parseReports(run: Run, node: string): readonly RaceReport[] {
@@ -94,7 +96,7 @@ function addLine({ stacks }: RaceReport, line: string, previousLine: string): vo
   const { location, fileAndLine } = FRAME_LOCATION.exec(truncateLine(line))?.groups ?? {};
   if (location === undefined || fileAndLine === undefined) return;
   const isOwn = isOwnGoFrame(previousLine.trim(), location);
-  stacks.at(-1)?.frames.push({ isOwn, line: fileAndLine, text: [previousLine, line] });
+  stacks.at(-1)?.frames.push({ isOwn, location, line: fileAndLine, text: [previousLine, line] });
 }
 
 /** Prefers the author's innermost frame. A goroutine that a library has started may have none. */

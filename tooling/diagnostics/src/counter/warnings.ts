@@ -10,9 +10,14 @@ import { replyStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** The checker gives up if adds of unknown outcome allow too many totals. */
-export function warnOfUndecided(run: Run, { acceptable, indeterminate }: CounterTotals): readonly Finding[] {
+function hasCheckerGivenUp({ acceptable }: CounterTotals): boolean {
+  return acceptable === null;
+}
+
+export function warnOfUndecided(run: Run, totals: CounterTotals): readonly Finding[] {
+  const { indeterminate } = totals;
   const [first] = indeterminate;
-  if (acceptable !== null || first === undefined) return [];
+  if (!hasCheckerGivenUp(totals) || first === undefined) return [];
   return buildFindings(run, "undecided", "warning", [
     {
       headline: phrase("last-reads-undecided"),
@@ -35,10 +40,11 @@ export function warnOfNoFinalRead(run: Run, { finalReads }: CounterTotals): read
 }
 
 /** Adds of unknown outcome make several totals acceptable, but the nodes should still agree on one. */
-export function warnOfDisagreement(run: Run, { finalReads, acceptable }: CounterTotals): readonly Finding[] {
+export function warnOfDisagreement(run: Run, totals: CounterTotals): readonly Finding[] {
+  const { finalReads } = totals;
   const [first] = finalReads;
   const other = finalReads.find(({ value }) => value !== first?.value);
-  if (acceptable === null || first === undefined || other === undefined) return [];
+  if (hasCheckerGivenUp(totals) || first === undefined || other === undefined) return [];
   const reads = [first, other];
   return buildFindings(run, "disagreement", "warning", [
     {
@@ -52,8 +58,8 @@ export function warnOfDisagreement(run: Run, { finalReads, acceptable }: Counter
 }
 
 /**
- * Warns of earlier reads that no delay can explain: above the sum of all increments that had begun, or below
- * that of all decrements. After adds of 3 and -1, for example, any total from -1 to 3 passes.
+ * Warns of non-final reads that no delay can explain: above the sum of all increments that had begun, or
+ * below that of all decrements. After adds of 3 and -1, for example, any total from -1 to 3 passes.
  */
 export function warnOfImpossibleReads(run: Run): readonly Finding[] {
   const failedCalls = pairCalls(run.history).filter(({ completion }) => completion?.type === "fail");
@@ -62,13 +68,15 @@ export function warnOfImpossibleReads(run: Run): readonly Finding[] {
   let min = 0;
   let max = 0;
   for (const operation of run.history) {
-    const { f, type, final, index, time } = operation;
+    const { f, type, final, value, index, time } = operation;
     if (f === "add" && type === "invoke" && !failedInvocations.has(operation)) {
       min += Math.min(deltaOf(operation), 0);
       max += Math.max(deltaOf(operation), 0);
     }
-    const isEarlierRead = f === "read" && type === "ok" && final !== true;
-    if (!isEarlierRead) continue;
+    const isNonFinalRead = f === "read" && type === "ok" && final !== true;
+    // The checker validates only final reads, so an imported history may have any value in the others.
+    const isInteger = typeof value === "bigint" || Number.isInteger(value);
+    if (!isNonFinalRead || !isInteger) continue;
     const total = totalOf(operation);
     if (min <= total && total <= max) continue;
     cases.push({

@@ -8,7 +8,8 @@
  *     nothing-polled      no successful poll had any key
  *     huge-offset         a record has an offset of a million or more, such as a timestamp
  *
- * The checker detects the first four. The last is only a warning, which this file detects.
+ * Maelstrom throws on the first four, which the checker detects; `REPORTS` has their severities. A huge
+ * offset only makes Maelstrom slow, so the checker ignores it, and this file looks for it.
  */
 import {
   findObserver,

@@ -33,11 +33,11 @@ const MAX_PARAM_CHARS = 20;
 export function findSentRecord(analysis: LogAnalysis, { key, value }: LogRecord): SentRecord | undefined {
   const writer = analysis.writerOf.get(key)?.get(value);
   if (writer === undefined) return undefined;
-  const acknowledged = messagesOf(writer.sends, key)?.find((sent) => sent.value === value);
+  const offsetInReply = messagesOf(writer.sends, key)?.find((sent) => sent.value === value)?.offset;
   const order = analysis.orders.get(key);
   const logIndex = order?.indexOf.get(value);
   const offsetInLog = logIndex === undefined ? undefined : order?.log[logIndex]?.offset;
-  const offset = acknowledged?.offset ?? offsetInLog;
+  const offset = offsetInReply ?? offsetInLog;
   return offset === undefined ? undefined : { key, value, offset, send: writer.operation };
 }
 
@@ -57,8 +57,11 @@ export function keyParam(key: Identity): string {
   return isShortString ? datum : abbreviate(datum, MAX_PARAM_CHARS);
 }
 
-/** Strings and numbers are abbreviated like keys. The renderer prints any other value in its own notation. */
+/**
+ * A number is abbreviated. The renderer prints any other value in its own notation, so a string keeps its
+ * quotation marks: a node that returns "15" for 15 must not look right.
+ */
 export function valueParam(value: Identity): Operand {
   const datum = datumOf(value);
-  return typeof datum === "string" || typeof datum === "number" ? keyParam(value) : historyValue(datum);
+  return typeof datum === "number" ? abbreviate(datum, MAX_PARAM_CHARS) : historyValue(datum);
 }

@@ -8,8 +8,9 @@
  * passes. A correct node may lag too, and may return only a part of what it has. So all of this must hold:
  *
  * - The run has no faults.
- * - Long after the acknowledgement, the node was polled for the record, and returned nothing for any key.
- * - The node never returned the record, although clients keep polling at the end of a run.
+ * - The node's last poll of the key came long after the acknowledgement (settling-time.ts), asked for the
+ *   record's offset or an earlier one, and got a reply without any record, of this key or another.
+ * - None of the node's earlier polls returned that offset either.
  */
 import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
@@ -33,11 +34,12 @@ interface StalePoll {
 export function explainStalePolls(run: Run): readonly Finding[] {
   const settlingTime = estimateSettlingTime(run);
   if (settlingTime === null) return [];
+  // A poll of several keys is listed once for each key, and these entries share one reply.
   const polls = listPolls(run);
-  const nonEmptyReplies = new Set(polls.filter(({ pairs }) => pairs.length > 0).map(({ reply }) => reply));
+  const repliesWithRecords = new Set(polls.filter(({ pairs }) => pairs.length > 0).map(({ reply }) => reply));
   const stale: StalePoll[] = [];
-  for (const pollsOfKey of groupBy(polls, ({ node, key }) => `${node} ${key}`).values()) {
-    const found = findStalePoll(run, pollsOfKey, nonEmptyReplies, settlingTime);
+  for (const pollsOfKeyAtNode of groupBy(polls, ({ node, key }) => `${node} ${key}`).values()) {
+    const found = findStalePoll(run, pollsOfKeyAtNode, repliesWithRecords, settlingTime);
     if (found !== undefined) stale.push(found);
   }
   const getNode = ({ poll }: StalePoll) => poll.node;
@@ -49,12 +51,12 @@ export function explainStalePolls(run: Run): readonly Finding[] {
 function findStalePoll(
   run: Run,
   polls: readonly AcknowledgedExchange[],
-  nonEmptyReplies: ReadonlySet<SendEvent>,
+  repliesWithRecords: ReadonlySet<SendEvent>,
   settlingTime: Nanoseconds,
 ): StalePoll | undefined {
   const poll = polls.at(-1);
   // A reply with records of any key may have been cut off at a size limit.
-  if (poll === undefined || nonEmptyReplies.has(poll.reply)) return undefined;
+  if (poll === undefined || repliesWithRecords.has(poll.reply)) return undefined;
   const overdue = listAcknowledged(run, "send", poll.key).filter(({ node, offset, reply }) => {
     const isAskedFor = offset !== null && offset >= (poll.offset ?? 0);
     const hadTimeToReplicate = reply.at + settlingTime <= poll.request.at;

@@ -26,6 +26,14 @@ describe("the finding for", () => {
     ]);
   });
 
+  test("a second exit without output labels it with its time alone", () => {
+    const script = new Script();
+    for (const at of [10, 900]) {
+      script.fault(at, "n0", { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] });
+    }
+    expect(check(script).findings[0]?.story.others.map(({ label }) => label)).toEqual(["at 0.900 s"]);
+  });
+
   test("text on stdout quotes the line, the last message received and the tail of stderr", () => {
     const script = new Script();
     for (let line = 1; line <= 7; line++) script.log(line, "n0", `step ${line}`);

@@ -11,32 +11,43 @@ interface FaultLabel {
 }
 
 export const FAULT_WORDING = {
+  // Any fault
   /** A line of stdout keeps its colour codes, because they may be why it is not a message. */
   "detail-output": ({ stream, line }: { stream: string; line: string }): string =>
     `${stream}: ${stream === "stderr" ? removeColours(line) : line}`,
-  "label-fault": (p: FaultLabel, renderer: Renderer): string =>
-    `at ${formatTime(p.at)}, ${p.detail === null ? "" : truncateLine(renderer.phrase(p.detail))}`,
-  "advice-answer-src-of-each-request":
-    "Answer the src of each request. Maelstrom now ignores this node's output.",
-  "advice-answer-in-time":
-    "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.",
+  "label-fault": (p: FaultLabel, renderer: Renderer): string => {
+    const time = `at ${formatTime(p.at)}`;
+    return p.detail === null ? time : `${time}, ${truncateLine(renderer.phrase(p.detail))}`;
+  },
+  "step-prints": (p: { node: string; excerpt: string }): string => `${p.node} prints ${p.excerpt}`,
+  "advice-maelstrom-mutes-node": "After that, the real Maelstrom ignores the node's output.",
+
+  // A late or unrequested reply
   "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,
   "step-answers-departed-client": (p: { node: string; client: string }): string =>
     `${p.node} answers ${p.client}, which has left`,
   "step-answers-late": (p: { node: string; latency: Nanoseconds }): string =>
     `${p.node} answers, ${formatRoughDuration(p.latency)} later`,
+  "advice-answer-src-of-each-request":
+    "Answer the src of each request. Maelstrom now ignores this node's output.",
+  "advice-answer-in-time":
+    "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.",
+
+  // A malformed message or an unknown address
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
-  "advice-maelstrom-mutes-node": "After that, the real Maelstrom ignores the node's output.",
+
+  // A missing or misplaced newline
+  "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
   "advice-print-in-one-call":
     "Do two threads print at the same time? Print a message and its newline in one call.",
   "advice-end-with-newline":
     "Maelstrom reads the first and silently drops the rest. End each message with a newline.",
   "advice-terminate-line": "End each message with a newline.",
-  "advice-maelstrom-reads-all-output": "Maelstrom would read it all and slow down with it.",
+
+  // Output that is not a message, or too much of it
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",
-  "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
-  "step-prints": (p: { node: string; excerpt: string }): string => `${p.node} prints ${p.excerpt}`,
+  "advice-maelstrom-reads-all-output": "Maelstrom would read it all and slow down with it.",
 } as const;

@@ -15,6 +15,17 @@ test("a history with too many acceptable totals is unknown, with a warning", () 
   expect(verdict.findings.map(({ kind }) => kind)).toContain("undecided");
 });
 
+test.each([null, 1.5])("a read of %s that is not final is ignored, as by the checker", (value) => {
+  const read = { time: 0, process: 0, f: "read" };
+  const history: readonly Operation[] = [
+    { ...read, index: 0, type: "invoke", value: null },
+    { ...read, index: 1, type: "ok", value },
+    { ...read, index: 2, type: "invoke", value: null, final: true },
+    { ...read, index: 3, type: "ok", value: 0, final: true },
+  ];
+  expect(checkCounter(runOfHistory(history))).toMatchObject({ valid: true, findings: [] });
+});
+
 describe("a run of a counter", () => {
   const judgeEdited = (from: string, to: string) => {
     const verdict = checkCounter(runOfHistory(historyOf(VALID_COUNTER.replaceAll(from, to))));

@@ -106,6 +106,11 @@ describe("one reply changed", () => {
     expect(phantom.findings[0]?.story.headline).toBe("A poll showed value 77 of key 7, which nobody sent.");
   });
 
+  test("a number that a poll returned as a string is shown in quotation marks", () => {
+    const { findings } = checkEdited(LAST_POLL, '[[0 1] [1 2] [2 3] [3 4] [4 "5"]]');
+    expect(findings[0]?.story.headline).toBe('A poll showed value "5" of key 7, which nobody sent.');
+  });
+
   test("an offset below 0 is reported as a failure of Maelstrom", () => {
     const negative = checkEdited(LAST_POLL, "[[-1 1] [1 2] [2 3] [3 4] [4 5]]");
     expect(negative).toMatchObject({

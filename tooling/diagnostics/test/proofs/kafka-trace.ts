@@ -48,11 +48,17 @@ const indexClientTraffic = cachePerTrace((raw) => {
     const { body } = request;
     const reply = replies.get(`${request.src} ${body.msg_id}`);
     if (body.type === "send")
-      sends.push({ key: body.key, value: String(body.msg), offset: reply?.body.offset, request, reply });
+      sends.push({
+        key: body.key,
+        value: printRawValue(body.msg),
+        offset: reply?.body.offset,
+        request,
+        reply,
+      });
     if (body.type !== "poll" || reply?.body.type !== "poll_ok") continue;
     for (const [key, fromOffset] of Object.entries<number>(body.offsets)) {
       const pairs: readonly Body[] = reply.body.msgs[key] ?? [];
-      const records = pairs.map((entry) => ({ offset: entry[0], value: String(entry[1]) }));
+      const records = pairs.map((entry) => ({ offset: entry[0], value: printRawValue(entry[1]) }));
       polls.push({ key, fromOffset, records, request, reply });
     }
   }
@@ -69,9 +75,14 @@ export function listPolls(raw: RawTrace, key?: string): readonly RawPoll[] {
   return indexClientTraffic(raw).polls.filter((poll) => key === undefined || poll.key === key);
 }
 
+/** Keeps the string "15" apart from the number 15. */
+function printRawValue(value: unknown): string {
+  return typeof value === "string" ? JSON.stringify(value) : String(value);
+}
+
 /** Prints the value of a claim as `RawSend` and `RawRecord` have it. */
 export function printValue(value: RecordParams["value"]): string {
-  return String(typeof value === "object" ? readEdn(value.edn) : value);
+  return typeof value === "object" ? printRawValue(readEdn(value.edn)) : value;
 }
 
 export function findSend(raw: RawTrace, { key, value }: RecordParams): RawSend | undefined {
