@@ -2,8 +2,10 @@
  * Matches replies to requests where nodes use a correlation id of their own instead of `in_reply_to`:
  * `{"type":"ack","id":3}` answers `{"type":"news","id":3,"value":7}`.
  *
- * The field can have any name. It counts as a correlation id for a message type if, in every message of that
- * type, it repeats the same field of a message of another type that came from the receiver.
+ * The field can have any name. It counts as a correlation id for a message type if its value always repeats
+ * the same field of a message of another type that came from the receiver, and if it has had several values.
+ * Messages that lack the field, have a large value in it, or have `in_reply_to` are no evidence either way.
+ * This is a heuristic: an acknowledgement that repeats a small payload matches too.
  */
 import { bodyField, getOrAdd } from "@gossip-glomers/checkers";
 import { isExactList, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
@@ -53,7 +55,7 @@ export function matchRepliesByCorrelationId(
         `${type} ${field}`,
         (): FieldEvidence => ({ alwaysMatches: true, matchedIds: new Set() }),
       );
-      const cameFromReceiver = recentByLinkAndId.get(`${dest} ${src} ${field} ${id}`) ?? [];
+      const cameFromReceiver = recentByLinkAndId.get(toLinkKey({ src: dest, dest: src }, field, id)) ?? [];
       const request = cameFromReceiver.findLast(
         (earlier) => getType(earlier) !== type && arrivedBefore(earlier, message),
       );
@@ -63,7 +65,7 @@ export function matchRepliesByCorrelationId(
         evidence.matchedIds.add(id);
         matches.push({ request, reply: message, evidence });
       }
-      const linkAndId = `${src} ${dest} ${field} ${id}`;
+      const linkAndId = toLinkKey(message, field, id);
       const earlierCopies = recentByLinkAndId.get(linkAndId) ?? [];
       recentByLinkAndId.set(linkAndId, [...earlierCopies.slice(-MAX_EARLIER_COPIES), message]);
     }
@@ -76,6 +78,11 @@ export function matchRepliesByCorrelationId(
     if (isCorrelationId && !requestByReply.has(reply)) requestByReply.set(reply, request);
   }
   return requestByReply;
+}
+
+/** Identifies the messages in one direction between two nodes that have this id in this field. */
+function toLinkKey({ src, dest }: Pick<SendEvent, "src" | "dest">, field: string, id: string): string {
+  return `${src} ${dest} ${field} ${id}`;
 }
 
 function getType(message: SendEvent): string {

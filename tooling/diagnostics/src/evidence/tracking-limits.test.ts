@@ -13,7 +13,7 @@ test("a value that was sent only to a node without clients does not count as nev
   const flow = ValueFlow.of(runOfEvents(script.events));
   const values = flow.writtenValues.all;
 
-  const [spread] = values.map(flow.traceSpreads(values));
+  const [spread] = flow.traceSpreads(values);
 
   expect(spread?.messages.map(({ dest }) => dest)).toStrictEqual(["n2"]);
   expect(spread?.listsAllCarriersTo(["n1", "n2"])).toBe(false);

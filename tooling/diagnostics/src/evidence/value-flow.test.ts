@@ -28,8 +28,8 @@ function findCarriers(encode: (value: number) => readonly Body[], late: readonly
   const flow = ValueFlow.of(runOfEvents(script.events));
   const written = flow.writtenValues.find(LAST);
   if (written === undefined) throw new Error("the last value was not written");
-  const { messages, isCertain } = flow.traceSpreads([written])(written);
-  return { carriers: messages.map(({ body }) => body), isCertain };
+  const [spread] = flow.traceSpreads([written]);
+  return { carriers: spread?.messages.map(({ body }) => body), isCertain: spread?.isCertain };
 }
 
 test("the only field with values is their carrier", () => {

@@ -10,6 +10,13 @@
  *     {"type":"gossip","values":[4,5]}    carries it: nodes learn their values from this field
  *     {"type":"ping","seq":5}             is unrelated: `seq` has held numbers that no client wrote
  *     {"type":"hint","x":5}               is doubtful: `x` is too rare to tell
+ *
+ * The more a statement says, the more of the protocol must be known (see `FieldRoles`):
+ *
+ *     statement                                        condition
+ *     a number that is in no message was never sent    no value travelled in a form that we cannot read
+ *     only these carriers brought a value to a node    the accepted fields explain every value (`isComplete`)
+ *     a node's receipts are all that it received       `isProtocolUnderstood`
  */
 import { getOrAdd, lazily, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
@@ -43,7 +50,7 @@ export interface Transmission {
  * | none, but values travel in other ways | empty        | false       | false                     |
  */
 export interface Spread {
-  readonly value: WrittenValue;
+  readonly writtenValue: WrittenValue;
   /** In the order of sending. */
   readonly messages: readonly SendEvent[];
   /** Whether an explanation may say that `messages` carried the value, and not just that they contain it. */
@@ -89,8 +96,9 @@ export class ValueFlow {
   }
 
   /**
-   * Whether the known carriers explain every value that a node had. Only then does their absence prove
-   * anything.
+   * Whether `carriedBy` misses nothing, so that receipts and transmissions are complete. The accepted fields
+   * must explain every value that a node had, and one must be a carrier: if two types of message can stand in
+   * for each other, both are only references, and `carriedBy` returns nothing for either.
    */
   get isProtocolUnderstood(): boolean {
     const { isComplete, hasCarriers } = this.#getRoles();
@@ -139,19 +147,20 @@ export class ValueFlow {
    * The position by which the receiver had processed a delivery. Messages that it sent earlier need not
    * reflect the delivery.
    *
-   * Only a prompt reply shows this. The result is then the position of the reply, or of an earlier message in
-   * which the receiver passed on one of the values. Without a prompt reply, the result is the arrival plus
-   * `assumedDelay`, whether or not the receiver passed anything on.
+   * Only a prompt reply shows this. The result is the position of:
+   *
+   * | the receiver                                        | result                                        |
+   * |-----------------------------------------------------|-----------------------------------------------|
+   * | passed on one of the values, then replied promptly  | the first message that passed one on          |
+   * | only replied promptly                               | the reply                                     |
+   * | replied late or never                               | the arrival, whatever the receiver passed on  |
    */
-  processedPosition({ message, position, values }: Receipt, assumedDelay: Nanoseconds = 0): TracePosition {
+  processedPosition({ message, position, values }: Receipt): TracePosition {
     const { journal } = this;
     const reply = journal.replyTo(message);
-    const arrivalTime = journal.timeAt(position);
-    const hasPromptReply = reply !== undefined && reply.at - arrivalTime <= MAX_PROCESSING_TIME_NS;
-    if (!hasPromptReply) {
-      // `positionAt` returns the first event of a time, which may precede the delivery itself.
-      return assumedDelay === 0 ? position : journal.positionAt(arrivalTime + assumedDelay);
-    }
+    const hasPromptReply =
+      reply !== undefined && reply.at - journal.timeAt(position) <= MAX_PROCESSING_TIME_NS;
+    if (!hasPromptReply) return position;
     const passedOn = journal
       .sentBetween(message.dest, position, journal.sendPosition(reply))
       .find((sent) => this.carriedBy(sent).some((value) => values.includes(value)));
@@ -175,8 +184,8 @@ export class ValueFlow {
     });
   }
 
-  /** Follows several values in one pass over the trace, and returns a lookup for their spreads. */
-  traceSpreads(values: Iterable<WrittenValue>): (value: WrittenValue) => Spread {
+  /** Follows several values in one pass over the trace, and returns their spreads in the same order. */
+  traceSpreads(values: Iterable<WrittenValue>): readonly Spread[] {
     const { paths } = this.#getOccurrences();
     const matchesByValue = new Map<WrittenValue, Matches>();
     for (const value of values) matchesByValue.set(value, { all: new Set(), carriers: new Set() });
@@ -192,22 +201,22 @@ export class ValueFlow {
         if (role === "carrier") matches.carriers.add(message);
       });
     }
-    return (value) => this.#buildSpread(value, matchesByValue.get(value));
+    return [...matchesByValue].map(([value, matches]) => this.#buildSpread(value, matches));
   }
 
   /** Decides between the cases that `Spread` lists. */
-  #buildSpread(value: WrittenValue, matches: Matches | undefined): Spread {
+  #buildSpread(writtenValue: WrittenValue, matches: Matches): Spread {
     const roles = this.#getRoles();
-    if (matches === undefined || matches.all.size === 0) {
+    if (matches.all.size === 0) {
       // The number is in no message. That proves that it was never sent, unless nodes encode their values.
-      const wasNeverSent = roles.isComplete || !roles.hasHiddenCarriers;
-      return { value, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
+      const wasNeverSent = !roles.hasHiddenCarriers;
+      return { writtenValue, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
     }
 
     const carriers = [...matches.carriers];
     const doubtful = [...matches.all].filter((message) => !matches.carriers.has(message));
     if (carriers.length === 0) {
-      return { value, messages: doubtful, isCertain: false, listsAllCarriersTo: () => false };
+      return { writtenValue, messages: doubtful, isCertain: false, listsAllCarriersTo: () => false };
     }
 
     const listsAllCarriersTo = (nodes: Iterable<string>): boolean => {
@@ -218,7 +227,7 @@ export class ValueFlow {
       const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
       return !doubtful.some(({ dest }) => receivers.has(dest));
     };
-    return { value, messages: carriers, isCertain: true, listsAllCarriersTo };
+    return { writtenValue, messages: carriers, isCertain: true, listsAllCarriersTo };
   }
 
   #findValues(message: SendEvent, roles: readonly FieldRole[]): readonly WrittenValue[] {

@@ -159,7 +159,7 @@ function findGossipBeforeLoss(
     .receiptsAt(node)
     .filter(({ position }) => readWith.requestPosition < position && position < readWithout.replyPosition)
     .filter(({ message }) => isFromPeer(message))
-    .findLast(({ message, values }) => flow.hasCarrierType(message) && !values.includes(spread.value))
+    .findLast(({ message, values }) => flow.hasCarrierType(message) && !values.includes(spread.writtenValue))
     ?.message;
 }
 

@@ -28,7 +28,7 @@ export interface SetTrace {
 export interface MissingValue extends SetTrace {
   /** The value, and the messages between nodes that carried it. */
   readonly spread: Spread;
-  /** The number that the client sent. */
+  /** The number that the client sent. `ValueFlow` knows it as the object `spread.writtenValue`. */
   readonly value: number;
   /** The node that received the value from a client. */
   readonly origin: string;
@@ -42,11 +42,10 @@ export interface MissingValue extends SetTrace {
 
 /** Follows all missing values in one pass over the trace. */
 export function traceSet(flow: ValueFlow, reads: NodeReads, missing: readonly WrittenValue[]): SetTrace {
-  const getSpread = flow.traceSpreads(missing);
   const readsByNode = new Map<string, readonly TracedRead[]>();
   return {
     flow,
-    missingSpreads: missing.map(getSpread),
+    missingSpreads: flow.traceSpreads(missing),
     readsAt: (node) => getOrAdd(readsByNode, node, () => traceReads(flow, reads.at(node))),
   };
 }
@@ -83,7 +82,7 @@ export function traceMissingValue(
 ): MissingValue | undefined {
   const { run, journal } = trace.flow;
   const add = run.operationEvents.get(addIndex);
-  const spread = trace.missingSpreads.find(({ value }) => value === written);
+  const spread = trace.missingSpreads.find(({ writtenValue }) => writtenValue === written);
   const nodes = readsWithout.flatMap(
     ({ completion }) => run.operationEvents.get(completion.index)?.node ?? [],
   );
@@ -137,7 +136,7 @@ export function findProcessedPosition(missing: MissingValue, node: string): Trac
   const message = arrivals.get(node) ?? request;
   if (message === undefined) return 0;
   const position = flow.journal.arrivalPosition(message);
-  return flow.processedPosition({ message, position, values: [spread.value] });
+  return flow.processedPosition({ message, position, values: [spread.writtenValue] });
 }
 
 /** The first read that shows that a node has dropped the value for good. */

@@ -7,9 +7,17 @@
  *
  * The node must certainly have had the value: a client gave it, an earlier read returned it, or it arrived in
  * a field that is known to carry values. Advice needs more: a kill, or a pattern in what the node drops.
+ *
+ * The first rule that fits decides:
+ *
+ * 1. The node was killed. That erases any value, so it would also produce each of the patterns below.
+ * 2. It drops only 0. This precedes 3, because it holds whether or not messages were lost too.
+ * 3. It may be waiting for a leader. Then it has dropped nothing, and another recogniser takes over.
+ * 4. All reads are empty, or it returns only its own clients' values. These two exclude each other. They only
+ *    add advice to a drop, so they come after 3, which denies that there was one.
  */
 import { isClient, type Nanoseconds } from "@gossip-glomers/history";
-import type { TracePosition } from "../../evidence/journal.ts";
+import type { Delivery } from "../../evidence/journal.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
@@ -58,29 +66,30 @@ function findNodeThatForgot(missing: MissingValue): string | undefined {
  * value from the others.
  */
 function findFirstReceiver(missing: MissingValue): string | undefined {
-  const receivedAt = (node: string) => findReceiptPosition(missing, node);
+  const receivedAt = (node: string) => listReceipts(missing, node)[0]?.position ?? Number.POSITIVE_INFINITY;
   const lastReadAt = (node: string) => missing.readsAt(node).at(-1)?.requestPosition ?? 0;
   const receivers = missing.lackingNodes.filter((node) => receivedAt(node) < lastReadAt(node));
   return receivers.sort((a, b) => receivedAt(a) - receivedAt(b))[0];
 }
 
-/** Returns Infinity unless the node certainly received the value. */
-function findReceiptPosition(missing: MissingValue, node: string): TracePosition {
-  const { flow, spread, origin, request, arrivals } = missing;
-  const message = node === origin ? request : arrivals.get(node);
-  const isCertain = node === origin || spread.isCertain;
-  return message !== undefined && isCertain
-    ? flow.journal.arrivalPosition(message)
-    : Number.POSITIVE_INFINITY;
+/** The deliveries that certainly brought the value to a node, from a client or a peer, in order. */
+function listReceipts({ flow, spread, request }: MissingValue, node: string): readonly Delivery[] {
+  const fromClient = request === undefined ? [] : [request];
+  const fromPeers = spread.isCertain ? spread.messages : [];
+  return [...fromClient, ...fromPeers]
+    .filter(({ dest }) => dest === node)
+    .map((message) => ({ message, position: flow.journal.arrivalPosition(message) }))
+    .filter(({ position }) => Number.isFinite(position))
+    .sort((a, b) => a.position - b.position);
 }
 
 function describeDrop(missing: MissingValue, node: string): Claim {
-  const { flow, spread, value } = missing;
+  const { value } = missing;
   const lastReadWith = findLastReadWith(missing, node);
   if (lastReadWith !== undefined)
     return { kind: "value-read-then-lost", node, value, at: lastReadWith.completion.time };
 
-  const carrier = flow.firstReceiptsAt(node).get(spread.value)?.message;
+  const carrier = listReceipts(missing, node)[0]?.message;
   const from = carrier === undefined || isClient(carrier.src) ? null : carrier.src;
   const messages = carrier === undefined ? [] : [carrier.id];
   return { kind: "value-not-in-next-read", node, from, value, messages };
@@ -88,15 +97,14 @@ function describeDrop(missing: MissingValue, node: string): Claim {
 
 /** A kill explains the drop if the node lacked the value only afterwards, and was never sent it again. */
 function explainKillBeforeDrop(missing: MissingValue, node: string): CauseWithoutSite | undefined {
-  const { flow, spread } = missing;
   const readWithout = findFirstReadWithout(missing, node);
   if (readWithout === undefined) return undefined;
-  const lastReceipt = flow.receiptsAt(node).findLast(({ values }) => values.includes(spread.value));
+  const lastReceipt = listReceipts(missing, node).at(-1);
   const lastHeldAt = Math.max(
     lastReceipt?.position ?? 0,
     findLastReadWith(missing, node)?.replyPosition ?? 0,
   );
-  return explainKill(flow, node, lastHeldAt, readWithout.requestPosition);
+  return explainKill(missing.flow, node, lastHeldAt, readWithout.requestPosition);
 }
 
 /** Whether the node returns everything that it received, except 0. That is the effect of `if (value) …`. */
@@ -108,16 +116,19 @@ function dropsOnlyZero({ flow, value, missingSpreads, readsAt }: MissingValue, n
   if (!flow.isProtocolUnderstood && missingSpreads.length > 1) return false;
 
   const returned = new Set(lastRead.values);
-  for (const [received, { position }] of flow.firstReceiptsAt(node)) {
-    const isDropped = position < lastRead.requestPosition && !returned.has(received.value);
-    if (isDropped && received.value !== 0) return false;
+  for (const [{ value: received }, { position }] of flow.firstReceiptsAt(node)) {
+    const isDropped = position < lastRead.requestPosition && !returned.has(received);
+    if (isDropped && received !== 0) return false;
   }
   return true;
 }
 
 /**
- * Whether the node itself once returned the value, or another that also got it from a peer. All nodes run the
- * same code, so that code does not reject the value as such.
+ * Whether a node that got the value in the same way once returned it. All nodes run the same code, so that
+ * code then does not reject the value as such.
+ *
+ * Say a client gave 0 to n0, and n1 lacks it. If n2 returns 0, the handler of gossip accepts it. That n0
+ * returns 0 proves nothing, because the handler of clients' requests stored it there.
  */
 function isAcceptedElsewhere(missing: MissingValue, node: string): boolean {
   const { flow, origin } = missing;

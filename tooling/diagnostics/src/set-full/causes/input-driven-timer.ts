@@ -34,7 +34,7 @@ export function explainInputDrivenTimer(missing: MissingValue): MissingValueCaus
 function explainIdleHolder(missing: MissingValue, node: string): MissingValueCause | undefined {
   const { flow, spread, lackingNodes } = missing;
   const { journal } = flow;
-  const receipt = flow.firstReceiptsAt(node).get(spread.value);
+  const receipt = flow.firstReceiptsAt(node).get(spread.writtenValue);
   if (receipt === undefined) return undefined;
   const idle = findIdlePeriod(journal, node, receipt.position);
   if (idle === undefined) return undefined;

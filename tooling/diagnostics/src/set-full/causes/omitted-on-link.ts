@@ -58,7 +58,7 @@ export function explainOmittedOnLink(missing: MissingValue): MissingValueCause |
   for (const from of listHolders(missing)) {
     for (const to of missing.lackingNodes) {
       const link = getLink(missing.flow, from, to);
-      const wait = findWait(missing.flow, link, missing.spread.value);
+      const wait = findWait(missing.flow, link, missing.spread.writtenValue);
       if (wait === undefined || link.sentValues.size === 0) continue;
 
       const cause = explainOmission(missing, link, wait);
