@@ -12,6 +12,8 @@ export interface ClaimedCase extends Omit<FindingCase, "headline" | "because" | 
   readonly headline: Claim;
   /** The cause, in reading order. */
   readonly claims?: readonly Claim[];
+  /** Claims that appear among the `quotes` instead of in the cause. Tests verify them too. */
+  readonly quotedClaims?: readonly Claim[];
   /** No test can verify advice, so it must state nothing about the run. */
   readonly advice?: Advice | undefined;
   /** The most important step first, because a story has room for only a few. */
@@ -19,12 +21,12 @@ export interface ClaimedCase extends Omit<FindingCase, "headline" | "because" | 
 }
 
 export function buildCase(claimed: ClaimedCase): FindingCase & { readonly steps: readonly Step[] } {
-  const { headline, claims = [], advice, steps, ...overrides } = claimed;
+  const { headline, claims = [], quotedClaims = [], advice, steps, ...overrides } = claimed;
   const selected = selectSteps(steps);
   return {
     headline: claimToPhrase(headline),
     because: fitWordLimit(...claims.map(claimToPhrase), advice),
-    claims: [headline, ...claims],
+    claims: [headline, ...claims, ...quotedClaims],
     steps: selected,
     operations: selected.flatMap(({ operation }) => operation ?? []).sort((a, b) => a - b),
     messages: selected.flatMap(({ message }) => message ?? []).sort((a, b) => a - b),

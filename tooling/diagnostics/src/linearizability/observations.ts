@@ -9,7 +9,8 @@
  *     anything else                                              explainContradiction
  *
  * In the first two, the *witness* is the earlier operation that shows what the key held. This file works with
- * the checker's own operations, whose positions are indices in the history.
+ * the checker's own operations, whose positions are indices in the history. In their fields, null is a
+ * state (the key is missing), while undefined means that the operation does not expect or write anything.
  */
 import {
   type ClientRegisterOp,
@@ -40,8 +41,8 @@ import { listRegisterCalls } from "./operations.ts";
  */
 const MAX_TESTED_OBSERVATIONS = 10;
 
-/** Each such search gets this many steps, plus one for each operation. It only improves an explanation. */
-const TEST_BUDGET_STEPS = 20_000;
+/** Each such search may visit this many, plus one for each operation. It only improves an explanation. */
+const MAX_TEST_CONFIGURATIONS = 20_000;
 
 /** With two observations, these take eight steps of the diagram, which leaves room for faults and calls. */
 const MAX_SHOWN_WRITES = 2;
@@ -72,15 +73,12 @@ function explainMissingKey(
   if (!reportsMissingKey) return null;
   // Other databases allow a write of nil, after which the register is empty again.
   if (ops.some(({ written }) => written === null)) return null;
-  const showingValue = ops.filter(
-    (op) => op.completedAt < unlinearizable.invokedAt && (valueAfter(op) ?? null) !== null,
-  );
+  const showingValue = ops.filter((op) => op.completedAt < unlinearizable.invokedAt && showsKeyExists(op));
   // An update is better evidence than a read, whose result might itself be wrong.
   const witness = showingValue.findLast(({ written }) => written !== undefined) ?? showingValue.at(-1);
   if (witness === undefined) return null;
 
-  const node = nameReplier(run, unlinearizable);
-  const zeroWrite = hasServedZero(run, node) ? undefined : findZeroWrite(ops, witness, unlinearizable);
+  const zeroWrite = findMistakenZero(run, ops, witness, unlinearizable);
   const cause = findCauseOfMissingKey(run, witness, unlinearizable, zeroWrite !== undefined);
   const crashes = faultSteps(run, witness.end.time, unlinearizable.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
@@ -89,7 +87,7 @@ function explainMissingKey(
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",
-      node,
+      node: nameReplier(run, unlinearizable),
       key: formatValue(key),
       value: formatValue(valueAfter(witness) ?? null),
       isNull: unlinearizable.end.type === "ok",
@@ -134,12 +132,17 @@ function explainRestartBetween(
   return explainRestart(run, nameReplier(run, later), earlier.end.time, later.end.time);
 }
 
-/** Finds a reason to think that the key held 0: the witness itself, or a confirmed update since. */
-function findZeroWrite(
+/**
+ * A node that tests `if (value)` takes 0 for a missing key. Finds a reason to think that the key held 0: the
+ * witness itself, or a confirmed update since. Returns undefined if the node was ever seen to return 0.
+ */
+function findMistakenZero(
+  run: Run,
   ops: readonly ClientRegisterOp[],
   witness: ClientRegisterOp,
   unlinearizable: ClientRegisterOp,
 ): ClientRegisterOp | undefined {
+  if (hasServedZero(run, nameReplier(run, unlinearizable))) return undefined;
   if (valueAfter(witness) === 0) return witness;
   return ops.findLast(({ written, invokedAt, completedAt }) => {
     const isConfirmedZero = written === 0 && Number.isFinite(completedAt);
@@ -195,14 +198,13 @@ function explainContradiction(
   const completed = prefix.filter((op) => op !== unlinearizable && Number.isFinite(op.completedAt));
   const conflicting = findConflictingObservation(prefix, completed);
 
-  const shown = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
-  const lastWrite = shown.findLast(({ completedAt }) => completedAt < unlinearizable.invokedAt);
+  const writes = completed.filter(({ written }) => written !== undefined).slice(-MAX_SHOWN_WRITES);
+  const lastWrite = writes.findLast(({ completedAt }) => completedAt < unlinearizable.invokedAt);
   const restart = lastWrite && explainRestartBetween(run, lastWrite, unlinearizable);
-  const claims: Claim[] = [];
-  if (conflicting !== undefined) {
-    shown.push(conflicting);
-    claims.push({ kind: "register-conflicting-observation", ...citeReply(run, conflicting) });
-  }
+  const observations = conflicting === undefined ? [] : [conflicting];
+  const claims = observations.map(
+    (op): Claim => ({ kind: "register-conflicting-observation", ...citeReply(run, op) }),
+  );
   return buildCase({
     headline: {
       kind: "register-reply-fits-no-order",
@@ -210,8 +212,9 @@ function explainContradiction(
       ...citeReply(run, unlinearizable),
     },
     claims: [...claims, ...(restart?.claims ?? [])],
+    // Nothing shows that the restart lost `lastWrite`, so it is stated as a fact, without its advice.
     advice: phrase("errors-are-observations"),
-    ...listEvidence(run, shown, unlinearizable, restart?.faultSteps),
+    ...listEvidence(run, [...writes, ...observations], unlinearizable, restart?.faultSteps),
   });
 }
 
@@ -230,7 +233,7 @@ function findConflictingObservation(
   history: readonly ClientRegisterOp[],
   candidates: readonly ClientRegisterOp[],
 ): ClientRegisterOp | undefined {
-  const budget = { configurations: TEST_BUDGET_STEPS + history.length };
+  const budget = { configurations: MAX_TEST_CONFIGURATIONS + history.length };
   return candidates
     .filter(isObservation)
     .slice(-MAX_TESTED_OBSERVATIONS)
@@ -298,6 +301,11 @@ function isObservation({ end, expected }: ClientRegisterOp): boolean {
 /** The register's value just after the operation, or undefined if the operation does not determine it. */
 function valueAfter({ expected, written }: ClientRegisterOp): Datum | undefined {
   return written === undefined ? expected : written;
+}
+
+function showsKeyExists(op: ClientRegisterOp): boolean {
+  const value = valueAfter(op);
+  return value !== undefined && value !== null;
 }
 
 /** The checker's operations are those of the original history, which may lack keys. */

@@ -84,11 +84,13 @@ function explainKeys(
   const cases = keys.map((result) => () => explainKey(run, result));
   const findings = buildFindings(run, kind, severity, cases);
   if (first.counterexample === null) {
-    return addFields(findings, { linearization: buildLinearization(run, first.key, first.deadEnd, null) });
+    const { key, deadEnd } = first;
+    const linearization = buildLinearization(run, { key, deadEnd, isExhausted: false, witness: [] });
+    return addFields(findings, { linearization });
   }
   const { deadEnd, witness } = first.counterexample();
   return addFields(findings, {
-    linearization: buildLinearization(run, first.key, deadEnd, witness),
+    linearization: buildLinearization(run, { key: first.key, deadEnd, isExhausted: true, witness }),
     symptom: identifyWrongCall(deadEnd.blocked),
   });
 }

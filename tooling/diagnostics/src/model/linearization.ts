@@ -18,6 +18,18 @@ const MAX_STATES = 6;
 /**
  * The events of a history have whole positions, so a row goes between two of them. A node's exit has no
  * event, and goes after any operation in the same gap.
+ *
+ *     index   event                  row                                       position
+ *     0       write 1 is invoked
+ *     1       write 2 is invoked     write 2, linearized first                 1.5
+ *                                    write 1, linearized second                1.5
+ *     2, 3    both complete
+ *     4       a read is invoked      the read, blocked                         4.5
+ *                                    a node exits                              4.75
+ *     5       the read returns 7
+ *
+ * Rows may share a position, as the writes do. The sort is stable, so they then keep the order in which they
+ * were added: linearized operations in their order, the blocked one, unplaced ones, and faults.
  */
 const BETWEEN_EVENTS = 0.5;
 const EXIT_OFFSET = 0.75;
@@ -70,15 +82,22 @@ export type FaultRow = {
   readonly sentence: string;
 };
 
-/** @param witness null if the search gave up */
+/** Where the search for a linearization of one key ended. */
+interface SearchEnd {
+  readonly key: string | null;
+  readonly deadEnd: DeadEnd;
+  /** False if the search ran out of its budget before it had tried every order. */
+  readonly isExhausted: boolean;
+  /** The few operations that contradict each other. Empty unless the search is exhausted. */
+  readonly witness: readonly DescribedCall[];
+}
+
 export function buildLinearization(
   run: Run,
-  key: string | null,
-  deadEnd: DeadEnd,
-  witness: readonly DescribedCall[] | null,
+  { key, deadEnd, isExhausted, witness }: SearchEnd,
 ): Linearization {
   const { blocked, linearization, omittedCount, unplaced, states } = deadEnd;
-  const witnessIndices = new Set(witness?.map(({ invocation }) => invocation.index));
+  const witnessIndices = new Set(witness.map(({ invocation }) => invocation.index));
   function toRow(call: DescribedCall, kind: OperationRow["kind"], position: number): OperationRow {
     const { invocation, completion, text, outcome } = call;
     return {
@@ -107,6 +126,7 @@ export function buildLinearization(
   }
   // The picture spans from its first linearized row to the completion of the blocked operation.
   const start = omittedCount === 0 ? 0 : (rows[0]?.position ?? 0);
+  // An operation without a completion has no deadline and never blocks, so the fallback only serves the type.
   const deadline = blocked.completion?.index ?? point;
   rows.push(toRow(blocked, "blocked", deadline - BETWEEN_EVENTS));
   for (const call of unplaced) {
@@ -118,7 +138,7 @@ export function buildLinearization(
   const faults = listFaultRows(run).filter(({ position }) => position >= start && position < deadline);
   return {
     key,
-    isLongest: witness !== null,
+    isLongest: isExhausted,
     omittedCount,
     startState: abbreviateMiddle(deadEnd.startState, MAX_ROW_VALUE_CHARS),
     rows: [...rows, ...faults].sort((a, b) => a.position - b.position),

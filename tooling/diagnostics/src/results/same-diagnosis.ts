@@ -16,7 +16,10 @@ export function hasSameDiagnosis(original: Diagnosis, candidate: Diagnosis): boo
   return cause === null || cause === identifyCause(candidate);
 }
 
-/** Returns a string that is equal for equal causes, or null if the story states no cause. Advice is none. */
+/**
+ * Returns a string that is equal for equal causes, or null if the story states no cause. Only a claim counts
+ * as a cause, because advice states nothing about the run.
+ */
 function identifyCause({ kind, story }: Diagnosis): string | null {
   const { headline, because } = story.phrases;
   const firstClaim = because.find(({ id }) => Object.hasOwn(CLAIM_WORDING, id));
@@ -27,10 +30,16 @@ function identifyCause({ kind, story }: Diagnosis): string | null {
   return firstClaim?.id ?? null;
 }
 
-/** Leaves out what varies between runs: the node, the wrong value, and all numbers. */
+/** The name of a param of any phrase. */
+type ParamName<P = Phrase> = P extends { readonly params: infer Params } ? keyof Params : never;
+
+/** The node, and the wrong value in a malformed reply. */
+const VARYING_PARAMS: ReadonlySet<string> = new Set(["node", "found"] satisfies ParamName[]);
+
+/** Leaves out what varies between runs: the params above, and all numbers. */
 function identifyHeadline(headline: Phrase): string {
   const text = JSON.stringify(headline, (name, param: unknown) =>
-    name === "node" || name === "found" ? undefined : param,
+    VARYING_PARAMS.has(name) ? undefined : param,
   );
   return text.replace(/\d+/g, "");
 }

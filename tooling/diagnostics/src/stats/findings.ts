@@ -18,7 +18,7 @@ export function explainStats(
   return [...neverOk].flatMap(([name, tally]) => explainNeverOk(run, name, tally, severity));
 }
 
-/** At the usual interval, one kill of all nodes at the start may last for the whole of a short run. */
+/** With the default `--nemesis-interval` of 10 s, a kill at the start may last for all of a short run. */
 const RESTART_SOONER = phrase("advice-shorter-nemesis-interval");
 
 function explainNeverOk(
@@ -39,10 +39,11 @@ function explainNeverOk(
   const wasMostlyDown = wasKilled && downCount > attempts.length / 2;
   return buildFindings(run, "never-ok", severity, [
     buildCase({
-      headline: { kind: "never-succeeded", type: name, attemptCount: fail + info },
+      // The first failure provides the steps and the evidence. The fields after it take precedence.
       ...failure,
+      headline: { kind: "never-succeeded", type: name, attemptCount: fail + info },
       claims,
-      ...(wasMostlyDown ? { advice: RESTART_SOONER } : {}),
+      advice: wasMostlyDown ? RESTART_SOONER : failure.advice,
     }),
   ]);
 }

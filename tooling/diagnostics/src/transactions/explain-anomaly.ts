@@ -38,6 +38,12 @@ export function explainWitness(context: TransactionContext, witness: Witness): E
 
 /**
  * Finds a simpler mistake in the witness's own replies, of which the checker's anomaly is only an artefact.
+ *
+ * - An *altered reply* changes a write or leaves out a step. Asked to append 5, a node replies that it
+ *   appended 6. The checker believes the reply, and blames whichever transaction then reads the 5.
+ * - A *future read* returns a value that its own transaction writes only later: `[r x [5]] [append x 5]`.
+ *
+ * An internal anomaly lies within one transaction, so only that one is examined.
  */
 function findUnderlyingAnomaly(
   context: TransactionContext,
@@ -94,25 +100,20 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
     ...listTransactionSteps(context, victim, keys, { isWrong: true }),
     ...others.flatMap((txn) => listTransactionSteps(context, txn, keys)),
   ];
+  const definition = phenomenon === null ? [] : [phrase("detail-phenomenon", { phenomenon })];
+  const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));
   const explained = buildCase({
     headline,
     claims: cause?.claims ?? [],
+    quotedClaims: dependencies,
     advice: cause?.advice ?? anomaly.advice,
     steps: labelRequests(
       steps,
       listedCycle.map(({ from }) => from),
     ),
+    quotes: [...definition, ...dependencies.map(claimToPhrase)],
     at: victim.completion.time,
     operations: [...others, victim].map(({ completion }) => completion.index),
   });
-
-  const definition = phenomenon === null ? [] : [phrase("detail-phenomenon", { phenomenon })];
-  const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));
-  return {
-    ...explained,
-    claims: [...(explained.claims ?? []), ...dependencies],
-    quotes: [...definition, ...dependencies.map(claimToPhrase)],
-    hasCause: cause !== undefined,
-    hasCommonName: headline.kind !== "txn-cycle",
-  };
+  return { ...explained, hasCause: cause !== undefined, hasCommonName: headline.kind !== "txn-cycle" };
 }
