@@ -11,12 +11,14 @@
  * | cause \ effect   | nothing checked  | other lack of reply or success  | missing update                 |
  * |------------------|------------------|---------------------------------|--------------------------------|
  * | crash, deadlock  | always           | later, or shared                | later, on any node             |
- * | blocked handler  | it cites a read  | shared                          | never                          |
- * | bad output       | a read or shared | shared                          | it cites a malformed reply     |
+ * | blocked handler  | of a read        | shared                          | never                          |
+ * | bad output       | same, or shared  | shared                          | it cites a malformed reply     |
  * | storm            | any timeout      | no reply, or about a timeout    | any timeout                    |
  * | missing reply    | always           | shared, or a request it ignored | the value reached that node    |
- * | late reply       | it cites a read  | shared                          | never                          |
+ * | late reply       | of a read        | shared                          | never                          |
  * | busy machine     | always           | shared, if unexplained          | never                          |
+ *
+ * "Of a read" means that the cause cites a read or a poll.
  *
  * Two groups of rules need no link. "Nothing checked" cites no node and no operation, and says less than any
  * cause. A storm loads every node and the machine, so nothing is out of its reach.
