@@ -109,7 +109,8 @@ function createContentSecurityPolicy(allowedScripts: readonly string[]): string 
   return [
     // The worker inherits this policy, so the code that it evaluates cannot fetch anything.
     "default-src 'none'",
-    `script-src ${hashes.join(" ")} 'unsafe-eval'`,
+    // The worker loads its own script from a blob.
+    `script-src ${hashes.join(" ")} blob: 'unsafe-eval'`,
     "worker-src data:",
     "style-src 'unsafe-inline'",
     "font-src data:",

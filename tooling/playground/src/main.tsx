@@ -17,18 +17,8 @@ import { ProgramApp } from "./app/program-app.tsx";
 import { readEmbedded } from "./embedded.ts";
 import { fontsLoaded } from "./fonts.ts";
 import { getStep } from "./lessons/steps.ts";
+import { createWorker } from "./runner/create-worker.ts";
 import { isSameWorkspace, loadWorkspace, type Workspace } from "./workspace/workspace.ts";
-
-let workerUrl: string | undefined;
-
-function createWorker(): Worker {
-  if (workerUrl === undefined) {
-    // Without a sourceURL, every frame of a stack trace would contain the whole data URL.
-    const script = `${readEmbedded("worker")}\n//# sourceURL=glomers.js`;
-    workerUrl = `data:text/javascript;charset=utf-8,${encodeURIComponent(script)}`;
-  }
-  return new Worker(workerUrl);
-}
 
 function findPrecomputedRun(workspace: Workspace): DisplayedRun | null {
   const runs: readonly PrecomputedRun[] = JSON.parse(readEmbedded("precomputed"));

@@ -89,7 +89,11 @@ browserTest("a slow run hides the last result, and a failed grading scenario is 
   // The worker never receives the next request, so the run is slow on any machine.
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = () => Object.assign(Worker.prototype, { postMessage });
+    Worker.prototype.postMessage = function (message: unknown) {
+      const isWorkerScript = message instanceof Blob;
+      if (isWorkerScript) postMessage.call(this, message);
+      else Object.assign(Worker.prototype, { postMessage });
+    };
   });
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByRole("button", { name: "Another seed" }).click();

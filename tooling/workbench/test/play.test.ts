@@ -36,6 +36,8 @@ test.skipIf(!hasBrowser)(
     const page = await context.newPage();
     await page.setContent(html);
     const worker = page.workers()[0] ?? (await page.waitForEvent("worker"));
+    // The worker loads its script after it has started. That script deletes the global `name`.
+    await expect.poll(() => worker.evaluate("'name' in globalThis")).toBe(false);
     // The worker takes CommonJS, which the editor normally compiles. This file has one import and one export.
     const code = readFileSync(join(nodes, "3b.solved.js"), "utf8")
       .replace(/import (.*) from (.*);/, "const $1 = require($2);")

@@ -22,6 +22,10 @@ function isPositioned(error: unknown): error is PositionedError {
   return error instanceof Error && "line" in error && typeof error.line === "number";
 }
 
+export function isJavaScriptCore(): boolean {
+  return isPositioned(new Error());
+}
+
 function isSyntaxErrorInSource(error: Error): error is SyntaxError & { readonly lineNumber: number } {
   // `JSON.parse` throws a SyntaxError, too. Its position is that of the call, which is just as good.
   return error instanceof SyntaxError && "lineNumber" in error && typeof error.lineNumber === "number";
@@ -44,7 +48,7 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
 
 /** In JavaScriptCore, each frame of a stack copies the data URL. Two frames suffice for the `line` property. */
 export function limitUselessStacks(): void {
-  if (isPositioned(new Error())) Error.stackTraceLimit = 2;
+  if (isJavaScriptCore()) Error.stackTraceLimit = 2;
 }
 
 /** The node logs an error's stack. With JavaScriptCore's data URLs, that would be megabytes per error. */
