@@ -15,7 +15,7 @@ type BundleInputs = Readonly<Record<string, { readonly bytesInOutput: number }>>
 
 /** Matches a path up to the folder of its package. A plugin's virtual module, `namespace:path`, has none. */
 const PACKAGE_FOLDER = /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/;
-const LICENCE_FILE = /^licen[cs]e/i;
+const LICENCE_FILE = /^(licen[cs]e|copying|notice)/i;
 
 /** It changes the outputs in memory, so it needs `write: false`, which tsup sets. */
 export const licenceNotices: EsbuildPlugin = {
@@ -58,8 +58,10 @@ function formatNotices(folders: readonly string[]): string {
 /** Falls back on the licence's name if the package was published without its text. */
 function readLicence(folder: string): { readonly name: string; readonly licence: string } {
   const { name, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  const file = readdirSync(folder).find((entry) => LICENCE_FILE.test(entry));
-  const text = file === undefined ? `Licence: ${license}` : readFileSync(join(folder, file), "utf8");
+  const files = readdirSync(folder).filter((entry) => LICENCE_FILE.test(entry));
+  if (files.length === 0 && typeof license !== "string") throw new Error(`${name} states no licence`);
+  const texts = files.map((file) => readFileSync(join(folder, file), "utf8"));
+  const text = texts.length === 0 ? `Licence: ${license}` : texts.join("\n");
   // A browser turns CRLF into LF, after which a script no longer has the hash in its page's policy.
   return { name, licence: text.replace(/\r\n?/g, "\n").trim() };
 }
