@@ -3,7 +3,8 @@
  *
  * It starts from a `data:` URL, because the opaque origin of such a URL is its sandbox. But a long URL loads
  * slowly: Chromium takes over half a second for the whole script. So the URL holds only a loader, which receives
- * the script as its first message. WebKit does not load a blob in such a worker, and gets the long URL.
+ * the script as its first message. WebKit, which is recognised by its engine JavaScriptCore, does not load a
+ * blob in such a worker, and gets the long URL.
  */
 import { readEmbedded } from "../embedded.ts";
 import { isJavaScriptCore } from "../worker/stack.ts";

@@ -1,5 +1,5 @@
 /**
- * Runs a program on disk through the server of `glomers play --bin`.
+ * Runs a program on disk through the server of `glomers play`.
  *
  * The page never sees the program's source. The workspace's `code` holds a version instead, which changes
  * whenever the program does, and so triggers a run just as an edit would.
@@ -30,16 +30,22 @@ export const programRunner: Runner = {
     };
   },
   async run(request) {
-    const httpResponse = await fetch("/run", {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify(request),
-    }).catch(() => null);
-    if (httpResponse?.ok !== true) {
+    try {
+      const httpResponse = await fetch("/run", {
+        method: "POST",
+        headers: { "Content-Type": "application/json" },
+        body: JSON.stringify(request),
+      });
+      if (!httpResponse.ok) {
+        const because = `It answered with the HTTP status ${httpResponse.status}.`;
+        return createStoppedRun("glomers play did not make this run.", because);
+      }
+      const response: RunResponse | null = await httpResponse.json();
+      return response;
+    } catch {
+      // The connection was refused, or broke off during the response.
       return createStoppedRun("glomers play has ended.", "Start it again in your terminal.");
     }
-    const response: RunResponse | null = await httpResponse.json();
-    return response;
   },
   // The server cancels a run when the next one begins.
   cancel() {},
