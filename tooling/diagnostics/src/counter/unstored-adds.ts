@@ -28,7 +28,7 @@ interface Change {
   readonly delta: number;
 }
 
-/** What a node's clients added, and what the node stored. */
+/** The sum of the adds that a node received, beside the sum that it stored. */
 interface Balance {
   readonly node: string;
   readonly service: string;

@@ -82,7 +82,7 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
     advice: REPLY_IN_TIME,
     steps: [
       messageStep(run, request),
-      // What delayed the node is no mistake. The mistake is to reply anyway.
+      // The delay is not the mistake. The mistake is to reply anyway.
       ...(delay?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
       buildReplyStep(event, phrase("step-answers-late", { node, latency })),
     ],

@@ -35,7 +35,7 @@ const TIMER_SAFETY_FACTOR = 2;
 /** Anti-entropy may need a digest, a request and the data, possibly by way of another node. */
 const MAX_REPLICATION_HOPS = 6;
 
-/** What nodes send each other, apart from the first copy of each write. */
+/** The messages between nodes, apart from the first copy of each write. */
 interface RepairTraffic {
   readonly hasReplies: boolean;
   /** The longest wait for a retransmission, a digest or a heartbeat. Null if there is no such message. */

@@ -134,7 +134,7 @@ const MISSING_REPLY_CLAIMS = {
   "reply-only-logged": (p: { node: string; type: string }): string =>
     `${p.node} logged its ${p.type} on stderr, but no such line came on stdout.`,
 
-  // What the unanswered requests have in common
+  // Traits that the unanswered requests share
   "unanswered-from-msg-id": ({ msgId, count }: { msgId: number; count: number }): string => {
     const outcome = count === 1 ? "not the one" : `none of the ${count}`;
     return `Every request with a msg_id below ${msgId} was answered, but ${outcome} with ${msgId}.`;

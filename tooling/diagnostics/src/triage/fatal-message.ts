@@ -53,10 +53,10 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   }
 
   const [error = ""] = lastWords.lines;
-  const ofQuotedType = listUnhandled(journal, node, received).findLast((message) =>
+  const quotedMessage = listUnhandled(journal, node, received).findLast((message) =>
     quotesType(error, message),
   );
-  if (ofQuotedType !== undefined) return blame(ofQuotedType, error);
+  if (quotedMessage !== undefined) return blame(quotedMessage, error);
 
   const frameWords = splitIdentifiers(lastWords.frame);
   const inHandler = received.findLast(

@@ -179,12 +179,16 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
  */
 export function findBlockedHandler(run: Run, { node, request }: ClientRequest): Evidence | null {
   const type = typeOf(request);
-  const ofType = clientRequests(run).filter((other) => other.node === node && typeOf(other.request) === type);
-  const lastAnswered = ofType.findLast((other) => other.reply !== undefined || hasUnusableReply(run, other));
+  const sameTypeRequests = clientRequests(run).filter(
+    (other) => other.node === node && typeOf(other.request) === type,
+  );
+  const lastAnswered = sameTypeRequests.findLast(
+    (other) => other.reply !== undefined || hasUnusableReply(run, other),
+  );
   if (lastAnswered === undefined) return null;
   const hasRecovered = lastAnswered.request.id > request.id;
   if (hasRecovered) return null;
-  const count = ofType.length - 1 - ofType.indexOf(lastAnswered);
+  const count = sameTypeRequests.length - 1 - sameTypeRequests.indexOf(lastAnswered);
   if (count < MIN_BLOCKED_REQUESTS) return null;
   return cause({ kind: "type-no-longer-answered", node, type, count }, phrase("advice-handler-blocked"));
 }

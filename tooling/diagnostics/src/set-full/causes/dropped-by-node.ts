@@ -50,7 +50,7 @@ export function explainDroppedByNode(missing: MissingValue): MissingValueCause |
   return { site, claims: [symptom, ...pattern.claims], advice: pattern.advice };
 }
 
-/** Of the lacking nodes that once returned the value, finds the one that kept it longest. */
+/** Finds the node that kept the value longest, among those that returned it once and lack it now. */
 function findNodeThatForgot(missing: MissingValue): string | undefined {
   let latest: { readonly node: string; readonly keptUntil: Nanoseconds } | undefined;
   for (const node of missing.lackingNodes) {
@@ -62,7 +62,7 @@ function findNodeThatForgot(missing: MissingValue): string | undefined {
 }
 
 /**
- * Of the lacking nodes that received the value before their last read, finds the first. It may have kept the
+ * Finds the first node that received the value before its last read, but lacks it. It may have kept the
  * value from the others.
  */
 function findFirstReceiver(missing: MissingValue): string | undefined {
