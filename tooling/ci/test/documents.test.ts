@@ -1,7 +1,8 @@
-/** Checks the docs for broken links and diagrams. */
-import { existsSync } from "node:fs";
+/** Checks the docs for broken links and diagrams, and for text that would be wrong on npm. */
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
+import { publishedPackages } from "../src/packages/published.ts";
 import { documents, root } from "./documents.ts";
 
 /** Derives anchors from headings as GitHub does. */
@@ -33,4 +34,8 @@ test.each(documents)("no sequence diagram in $path has a semicolon", ({ text }) 
     ([, diagram]) => diagram,
   );
   for (const diagram of diagrams) expect(diagram).not.toContain(";");
+});
+
+test.each(publishedPackages(root))("the README of $manifest.name holds once it is on npm", ({ folder }) => {
+  expect(readFileSync(join(folder, "README.md"), "utf8")).not.toMatch(/not on npm|\bCLONE\b/);
 });
