@@ -246,12 +246,24 @@ importers:
       '@biomejs/biome':
         specifier: 2.6.11
         version: 2.6.11
+      '@changesets/assemble-release-plan':
+        specifier: ^7.1.0
+        version: 7.1.0
       '@changesets/cli':
         specifier: 3.2.0
         version: 3.2.0
+      '@changesets/config':
+        specifier: ^4.1.0
+        version: 4.1.0
+      '@changesets/read':
+        specifier: ^1.1.0
+        version: 1.1.0
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../config
+      '@manypkg/get-packages':
+        specifier: ^3.1.0
+        version: 3.1.0
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

@@ -24,6 +24,8 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
+          # check:changesets compares each package with its last release.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
@@ -46,6 +48,8 @@ jobs:
         run: bash .ci/repeats
       - name: Packages, types, unused code
         run: npx -y pnpm@12 run check
+      - name: The next release has every package whose contents have changed
+        run: npx -y pnpm@12 run check:changesets
       - name: Packages, as their users get them
         run: bash .ci/pack
       - name: The action for Maelstrom, on a stand-in for its launcher

@@ -1,0 +1,23 @@
+/** Finds the packages of the workspace whose code ends up in another package's published files. */
+import type { Package } from "@manypkg/get-packages";
+
+/** This package only configures the tools that build and test the others. */
+const CONFIG_PACKAGE = "@gossip-glomers/config";
+
+/** Lists a package itself, and the packages that it bundles, directly or through others. */
+export function listContents(published: Package, workspace: readonly Package[]): readonly Package[] {
+  // A library imports its dependencies at run time, and only a bin bundles them.
+  if (!("bin" in published.packageJson)) return [published];
+  const contents = new Set([published]);
+  // The iteration also visits the packages that it adds.
+  for (const { packageJson, relativeDir } of contents) {
+    // The tooling bundles its development dependencies. In `packages/`, only tests import them.
+    const bundledDevDependencies = relativeDir.startsWith("tooling") ? packageJson.devDependencies : {};
+    const names = Object.keys({ ...packageJson.dependencies, ...bundledDevDependencies });
+    for (const candidate of workspace) {
+      const { name } = candidate.packageJson;
+      if (names.includes(name) && name !== CONFIG_PACKAGE) contents.add(candidate);
+    }
+  }
+  return [...contents];
+}

@@ -1,0 +1,82 @@
+/** Each test works on a released copy of this workspace's manifests and its configuration of changesets. */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { getPackages } from "@manypkg/get-packages";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { publishedPackages, readManifest } from "../packages/published.ts";
+import { findMissingReleases } from "./missing-releases.ts";
+
+const root = resolve(import.meta.dirname, "../../../..");
+let copy: string;
+
+beforeEach(async () => {
+  copy = mkdtempSync(join(tmpdir(), "glomers-changesets-"));
+  const { packages } = await getPackages(root);
+  const manifests = packages.map(({ relativeDir }) => join(relativeDir, "package.json"));
+  for (const path of ["package.json", "pnpm-workspace.yaml", ".changeset/config.json", ...manifests]) {
+    cpSync(join(root, path), join(copy, path));
+  }
+  for (const { folder } of publishedPackages(copy)) {
+    // From 1.0.0 on, a caret range admits a patch, so that no dependent is released just for its range.
+    const manifest = { ...readManifest(join(folder, "package.json")), version: "1.0.0" };
+    writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+    writeFileSync(join(folder, "CHANGELOG.md"), "## 1.0.0\n");
+  }
+  runGit("init");
+  commit();
+});
+afterEach(() => rmSync(copy, { recursive: true, force: true }));
+
+function runGit(...args: readonly string[]): void {
+  const config = ["user.name=test", "user.email=test@example.com", "commit.gpgsign=false"];
+  execFileSync("git", [...config.flatMap((entry) => ["-c", entry]), ...args], { cwd: copy, stdio: "pipe" });
+}
+
+function commit(): void {
+  runGit("add", "--all");
+  runGit("commit", "--message", "change");
+}
+
+function change(path: string, text = "changed\n"): void {
+  mkdirSync(dirname(join(copy, path)), { recursive: true });
+  writeFileSync(join(copy, path), text);
+  commit();
+}
+
+function addChangeset(name: string): void {
+  change(`.changeset/${name.replace(/\W/g, "")}.md`, `---\n"${name}": patch\n---\n\nFix a bug.\n`);
+}
+
+async function listMissing(): Promise<readonly string[]> {
+  const missing = await findMissingReleases(copy);
+  return missing.map(({ name }) => name.replace("@gossip-glomers/", "")).sort();
+}
+
+test("a fix to protocol needs a release of every bin, and one changeset gives them all", async () => {
+  change("packages/protocol/src/node.ts");
+  const solutions = ["broadcast", "echo", "g-counter", "kafka", "txn", "unique-ids"];
+  expect(await listMissing()).toEqual([...solutions, "glomers", "protocol", "workbench"].sort());
+  addChangeset("@gossip-glomers/protocol");
+  expect(await listMissing()).toEqual([]);
+});
+
+test("a changeset for a solution is not enough, because glomers bundles it", async () => {
+  addChangeset("@gossip-glomers/kafka");
+  expect(await findMissingReleases(copy)).toEqual([{ name: "glomers", changed: ["@gossip-glomers/kafka"] }]);
+  addChangeset("glomers");
+  expect(await listMissing()).toEqual([]);
+});
+
+test("a change to a private package needs a release of the command line, but of no solution", async () => {
+  change("tooling/checkers/src/verdict.ts");
+  expect(await listMissing()).toEqual(["glomers", "workbench"]);
+});
+
+test("tests and documentation need no release", async () => {
+  change("packages/protocol/src/node.test.ts");
+  change("packages/protocol/README.md");
+  change("tooling/checkers/test/corpus/history.edn");
+  expect(await listMissing()).toEqual([]);
+});
