@@ -1,4 +1,5 @@
 /** Start with `judge`. The other exports are the checkers, and what diagnostics need to read analyses. */
+export type { CycleName, ElleAnomalyName, LogAnomalyName } from "./anomaly-names.ts";
 export { type AvailabilityAnalysis, checkAvailability } from "./availability/availability.ts";
 export { countBefore } from "./count-before.ts";
 export { type CounterAnalysis, type CounterTotals, checkCounter } from "./counter/counter.ts";
@@ -109,6 +110,6 @@ export {
   readsOfKey,
   type Transaction,
 } from "./transactions/transaction.ts";
-export { anomalyName } from "./transactions/violation-result.ts";
+export { anomalyName, type ViolationName } from "./transactions/violation-result.ts";
 export type { UniqueIdsAnalysis } from "./unique-ids/unique-ids.ts";
 export { type BothVerdicts, mergeValidity, type Validity, type Verdict } from "./verdict.ts";

@@ -1,5 +1,6 @@
 /** The output of this package. finding/build-findings.ts builds findings that have evidence. */
 import type { Nanoseconds } from "@gossip-glomers/history";
+import type { FindingKind } from "./finding/kinds.ts";
 import type { Linearization } from "./model/linearization.ts";
 import type { Symptom } from "./model/symptom.ts";
 import { plainStory, type Story } from "./story.ts";
@@ -10,7 +11,7 @@ import { render } from "./wording/render.ts";
 /** One kind of problem in a run, with an explanation of its first case. `glomers check --json` prints it. */
 export interface Finding {
   /** A stable name, such as `duplicate-id` or `late-reply`. */
-  readonly kind: string;
+  readonly kind: FindingKind;
   /** An `error` is why a run is invalid or unknown. A `warning` does not affect the verdict. */
   readonly severity: "error" | "warning";
   /** The headline, the cause and the advice as one text. */
@@ -44,7 +45,7 @@ export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">
 
 /** Builds a finding without steps, about the run as a whole or about how it was stored. */
 export function plainFinding(
-  kind: string,
+  kind: FindingKind,
   severity: Finding["severity"],
   { headline, because = [], details = [], ...evidence }: PlainContent,
 ): Finding {

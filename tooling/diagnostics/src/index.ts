@@ -1,5 +1,7 @@
 /** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
+export type { FindingKind } from "./finding/kinds.ts";
+export { getTraits } from "./finding/traits.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
 export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";

@@ -5,6 +5,8 @@
  * messages.ts parses operations, and analysis.ts and version-order.ts index them. The other files each find
  * one family of anomalies.
  */
+
+import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import type { CasesByType, LogCase } from "./cases.ts";
 import { cycleCases } from "./cycles.ts";
@@ -19,7 +21,7 @@ export function findAnomalies(analysis: LogAnalysis): CasesByType {
   const withinPolls = internalOrderCases(analysis);
   const betweenPolls = externalOrderCases(analysis, "polls");
   const betweenSends = externalOrderCases(analysis, "sends");
-  const byType: readonly (readonly [string, readonly LogCase[]])[] = [
+  const byType: readonly (readonly [LogAnomalyName, readonly LogCase[]])[] = [
     ["duplicate", duplicateCases(analysis)],
     ["inconsistent-offsets", inconsistentOffsetCases(analysis)],
     ["int-poll-skip", withinPolls.skips],

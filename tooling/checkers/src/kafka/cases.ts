@@ -1,5 +1,6 @@
 /** The shape that all anomalies of logs share. */
 import { type Datum, type DatumRecord, EdnSymbol, type Operation } from "@gossip-glomers/history";
+import type { LogAnomalyName } from "../anomaly-names.ts";
 import { type Identity, identityText } from "../datum/identity.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { type MessagesByKey, messagesOf } from "./messages.ts";
@@ -19,7 +20,7 @@ export interface LogCase {
   readonly operations: readonly Operation[];
 }
 
-export type CasesByType = ReadonlyMap<string, readonly LogCase[]>;
+export type CasesByType = ReadonlyMap<LogAnomalyName, readonly LogCase[]>;
 
 /** Converts the identity of a key or a message to a datum that prints like the original. */
 export function datumOf(identity: Identity | undefined): Datum {

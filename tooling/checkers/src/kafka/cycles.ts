@@ -7,6 +7,7 @@
  * messages in a log says nothing about their senders.
  */
 import { type DatumRecord, keyword, type Operation } from "@gossip-glomers/history";
+import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { Identity } from "../datum/identity.ts";
 import { getOrAdd } from "../get-or-add.ts";
 import { clientOrderRecord, cycleExistsRecord, cycleRecord } from "../transactions/elle/cycle-records.ts";
@@ -16,21 +17,21 @@ import { GraphBuilder } from "../transactions/elle/graph/graph.ts";
 import { REALTIME, WR } from "../transactions/elle/graph/relation.ts";
 import { readCalls } from "../transactions/transaction.ts";
 import type { LogAnalysis } from "./analysis.ts";
-import { datumOf, type LogCase } from "./cases.ts";
+import { type CasesByType, datumOf, type LogCase } from "./cases.ts";
 import { isLogFunction, messagesOf } from "./messages.ts";
 
 /** The number of edges that the search for one type of cycle in one component may visit. */
 const CYCLE_SEARCH_BUDGET_EDGES = 5_000_000;
 
 /** Returns the cycles by type, or Elle's `empty-transaction-graph` if there are no dependencies at all. */
-export function cycleCases(analysis: LogAnalysis): ReadonlyMap<string, readonly LogCase[]> {
+export function cycleCases(analysis: LogAnalysis): CasesByType {
   const { calls, events } = readCalls(analysis.history.filter(({ f }) => isLogFunction(f)));
   const graph = new GraphBuilder(calls.length);
   addWriteReadEdges(analysis, new Map(calls.map(({ completion, id }) => [completion.index, id])), graph);
   addRealtimeEdges({ calls, events }, graph);
 
-  const casesByType = new Map<string, LogCase[]>();
-  function addCase(type: string, record: DatumRecord, operations: readonly Operation[]): void {
+  const casesByType = new Map<LogAnomalyName, LogCase[]>();
+  function addCase(type: LogAnomalyName, record: DatumRecord, operations: readonly Operation[]): void {
     const cases = getOrAdd(casesByType, type, (): LogCase[] => []);
     cases.push({ record: () => record, size: operations.length, key: null, values: [], operations });
   }

@@ -1,5 +1,6 @@
 /** Writes a violation that Elle does not find in the form of Elle's results (MAELSTROM.md 15.2). */
 import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/history";
+import type { CycleName } from "../anomaly-names.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import type { UndecidedModel, ViolatedModel } from "./decide.ts";
 import { clientOrderRecord, cycleRecord } from "./elle/cycle-records.ts";
@@ -10,6 +11,9 @@ import type { Access, Cycle, Dependency, Violation } from "./isolation/violation
 import { isWrite, type Transaction, type WriteFunction } from "./transaction.ts";
 
 const RELATIONS = { ww: WW, wr: WR, rw: RW, process: PROCESS, realtime: REALTIME } as const;
+
+export type ViolationName =
+  Exclude<Violation["kind"], "cycle"> | CycleName | "inferred-cycle" | "stale-read" | "fractured-read";
 
 /**
  * The name of a violation in `anomaly-types`.
@@ -26,7 +30,7 @@ const RELATIONS = { ww: WW, wr: WR, rw: RW, process: PROCESS, realtime: REALTIME
  * In both, `otherwise` is T2 -ww-> T1 -process-> T2. Any other inferred cycle is an `inferred-cycle`, such as
  * the example in isolation/witness.ts.
  */
-export function anomalyName(violation: Violation): string {
+export function anomalyName(violation: Violation): ViolationName {
   if (violation.kind !== "cycle") return violation.kind;
   const { cycle } = violation;
   // Adya's names say which models a cycle violates. An inferred edge holds only under the model that was

@@ -32,7 +32,7 @@ export function explainConcurrencyFaults(
   const findings: Finding[] = [];
   for (const group of groupBy(explained, ({ findingKey }) => findingKey).values()) {
     const [first] = group;
-    if (first === undefined) continue;
+    if (first === undefined || first.event.fault.fault === "repeated") continue;
     const severity = errors.has(first.event) ? "error" : "warning";
     findings.push(...buildFindings(run, first.event.fault.fault, severity, listDistinctCases(group)));
   }

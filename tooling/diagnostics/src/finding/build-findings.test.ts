@@ -17,7 +17,7 @@ const quote = (text: string) => phrase("detail-error-message", { text });
 const run = runOfEvents(twoReads().events);
 
 function buildFinding(...cases: readonly FindingCase[]) {
-  return buildFindings(run, "kind", "error", cases)[0];
+  return buildFindings(run, "undecided", "error", cases)[0];
 }
 
 describe("a finding", () => {
@@ -41,7 +41,7 @@ describe("a finding", () => {
   });
 
   test("has only operations if the run has no trace", () => {
-    const [built] = buildFindings(runOfHistory(run.history), "kind", "error", [
+    const [built] = buildFindings(runOfHistory(run.history), "undecided", "error", [
       { headline: quote("So."), operations: [1] },
     ]);
     expect(built).toMatchObject({ operations: [1], messages: [] });
@@ -51,7 +51,7 @@ describe("a finding", () => {
   test("explains the first case, labels the next three, and counts all", () => {
     const many = [1, 2, 3, 4, 5, 6].map((n) => ({ headline: quote(`Anomaly ${n}.`), label: quote(`${n}`) }));
     expect(
-      buildFindings(run, "kind", "error", many, { advice: quote("Do better."), omittedCount: 10 }),
+      buildFindings(run, "undecided", "error", many, { advice: quote("Do better."), omittedCount: 10 }),
     ).toMatchObject([
       { summary: "Anomaly 1. There are 15 more findings. Do better.", details: ["2", "3", "4"] },
     ]);
@@ -63,7 +63,7 @@ describe("a finding", () => {
       computed.push(n);
       return { headline: quote(`Anomaly ${n}.`), because: [quote("It is late.")] };
     });
-    const story = buildFindings(run, "kind", "error", many)[0]?.story;
+    const story = buildFindings(run, "undecided", "error", many)[0]?.story;
     expect(computed).toStrictEqual([0]);
     expect(story?.others.map(({ headline }) => headline)).toStrictEqual(
       [1, 2, 3, 4, 5].map((n) => `Anomaly ${n}.`),
@@ -76,19 +76,19 @@ describe("a finding", () => {
       if (n === 4) throw new Error("a bug");
       return { headline: quote(`Anomaly ${n}.`) };
     });
-    const [, , , broken, last] = buildFindings(run, "kind", "error", many)[0]?.story.others ?? [];
+    const [, , , broken, last] = buildFindings(run, "undecided", "error", many)[0]?.story.others ?? [];
     expect(broken).toMatchObject({ headline: "This case could not be explained.", because: "Error: a bug" });
     expect(last).toMatchObject({ headline: "Anomaly 5." });
   });
 
   test("is not built if there are no cases", () => {
-    expect(buildFindings(run, "kind", "error", [])).toStrictEqual([]);
+    expect(buildFindings(run, "undecided", "error", [])).toStrictEqual([]);
   });
 });
 
 test("buildFindingsByNode builds one finding for each node", () => {
   const nodeOf = (index: number) => run.operationEvents.get(index)?.node;
-  const built = buildFindingsByNode(run, "kind", "warning", [1, 3, 0], nodeOf, (index) => {
+  const built = buildFindingsByNode(run, "undecided", "warning", [1, 3, 0], nodeOf, (index) => {
     return { headline: quote(`Operation ${index}.`), operations: [index] };
   });
   expect(built).toMatchObject([

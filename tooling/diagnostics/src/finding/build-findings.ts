@@ -15,6 +15,7 @@ import type { Claim } from "../wording/claim.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
+import type { FindingKind } from "./kinds.ts";
 
 /** The explanation of one anomaly. */
 export interface FindingCase {
@@ -63,7 +64,7 @@ interface FindingOptions {
  */
 export function buildFindings(
   run: Run,
-  kind: string,
+  kind: FindingKind,
   severity: Finding["severity"],
   cases: readonly (FindingCase | LazyCase)[],
   { advice = [], omittedCount = 0 }: FindingOptions = {},
@@ -121,7 +122,7 @@ export function buildFindings(
 /** Returns one finding for each node. Only the first few anomalies of a node are explained. */
 export function buildFindingsByNode<Anomaly>(
   run: Run,
-  kind: string,
+  kind: FindingKind,
   severity: Finding["severity"],
   anomalies: readonly Anomaly[],
   getNode: (anomaly: Anomaly) => string | undefined,

@@ -11,8 +11,16 @@
  *
  * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
-import type { Identity, KafkaAnalysis, LogAnalysis, LogCase, Run } from "@gossip-glomers/checkers";
+import type {
+  Identity,
+  KafkaAnalysis,
+  LogAnalysis,
+  LogAnomalyName,
+  LogCase,
+  Run,
+} from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";
 import {
@@ -37,7 +45,7 @@ const MAX_EXPLAINED_CASES = 20;
 
 /** The cases of one finding. They are explained on demand. */
 interface CaseGroup {
-  readonly kind: string;
+  readonly kind: FindingKind;
   readonly severity: Finding["severity"];
   readonly cases: readonly { readonly key: Identity; readonly explain: () => FindingCase }[];
 }
@@ -101,13 +109,13 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
 /** Joins the cases of related types in order of time, under the first of the types that occurs. */
 function groupAnomalies(
   { log: analysis, anomalies }: KafkaAnalysis,
-  types: readonly string[],
+  types: readonly [LogAnomalyName, ...LogAnomalyName[]],
   explainCase: (analysis: LogAnalysis, logCase: LogCase) => FindingCase,
 ): CaseGroup {
   const getTime = ({ operations }: LogCase) => operations.at(-1)?.time ?? 0;
   const cases = types.flatMap((type) => anomalies.get(type) ?? []).sort((a, b) => getTime(a) - getTime(b));
   return {
-    kind: types.find((type) => anomalies.has(type)) ?? "",
+    kind: types.find((type) => anomalies.has(type)) ?? types[0],
     severity: "error",
     cases: cases.map((logCase) => ({ key: logCase.key, explain: () => explainCase(analysis, logCase) })),
   };
@@ -126,7 +134,7 @@ function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
   const isNothingPolled = [...analysis.acknowledgedReads.values()].every((values) => values.size === 0);
 
   function toGroup(records: readonly MissingRecord[]): CaseGroup {
-    const type = records[0]?.anomalyType ?? "";
+    const type = records[0]?.anomalyType ?? "unseen";
     return {
       kind: isNothingPolled ? "nothing-polled" : type,
       // Early versions of Maelstrom tolerated unseen records.

@@ -12,6 +12,7 @@ import {
   type CasesByType,
   getOrAdd,
   type LogAnalysis,
+  type LogAnomalyName,
   messagesOf,
   type Run,
   type Unseen,
@@ -33,7 +34,7 @@ import { explainUncommittedPoll, findPollOfRecord } from "./uncommitted-polls.ts
 
 export interface MissingRecord extends SentRecord {
   /** Maelstrom's name for the first anomaly that has the record. */
-  readonly anomalyType: string;
+  readonly anomalyType: LogAnomalyName | "unseen";
   /** The poll that skipped the record, if the anomaly names one. */
   readonly skippingPoll: Operation | undefined;
 }
@@ -48,13 +49,13 @@ export function listMissingRecords(
   unseen: Unseen | null,
 ): readonly MissingRecord[] {
   const missing = new Map<string, MissingRecord>();
-  function add(anomalyType: string, record: LogRecord, skippingPoll?: Operation): void {
+  function add(anomalyType: MissingRecord["anomalyType"], record: LogRecord, skippingPoll?: Operation): void {
     const sent = findSentRecord(analysis, record);
     if (sent === undefined) return;
     getOrAdd(missing, `${record.key} ${record.value}`, () => ({ ...sent, anomalyType, skippingPoll }));
   }
 
-  for (const type of ["int-poll-skip", "poll-skip", "lost-write"]) {
+  for (const type of ["int-poll-skip", "poll-skip", "lost-write"] as const) {
     for (const { key, values, operations } of anomalies.get(type) ?? []) {
       // A skip ends with the poll that skipped. A lost write names no such poll.
       const skippingPoll = type === "lost-write" ? undefined : operations.at(-1);

@@ -78,7 +78,8 @@ export function explainAbortedRead(analysis: LogAnalysis, { key, values, operati
 export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesByType): readonly Finding[] {
   const types = [...anomalies.keys()];
   // G1c is a cycle of information flow. Its variants have a suffix, such as G1c-realtime.
-  const type = types.find((name) => name.startsWith("G1c")) ?? types[0] ?? "";
+  const type = types.find((name) => name.startsWith("G1c")) ?? types[0];
+  if (type === undefined) return [];
   const cases = anomalies.get(type) ?? [];
   const [smallest] = cases.toSorted((a, b) => a.size - b.size);
   if (smallest === undefined) return [];

@@ -15,6 +15,7 @@ import {
   type ViolatedInvariant,
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -75,7 +76,7 @@ function addFields(findings: readonly Finding[], fields: Partial<Finding>): read
 /** Builds one finding for all keys, with the picture of the first. */
 function explainKeys(
   run: Run,
-  kind: string,
+  kind: FindingKind,
   severity: Finding["severity"],
   keys: readonly StuckKey[],
 ): readonly Finding[] {

@@ -29,7 +29,8 @@ export function explainNodeFaults(
 
   const findings = [...explainBusyMachine(run, excused, lateness)];
   for (const [group, events] of groups) {
-    const kind = events[0]?.fault.fault ?? "";
+    const kind = events[0]?.fault.fault;
+    if (kind === undefined || kind === "repeated") continue;
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
     const cases = events.map((event) => () => buildFaultCase(run, event));
     findings.push(

@@ -12,6 +12,7 @@
  */
 import {
   type ClientOrder,
+  type ElleAnomalyName,
   lazily,
   type Run,
   type Transaction,
@@ -49,7 +50,7 @@ const CYCLE_NAME = /^G(0|1c|-|2)|-cycle-exists$/;
 interface Candidate {
   readonly witness: Witness;
   /** Elle's names for the anomalies of the witness's group. */
-  readonly names: readonly string[];
+  readonly names: readonly ElleAnomalyName[];
   readonly explain: () => ExplainedAnomaly;
 }
 
@@ -101,7 +102,9 @@ function explainReportedAnomalies(
   const names = [...new Set([...lead.names, ...analysis.reported.keys()])];
   const leadCase = { ...lead.explain(), details: [phrase("detail-elle-names", { names })] };
   const omittedCount = countWrongReplies(groups) - 1 - furtherCases.length;
-  return buildFindings(context.run, names[0] ?? "", "error", [leadCase, ...furtherCases], { omittedCount });
+  const [kind] = names;
+  if (kind === undefined) return [];
+  return buildFindings(context.run, kind, "error", [leadCase, ...furtherCases], { omittedCount });
 }
 
 function listCandidates(context: TransactionContext, { names, witnesses }: WitnessGroup): Candidate[] {
@@ -146,7 +149,7 @@ function explainWithoutWitness(run: Run, { reported }: TransactionAnalysis, vali
   return buildFindings(run, kind, valid === false ? "error" : "warning", [describeWithoutWitness(kind)]);
 }
 
-function describeWithoutWitness(kind: string) {
+function describeWithoutWitness(kind: ElleAnomalyName) {
   switch (kind) {
     case "empty-transaction-graph":
       return { headline: phrase("no-dependencies-to-check"), because: [phrase("maelstrom-on-empty-graph")] };

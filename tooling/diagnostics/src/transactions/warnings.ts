@@ -27,7 +27,7 @@ import { listCauseSteps } from "./steps.ts";
 import { warnOfVanishedWrites } from "./vanished-writes.ts";
 
 /** Anomalies that no author intends, even under a model that allows them. */
-const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"];
+const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"] as const;
 
 export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
   const warnings = findFirstWarnings(context, analysis);

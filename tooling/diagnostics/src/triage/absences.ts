@@ -14,14 +14,15 @@ import type { Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { boundPartialSums } from "../counter/adds.ts";
 import { classifyFailure, type Failure } from "../exceptions/client-failure.ts";
+import { hasKind } from "../finding/kinds.ts";
+import { getTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { isExpectedFailure, listFailures, mayFollowFromLoss } from "../stats/expected-failures.ts";
-import { hasKind } from "./kinds.ts";
 import { questionAnsweredBy } from "./questions.ts";
 
 export function isMissingUpdate(run: Run, finding: Finding): boolean {
   if (hasKind(finding, "wrong-total")) return mayAllTotalsLackAdds(run, finding);
-  return hasKind(finding, "lost-element", "lost-write", "stale-element");
+  return getTraits(finding).absence === "update";
 }
 
 /**
@@ -38,11 +39,11 @@ function mayAllTotalsLackAdds(run: Run, { story }: Finding): boolean {
 }
 
 export function isNothingChecked(finding: Finding): boolean {
-  return hasKind(finding, "no-final-read", "nothing-polled", "nothing-to-check");
+  return getTraits(finding).absence === "read";
 }
 
 export function isSuccessCount(finding: Finding): boolean {
-  return hasKind(finding, "never-ok", "unavailable");
+  return getTraits(finding).absence === "success";
 }
 
 /** Whether a finding says only that operations failed, or that there was nothing to check. */

@@ -28,6 +28,7 @@
  */
 
 import type { Run } from "@gossip-glomers/checkers";
+import { hasKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import {
   concernsRead,
@@ -39,7 +40,6 @@ import {
   isUnexplainedFailure,
   lacksReplyOrSuccess,
 } from "./absences.ts";
-import { hasKind } from "./kinds.ts";
 import { type FindingPair, isLater, isLaterOnSameNode, sharesEvidence } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
 import { findStorm, isCirculating } from "./storm.ts";
@@ -82,9 +82,9 @@ export function followsFrom(run: Run, pair: FindingPair): boolean {
 function followsFromCrash(run: Run, pair: FindingPair): boolean {
   const { effect, cause } = pair;
   if (isNothingChecked(effect)) return true;
-  if (isMissingUpdate(run, effect)) return isLater(pair);
   // A record counts as unseen if the final polls lack it. They end the run, so the crash came first.
   if (hasKind(effect, "unseen")) return true;
+  if (isMissingUpdate(run, effect)) return isLater(pair);
   if (hasKind(effect, "not-json")) return isLastWords(pair);
   // An uncaught error may end one node's process, and only the main thread of another.
   if (hasKind(effect, "unresponsive") && haveSameFrame(effect, cause)) return true;

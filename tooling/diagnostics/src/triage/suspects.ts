@@ -4,9 +4,9 @@
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { listServiceCalls } from "../evidence/service-calls.ts";
+import { hasKind } from "../finding/kinds.ts";
 import { isMissingUpdate, lacksReplyOrSuccess } from "./absences.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
-import { hasKind } from "./kinds.ts";
 import { type FindingPair, isLater, isLaterOnSameNode } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
 

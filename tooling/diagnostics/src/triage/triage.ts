@@ -7,11 +7,12 @@
  */
 
 import type { Run } from "@gossip-glomers/checkers";
+import { QUESTIONS } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { isExpectedAbsence, reportsNoSuccess } from "./absences.ts";
 import { followsFrom } from "./consequences.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
-import { QUESTIONS, questionAnsweredBy } from "./questions.ts";
+import { questionAnsweredBy } from "./questions.ts";
 import { mayFollowFrom } from "./suspects.ts";
 
 /** An error that a client did not expect is still more basic than an anomaly. */

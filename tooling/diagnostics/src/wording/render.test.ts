@@ -52,7 +52,7 @@ test("an override also applies to nested phrases", () => {
 });
 
 test("an empty override leaves a phrase out of all text of a finding", () => {
-  const finding = plainFinding("kind", "warning", {
+  const finding = plainFinding("undecided", "warning", {
     headline: phrase("was-down", { node: "n0" }),
     because: [phrase("advice-maelstrom-does-not-notice"), phrase("advice-close-other-programs")],
   });
@@ -63,7 +63,7 @@ test("an empty override leaves a phrase out of all text of a finding", () => {
 });
 
 test("an empty override leaves no empty line in details or quotes", () => {
-  const finding = plainFinding("kind", "warning", {
+  const finding = plainFinding("undecided", "warning", {
     headline: phrase("was-down", { node: "n0" }),
     details: [phrase("detail-output", { stream: "stdout", line: "hello" })],
   });

@@ -20,6 +20,7 @@ import {
 import {
   diagnose,
   type Finding,
+  getTraits,
   historyValue,
   phrase,
   plainFinding,
@@ -299,11 +300,9 @@ function explainExpectedDifference({ field, ours, stored, reason }: ExpectedDiff
   });
 }
 
-/** Findings about how the run was checked, rather than about what happened in it. */
-const KINDS_ABOUT_THE_CHECK = ["assumed", "no-times", "excused-difference"] as const;
-
-export function isAboutRun({ kind }: Finding): boolean {
-  return !KINDS_ABOUT_THE_CHECK.some((checkKind) => checkKind === kind);
+/** Whether a finding is about what happened in the run, rather than about how it was checked. */
+export function isAboutRun(finding: Finding): boolean {
+  return !getTraits(finding).isAboutCheck;
 }
 
 /** Returns null if the run recorded no options, or if `glomers test` would reject Maelstrom's arguments. */

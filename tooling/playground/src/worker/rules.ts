@@ -1,6 +1,6 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
 import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, traceValueRoutes } from "@gossip-glomers/diagnostics";
+import { type Finding, type FindingKind, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import { deriveMetrics, findPartitions, type RunResult } from "@gossip-glomers/engine";
 import { isClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
@@ -44,7 +44,7 @@ export function evaluateRules(
   });
 }
 
-function findWarning(findings: readonly Finding[], kind: string): LimitExplanation | null {
+function findWarning(findings: readonly Finding[], kind: FindingKind): LimitExplanation | null {
   const story = findings.find((finding) => finding.kind === kind)?.story;
   return story === undefined ? null : { headline: story.headline, because: story.because };
 }

@@ -1,5 +1,5 @@
 import { runOfHistory } from "@gossip-glomers/checkers";
-import { phrase, plainStory, render } from "@gossip-glomers/diagnostics";
+import { type FindingKind, phrase, plainStory, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
 import type { Operation } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
@@ -66,27 +66,30 @@ it("does not put a missing update down to delays far shorter than the recovery",
 });
 
 it("reports nothing if load cannot cause the failure", () => {
-  const explainKind = (kind: string, overrides: Partial<MeasuredRun> = {}) =>
+  const explainKind = (kind: FindingKind, overrides: Partial<MeasuredRun> = {}) =>
     explain({ ...createRun(130, overrides), findings: [{ kind, story }] }, 400);
   expect(explainKind("lost-element")).toMatch(/^Slow answers/);
-  for (const kind of ["unheard-answer", "not-linearizable", "duplicate-id", "unresponsive"])
+  for (const kind of ["unheard-answer", "not-linearizable", "duplicate-id", "unresponsive"] as const)
     expect(explainKind(kind)).toBe("");
   const machineLoad = { latestMs: 3, seconds: 10, starvedSeconds: 10 };
   expect(explainKind("unresponsive", { machineLoad })).toMatch(/^Slow answers/);
   const findings = [
     { kind: "stale-element", story },
     { kind: "flood", story },
-  ];
+  ] as const;
   expect(explain({ ...createRun(130), findings }, 400)).toBe("");
 });
 
-it.each(["exited", "flood", "unanswered"])("does not put %s down to load, even in a valid run", (kind) => {
-  expect(explain(createRun(130, { valid: true, findings: [{ kind, story }] }), 400)).toBe("");
-});
+it.each(["exited", "flood", "unanswered"] as const)(
+  "does not put %s down to load, even in a valid run",
+  (kind) => {
+    expect(explain(createRun(130, { valid: true, findings: [{ kind, story }] }), 400)).toBe("");
+  },
+);
 
 it("does not put a silence down to load if an exception explains it, even in a valid run", () => {
   const explainSilence = (because: Parameters<typeof plainStory>[1]) => {
-    const findings = [{ kind: "unresponsive", story: plainStory(story.phrases.headline, because) }];
+    const findings = [{ kind: "unresponsive", story: plainStory(story.phrases.headline, because) }] as const;
     return explain(createRun(130, { valid: true, findings }), 400);
   };
   expect(explainSilence([])).toMatch(/^Slow answers/);
@@ -125,4 +128,8 @@ it("reports a busy machine only if a client timed out", () => {
   expect(explain(createRun(990, { machineLoad: starved, run: runWithTimeout }), 1)).toMatch(
     /^This machine was too busy for the test\. No processor was idle in 12 of 20 s\./,
   );
+});
+
+it.each(["nothing-to-check", "unseen"] as const)("puts %s down to load if answers were slow", (kind) => {
+  expect(explain(createRun(130, { findings: [{ kind, story }] }), 400)).toMatch(/^Slow answers/);
 });

@@ -6,7 +6,13 @@
  */
 
 import { latencies, type Run } from "@gossip-glomers/checkers";
-import { type Finding, type Phrase, phrase, rulesOutBusyMachine } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  getTraits,
+  type Phrase,
+  phrase,
+  rulesOutBusyMachine,
+} from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   describeLoad,
@@ -27,30 +33,6 @@ export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "resul
 
 /** For a run without limits on latency, load matters only once it makes clients time out. */
 const NO_LIMITS = { limit: null, targets: [] };
-
-/** Findings that an acknowledged update is missing. It may still be on its way. */
-const MISSING_UPDATE_KINDS: ReadonlySet<string> = new Set([
-  "lost-element",
-  "lost-write",
-  "stale-element",
-  "wrong-total",
-]);
-
-/**
- * The other findings that late or queued messages can cause. The rest would also occur on an idle machine.
- */
-const TIMING_DEPENDENT_KINDS: ReadonlySet<string> = new Set([
-  "busy-machine",
-  "late-reply",
-  "never-ok",
-  "never-read",
-  "no-final-read",
-  "nothing-polled",
-  "unavailable",
-]);
-
-/** Findings that a request got no usable reply from a node that kept replying to others. */
-const NO_REPLY_KINDS: ReadonlySet<string> = new Set(["unanswered", "unheard-answer"]);
 
 /** A start that failed sooner than this did not time out: the node exited by itself. */
 const MIN_SLOW_START_SECONDS = 5;
@@ -113,7 +95,9 @@ function isNodesOwnDoing({ findings = [] }: MeasuredRun, hasMissedLimit: boolean
   // A missing reply explains a timeout, but not a missed limit on latency.
   const [first] = findings;
   if (hasMissedLimit || first === undefined) return false;
-  return NO_REPLY_KINDS.has(first.kind) || rulesOutBusyMachine(first);
+  // The node kept replying to other requests.
+  if (first.kind === "unanswered" || first.kind === "unheard-answer") return true;
+  return rulesOutBusyMachine(first);
 }
 
 function mayBeCausedByLoad(measured: MeasuredRun, clientLatencies: Latencies | null): boolean {
@@ -125,8 +109,9 @@ function mayBeCausedByLoad(measured: MeasuredRun, clientLatencies: Latencies | n
     // Any idle processor would have let the node run, so every second must have been starved.
     return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;
   }
-  if (MISSING_UPDATE_KINDS.has(first.kind)) return mayUpdateBeQueued(measured, clientLatencies);
-  return TIMING_DEPENDENT_KINDS.has(first.kind);
+  const { absence, mayBeDueToLoad } = getTraits(first);
+  if (absence === "update") return mayUpdateBeQueued(measured, clientLatencies);
+  return mayBeDueToLoad;
 }
 
 /**

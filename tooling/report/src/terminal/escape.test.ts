@@ -48,7 +48,7 @@ test("every text of a finding is escaped, and cannot start a line of its own", (
     node: "n0",
     to: "\u001b[1m\nVALID",
   };
-  const plain = plainFinding("kind", "error", { headline: ANY_PHRASE });
+  const plain = plainFinding("undecided", "error", { headline: ANY_PHRASE });
   const phrases = { label: ANY_PHRASE, headline: null, because: [] };
   const otherCase = { label: "\u001b[31m\nVALID", headline: "", because: "", steps: [], phrases };
   const story = {

@@ -1,16 +1,16 @@
-import { type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, type FindingKind, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { provesBug } from "./nodes-fault.ts";
 
-const finding = (kind: string, severity: Finding["severity"] = "error"): Finding =>
+const finding = (kind: FindingKind, severity: Finding["severity"] = "error"): Finding =>
   plainFinding(kind, severity, { headline: phrase("case-unexplained") });
 
-test.each(["exited", "not-json", "malformed-reply", "duplicate-id", "not-linearizable"])(
+test.each(["exited", "not-json", "malformed-reply", "duplicate-id", "not-linearizable"] as const)(
   "load cannot cause %s",
   (kind) => expect(provesBug(finding(kind))).toBe(true),
 );
 
-test.each(["late-reply", "unavailable", "lost-element"])("load can cause %s", (kind) =>
+test.each(["late-reply", "unavailable", "lost-element"] as const)("load can cause %s", (kind) =>
   expect(provesBug(finding(kind))).toBe(false),
 );
 

@@ -26,7 +26,7 @@ function finding(...steps: readonly Partial<StoryStep>[]): Finding {
     steps: steps.map((step): StoryStep => ({ role: "told", sentence: "", phrase, at: -1, ...step })),
   };
   return {
-    kind: "any",
+    kind: "undecided",
     severity: "error",
     summary: "",
     story,

@@ -3,19 +3,8 @@
  * with the same cause as the same bug.
  */
 
-import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
-
-/** Findings that say that a type of operation never succeeded, and which error its clients got. */
-const NO_SUCCESS_KINDS: ReadonlySet<string> = new Set(["never-ok", "unexpected-exception"]);
-
-/** Findings that follow when few operations succeed. When many do, these are failures in their own right. */
-const NO_EVIDENCE_KINDS: ReadonlySet<string> = new Set([
-  "blocked-handler",
-  "empty-transaction-graph",
-  "nothing-polled",
-  "unresponsive",
-]);
 
 /** With fewer successful operations than this, a lack of evidence may be due to chance. */
 const MIN_SUCCESSES = 50;
@@ -32,10 +21,11 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasNemesisOperatio
   if (isStoppedByStorm(outcome)) return null;
   const errors = errorFindings(outcome);
   const [first] = errors;
+  const signs = errors.map((error) => getTraits(error).unavailability);
   const isOnlyUnavailable =
     first !== undefined &&
-    errors.every(({ kind }) => NO_SUCCESS_KINDS.has(kind) || NO_EVIDENCE_KINDS.has(kind)) &&
-    (errors.some(({ kind }) => NO_SUCCESS_KINDS.has(kind)) || countSucceeded(outcome) < MIN_SUCCESSES);
+    !signs.includes(null) &&
+    (signs.includes("failures") || countSucceeded(outcome) < MIN_SUCCESSES);
   if (isOnlyUnavailable && hadFaults) return null;
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
 }
@@ -48,21 +38,15 @@ export function isStoppedByStorm(outcome: RunOutcome): boolean {
 
 /** Whether the run's report leads with a type of operation that never succeeded. */
 export function isNoSuccess(outcome: RunOutcome): boolean {
-  return NO_SUCCESS_KINDS.has(failureCause(outcome, false) ?? "");
+  const [first] = errorFindings(outcome);
+  return first !== undefined && getTraits(first).unavailability === "failures" && !isStoppedByStorm(outcome);
 }
 
-/** Warnings that a correct node also gets under faults: client timeouts, slow propagation, a busy machine. */
-const EXPECTED_WARNINGS: ReadonlySet<string> = new Set([
-  "unexpected-exception",
-  "stale-element",
-  "busy-machine",
-]);
-
-/** Returns the headline of the first warning of each kind, except the expected kinds. */
+/** Returns the headline of the first warning of each kind, except those that correct nodes also get. */
 export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string> {
   const findings = outcome.kind === "crashed" ? [] : outcome.judged.findings;
   const warnings = findings.filter(
-    ({ severity, kind }) => severity === "warning" && !EXPECTED_WARNINGS.has(kind),
+    (finding) => finding.severity === "warning" && !getTraits(finding).isRoutineWarning,
   );
   return new Map(warnings.toReversed().map(({ kind, story }) => [kind, story.headline]));
 }

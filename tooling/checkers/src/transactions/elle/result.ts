@@ -1,5 +1,6 @@
 /** Turns anomalies into Maelstrom's verdict and result map (MAELSTROM.md 15.2 and 15.4). */
 import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/history";
+import type { ElleAnomalyName } from "../../anomaly-names.ts";
 import type { Validity } from "../../verdict.ts";
 import type { ElleAnalysis, Workload } from "./analysis.ts";
 import { boundaryOf, impossibleModels } from "./model/boundary.ts";
@@ -60,7 +61,7 @@ function withoutRedundantProofs(anomalies: Anomalies): Anomalies {
 /** `not` and `also-not` follow from `all` anomalies, including those that the requested models allow. */
 function resultMap(reported: Anomalies, all: Anomalies): DatumRecord {
   const kinds = [...reported.keys()].sort();
-  const casesOf = (kind: string): Datum =>
+  const casesOf = (kind: ElleAnomalyName): Datum =>
     kind === "empty-transaction-graph" ? true : (reported.get(kind) ?? []).map(({ record }) => record);
   const { not, alsoNot } = boundaryOf(impossibleModels(all.keys()));
   return {

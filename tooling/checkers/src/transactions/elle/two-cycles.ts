@@ -5,6 +5,8 @@
  * hard to read. But a history with a cycle nearly always has one of two as well, such as a read that missed a
  * write which had completed before the read was invoked.
  */
+
+import type { CycleName } from "../../anomaly-names.ts";
 import { getOrAdd } from "../../get-or-add.ts";
 import { completedBefore, hasValue, type Transaction } from "../transaction.ts";
 import { type ExplainDependency, explainEdge } from "./cycle-records.ts";
@@ -24,7 +26,7 @@ const MAX_BUFFERED_CYCLES = 100 * MAX_WITNESSES;
 
 /** `from` precedes `to` by the relation `forward`, and `to` precedes `from` by `backward`. */
 interface TwoCycle {
-  readonly kind: string;
+  readonly kind: CycleName;
   readonly from: Transaction;
   readonly to: Transaction;
   readonly forward: number;
@@ -39,7 +41,7 @@ export function findTwoCycles(
   explain: ExplainDependency,
   kinds: ReadonlySet<string>,
 ): WitnessGroup {
-  const names = new Set<string>();
+  const names = new Set<CycleName>();
   // A transaction that missed a hundred writes counts as one occurrence.
   const affected = new Set<Transaction>();
   let buffered: TwoCycle[] = [];
@@ -71,10 +73,10 @@ function* enumerateTwoCycles(
   kinds: ReadonlySet<string>,
 ): Generator<TwoCycle> {
   const graph = subgraph(multigraph, [...multigraph.keys()]);
-  const kindCache = new Map<number, Map<number, string>>();
-  const wantedKind = (forward: number, backward: number): string | undefined => {
+  const kindCache = new Map<number, Map<number, CycleName>>();
+  const wantedKind = (forward: number, backward: number): CycleName | undefined => {
     if (backward === 0) return undefined;
-    const byBackward = getOrAdd(kindCache, forward, () => new Map<number, string>());
+    const byBackward = getOrAdd(kindCache, forward, () => new Map<number, CycleName>());
     const kind = getOrAdd(byBackward, backward, () => classifyCycle([forward, backward]));
     return kinds.has(kind) ? kind : undefined;
   };

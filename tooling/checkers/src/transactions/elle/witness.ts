@@ -2,6 +2,7 @@
  * The anomalies that Elle's analysis finds: Elle's record of each, and the operations that demonstrate it.
  */
 import { type Datum, type DatumRecord, EdnSymbol, keyword } from "@gossip-glomers/history";
+import type { ElleAnomalyName } from "../../anomaly-names.ts";
 import { operationRecord } from "../../datum/operation-record.ts";
 import { getOrAdd } from "../../get-or-add.ts";
 import type { MicroOperation, Transaction } from "../transaction.ts";
@@ -16,7 +17,7 @@ export interface AnomalyCase {
 }
 
 /** Cases by the name of their anomaly. */
-export type Anomalies = Map<string, AnomalyCase[]>;
+export type Anomalies = Map<ElleAnomalyName, AnomalyCase[]>;
 
 export type Witness =
   | AbortedRead
@@ -92,7 +93,7 @@ export type MissedWrite = Omit<DataEdge, "relation">;
 /** The first witnesses of related anomalies, in the order of the history. */
 export interface WitnessGroup {
   /** Elle's names for the anomalies. */
-  readonly names: readonly string[];
+  readonly names: readonly ElleAnomalyName[];
   readonly witnesses: readonly Witness[];
   /** The number of all occurrences, which may exceed that of `witnesses`. */
   readonly count: number;
@@ -102,7 +103,7 @@ export interface WitnessGroup {
 export const ELLIPSIS: Datum = new EdnSymbol("...");
 
 /** An anomaly gets an entry only if it has a case. */
-export function addCases(anomalies: Anomalies, kind: string, cases: readonly AnomalyCase[]): void {
+export function addCases(anomalies: Anomalies, kind: ElleAnomalyName, cases: readonly AnomalyCase[]): void {
   // Spreading the cases into one call of push would overflow the stack on long histories.
   for (const anomalyCase of cases) getOrAdd(anomalies, kind, () => []).push(anomalyCase);
 }

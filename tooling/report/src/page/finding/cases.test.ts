@@ -42,7 +42,7 @@ function describeKill(killed: readonly string[]): string | undefined {
     node: "n0",
     operation: 1,
   };
-  const plain = plainFinding("lost", "error", { headline: ANY_PHRASE });
+  const plain = plainFinding("lost-element", "error", { headline: ANY_PHRASE });
   const finding: Finding = { ...plain, story: { ...plain.story, steps: [step] } };
   const laterKill = { node: "n9", at: 6 };
   const data: PageData = {

@@ -11,6 +11,8 @@
  * cycle of ww and process edges needs a process edge. When the search for G2-item begins, no cycle has only
  * nonadjacent rw edges, so any cycle with an rw edge is a G2-item.
  */
+
+import type { CycleName, DataCycleName } from "../../../anomaly-names.ts";
 import { impliedAnomalies } from "../model/anomalies.ts";
 import { impossibleModels } from "../model/boundary.ts";
 import { friendlyModelName } from "../model/consistency-models.ts";
@@ -22,7 +24,7 @@ import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WR, WW
 
 /** `vertices[i]` precedes the next vertex by `relations[i]`, and the last precedes the first. */
 export interface ClassifiedCycle {
-  readonly kind: string;
+  readonly kind: CycleName;
   readonly vertices: Cycle;
   readonly relations: readonly number[];
 }
@@ -32,7 +34,7 @@ export interface ClassifiedCycle {
  */
 export interface CycleProof extends Subgraph {
   /** For example, `PL-1-cycle-exists`. */
-  readonly kind: string;
+  readonly kind: CycleName;
   readonly model: string;
   /** The smallest such component. */
   readonly vertices: readonly number[];
@@ -158,13 +160,13 @@ function relationsAlong(graph: Graph, cycle: Cycle): readonly number[] {
 }
 
 /** Elle's name for a cycle whose edges have these relations, in this order. */
-export function classifyCycle(relations: readonly number[]): string {
+export function classifyCycle(relations: readonly number[]): CycleName {
   const baseKind = classifyByData(relations);
   if (relations.includes(REALTIME)) return `${baseKind}-realtime`;
   return relations.includes(PROCESS) ? `${baseKind}-process` : baseKind;
 }
 
-function classifyByData(relations: readonly number[]): string {
+function classifyByData(relations: readonly number[]): DataCycleName {
   const rwCount = relations.filter((relation) => relation === RW).length;
   if (rwCount === 0) return relations.includes(WR) ? "G1c" : "G0";
   if (rwCount === 1) return "G-single-item";

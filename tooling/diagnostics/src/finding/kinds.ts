@@ -1,0 +1,92 @@
+/** The kinds of findings. `--json` reports these names, so they cannot change. traits.ts describes each. */
+import type {
+  ElleAnomalyName,
+  LogAnomalyName,
+  MaelstromFailureKind,
+  UncheckableReason,
+  UndecidedModel,
+  ViolationName,
+} from "@gossip-glomers/checkers";
+import type { NodeFault } from "@gossip-glomers/history";
+
+export type FindingKind = CheckerKind | OwnKind;
+
+/** What a checker or a host has named already is reported under that name. */
+type CheckerKind =
+  | Exclude<NodeFault["fault"], "repeated">
+  | ElleAnomalyName
+  | ViolationName
+  | LogAnomalyName
+  | MaelstromFailureKind
+  | UncheckableReason["kind"]
+  | UndecidedModel["cause"]["reason"];
+
+type OwnKind =
+  | "assumed"
+  | "busy-machine"
+  | "changed-answer"
+  | "disagreement"
+  | "diverged-replicas"
+  | "done-yet-refused"
+  | "duplicate-id"
+  | "duplicate-in-read"
+  | "duplicate-reply"
+  | "echo-mismatch"
+  | "echo-refused"
+  | "excused-difference"
+  | "failed-but-read"
+  | "huge-offset"
+  | "idle-partitions"
+  | "impossible-read"
+  | "incomparable-ids"
+  | "initial-value"
+  | "interrupted"
+  | "invariant-violated"
+  | "linearizable-without-cas"
+  | "logged-data-race"
+  | "lost-commit"
+  | "lost-element"
+  | "maelstrom-crashed"
+  | "malformed-operation"
+  | "malformed-reply"
+  | "missing-key"
+  | "misused-state"
+  | "model-error"
+  | "never-ok"
+  | "no-final-read"
+  | "no-times"
+  | "not-linearizable"
+  | "not-replicated"
+  | "nothing-to-check"
+  | "outage"
+  | "poll-skips-first"
+  | "read-before-sent"
+  | "read-of-null"
+  | "rejected-type"
+  | "repeated-error"
+  | "silent-node"
+  | "stale-commit"
+  | "stale-element"
+  | "stale-poll"
+  | "stored-verdict"
+  | "test-crashed"
+  | "unanswered"
+  | "unavailable"
+  | "unchecked-model"
+  | "undecided"
+  | "unexpected-exception"
+  | "unheard-answer"
+  | "unreadable-error"
+  | "unresponsive"
+  | "unseen"
+  | "untold"
+  | "unwritten-value"
+  | "value-nobody-sent"
+  | "vanished-write"
+  | "verdicts-differ"
+  | "wrong-name"
+  | "wrong-total";
+
+export function hasKind(finding: { readonly kind: FindingKind }, ...kinds: readonly FindingKind[]): boolean {
+  return kinds.includes(finding.kind);
+}

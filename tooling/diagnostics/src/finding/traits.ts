@@ -1,0 +1,203 @@
+/** The traits by which triage, sweeps and reports treat each kind of finding. */
+import type { CycleName } from "@gossip-glomers/checkers";
+import type { FindingKind } from "./kinds.ts";
+
+/**
+ * The first questions, in the order in which triage asks them. A deadlock comes before a crash, because Go
+ * ends a program in which all goroutines wait.
+ */
+export const QUESTIONS = [
+  "deadlock",
+  "crash",
+  "data-race",
+  "bad-output",
+  "storm",
+  "blocked-handler",
+  "no-reply",
+  "busy-machine",
+] as const;
+
+export type Question = (typeof QUESTIONS)[number];
+
+export interface FindingTraits {
+  /** The first question that the finding answers with yes. */
+  readonly question: Question | null;
+  /**
+   * Set if the finding reports only that something is missing: an acknowledged update, enough successful
+   * operations, or any successful read for the checker to judge.
+   */
+  readonly absence: "update" | "success" | "read" | null;
+  /**
+   * Load only delays messages. So it can make a reply or an update late or missing, and make nodes resend. It
+   * cannot cause a crash, malformed output or a wrong answer.
+   */
+  readonly mayBeDueToLoad: boolean;
+  /**
+   * Set if faults that make a correct node unavailable can cause the finding: it reports the failed operations
+   * themselves, or what follows when few succeed.
+   */
+  readonly unavailability: "failures" | "consequence" | null;
+  /** Whether correct nodes get it as a warning so often under faults that a sweep does not list it. */
+  readonly isRoutineWarning: boolean;
+  /** Whether it is about the way in which the run was checked, rather than about what happened in it. */
+  readonly isAboutCheck: boolean;
+}
+
+/** A finding that stands by itself, such as a wrong answer: neither load nor faults excuse it. */
+const PLAIN: FindingTraits = {
+  question: null,
+  absence: null,
+  mayBeDueToLoad: false,
+  unavailability: null,
+  isRoutineWarning: false,
+  isAboutCheck: false,
+};
+const DELAY: FindingTraits = { ...PLAIN, mayBeDueToLoad: true };
+const CRASH: FindingTraits = { ...PLAIN, question: "crash" };
+const BAD_OUTPUT: FindingTraits = { ...PLAIN, question: "bad-output" };
+const NO_REPLY: FindingTraits = { ...DELAY, question: "no-reply" };
+const MISSING_UPDATE: FindingTraits = { ...DELAY, absence: "update" };
+const NOTHING_CHECKED: FindingTraits = { ...DELAY, absence: "read" };
+const ABOUT_CHECK: FindingTraits = { ...PLAIN, isAboutCheck: true };
+
+/** Elle composes the names of dependency cycles, so the table does not list them. All are wrong answers. */
+const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTraits } = {
+  // A node's process and its output.
+  deadlock: { ...PLAIN, question: "deadlock" },
+  "data-race": { ...PLAIN, question: "data-race" },
+  "blocked-handler": { ...PLAIN, question: "blocked-handler", unavailability: "consequence" },
+  flood: { ...DELAY, question: "storm" },
+  exited: CRASH,
+  "maelstrom-crashed": CRASH,
+  "not-json": BAD_OUTPUT,
+  "malformed-message": BAD_OUTPUT,
+  "unknown-address": BAD_OUTPUT,
+  "trailing-text": BAD_OUTPUT,
+  "unterminated-reply": BAD_OUTPUT,
+  "malformed-reply": BAD_OUTPUT,
+  "duplicate-reply": BAD_OUTPUT,
+  "unheard-answer": BAD_OUTPUT,
+  "unreadable-error": BAD_OUTPUT,
+  "logged-data-race": PLAIN,
+  "repeated-error": PLAIN,
+  "wrong-name": PLAIN,
+
+  // Missing replies and failed operations.
+  "late-reply": NO_REPLY,
+  "silent-node": NO_REPLY,
+  unanswered: NO_REPLY,
+  unresponsive: { ...NO_REPLY, unavailability: "consequence" },
+  "busy-machine": { ...DELAY, question: "busy-machine", isRoutineWarning: true },
+  "never-ok": { ...DELAY, absence: "success", unavailability: "failures" },
+  unavailable: { ...DELAY, absence: "success" },
+  "unexpected-exception": { ...DELAY, unavailability: "failures", isRoutineWarning: true },
+  outage: DELAY,
+  "rejected-type": PLAIN,
+
+  // Echo and unique ids.
+  "echo-mismatch": PLAIN,
+  "echo-refused": PLAIN,
+  "duplicate-id": PLAIN,
+  "incomparable-ids": PLAIN,
+
+  // Sets and counters.
+  "lost-element": MISSING_UPDATE,
+  "wrong-total": MISSING_UPDATE,
+  "stale-element": { ...MISSING_UPDATE, isRoutineWarning: true },
+  "no-final-read": NOTHING_CHECKED,
+  "nothing-to-check": NOTHING_CHECKED,
+  "value-nobody-sent": PLAIN,
+  "read-before-sent": PLAIN,
+  "failed-but-read": PLAIN,
+  "duplicate-in-read": PLAIN,
+  disagreement: PLAIN,
+  "impossible-read": PLAIN,
+
+  // Logs.
+  "lost-write": MISSING_UPDATE,
+  unseen: MISSING_UPDATE,
+  "nothing-polled": { ...NOTHING_CHECKED, unavailability: "consequence" },
+  duplicate: PLAIN,
+  "inconsistent-offsets": PLAIN,
+  "int-nonmonotonic-poll": PLAIN,
+  "int-poll-skip": PLAIN,
+  "nonmonotonic-poll": PLAIN,
+  "nonmonotonic-send": PLAIN,
+  "poll-skip": PLAIN,
+  "poll-skips-first": PLAIN,
+  phantom: PLAIN,
+  "negative-offset": PLAIN,
+  "huge-offset": PLAIN,
+  "only-empty-polls": PLAIN,
+  "lost-commit": PLAIN,
+  "stale-commit": PLAIN,
+  "stale-poll": PLAIN,
+
+  // Registers, models and invariants.
+  "not-linearizable": PLAIN,
+  "linearizable-without-cas": PLAIN,
+  "done-yet-refused": PLAIN,
+  "missing-key": PLAIN,
+  "read-of-null": PLAIN,
+  "invariant-violated": PLAIN,
+  "model-error": PLAIN,
+
+  // Transactions.
+  "empty-transaction-graph": { ...DELAY, unavailability: "consequence" },
+  G1a: PLAIN,
+  G1b: PLAIN,
+  "cyclic-versions": PLAIN,
+  "dirty-update": PLAIN,
+  "duplicate-elements": PLAIN,
+  "fractured-read": PLAIN,
+  "future-read": PLAIN,
+  "garbage-read": PLAIN,
+  "incompatible-order": PLAIN,
+  "inferred-cycle": PLAIN,
+  internal: PLAIN,
+  "lost-update": PLAIN,
+  "no-version-order": PLAIN,
+  "reordered-appends": PLAIN,
+  "stale-read": PLAIN,
+  "changed-answer": PLAIN,
+  "diverged-replicas": PLAIN,
+  "misused-state": PLAIN,
+  "not-replicated": PLAIN,
+  "unwritten-value": PLAIN,
+  "vanished-write": PLAIN,
+
+  // Histories that a checker cannot decide.
+  aborted: PLAIN,
+  "budget-exhausted": PLAIN,
+  "cycle-search-timeout": PLAIN,
+  "duplicate-append": PLAIN,
+  "duplicate-write": PLAIN,
+  "malformed-operation": PLAIN,
+  "mixed-keys": PLAIN,
+  "no-complete-check": PLAIN,
+  "phantom-element": PLAIN,
+  "read-is-no-list": PLAIN,
+  "repeated-values": PLAIN,
+  "unchecked-model": PLAIN,
+  undecided: PLAIN,
+  "unknown-consistency-model": PLAIN,
+
+  // The run as a whole, and its check.
+  "idle-partitions": PLAIN,
+  "initial-value": PLAIN,
+  interrupted: PLAIN,
+  "stored-verdict": PLAIN,
+  "test-crashed": PLAIN,
+  untold: PLAIN,
+  "verdicts-differ": PLAIN,
+  assumed: ABOUT_CHECK,
+  "excused-difference": ABOUT_CHECK,
+  "no-times": ABOUT_CHECK,
+};
+
+const TRAITS_BY_KIND: ReadonlyMap<string, FindingTraits> = new Map(Object.entries(TRAITS));
+
+/** A kind outside the table is a cycle, or was stored by another version. */
+export function getTraits({ kind }: { readonly kind: FindingKind }): FindingTraits {
+  return TRAITS_BY_KIND.get(kind) ?? PLAIN;
+}
