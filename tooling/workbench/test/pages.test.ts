@@ -243,6 +243,53 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await follow.inputValue()).toBe("2");
   });
 
+  it("moves through the steps with the arrow keys", async () => {
+    await open(await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`));
+    const steps = page.locator(".story li > :first-child");
+    const readActiveStep = () => page.locator(".story [aria-pressed=true]").textContent();
+    const sentences = await steps.allTextContents();
+    const rootCause = sentences.indexOf((await readActiveStep()) ?? "");
+    await page.mouse.move(0, 0);
+    await page.keyboard.press("ArrowLeft");
+    expect(await readActiveStep()).toBe(sentences[rootCause - 1]);
+
+    await page.locator(".story li > [tabindex='0']").first().press("ArrowDown");
+    expect(await page.locator(":focus").textContent()).toBe(sentences[rootCause]);
+
+    await page.getByRole("button", { name: "Step by step" }).click();
+    await page.keyboard.press("ArrowRight");
+    expect(await page.getByText(/^2 of \d+$/).count()).toBe(1);
+  });
+
+  it("filters messages and log lines, in tables that are one tab stop each", async () => {
+    const server = (node: Node): void => {
+      for (let count = 0; count < 100; count++) node.log.info(`line ${count}`);
+      sendOnceBroadcast(node);
+    };
+    await open(await runAndWritePage(server, `-w broadcast --node-count 5 ${PARTITIONS}`));
+    const messages = page.locator("#messages tbody tr");
+    await page.getByLabel("Filter messages").fill("from:n0 lost");
+    await expect.poll(() => messages.first().textContent()).toContain("lost");
+    for (const row of await messages.allTextContents()) expect(row).toMatch(/sn0n\dlost /);
+    expect(await page.locator("#messages .details").textContent()).toContain("lost in the partition");
+
+    await page.getByLabel("Filter log lines").fill("node:n3 line");
+    await page
+      .locator("#logs")
+      .getByText(/^100 of /)
+      .waitFor();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("End");
+    await page.keyboard.press("ArrowUp");
+    expect(await page.locator("#logs [aria-selected=true]").textContent()).toMatch(/n3.*line 98/);
+    expect(await page.locator("#logs tbody tr").count()).toBeLessThan(20);
+    await page.keyboard.press("Tab");
+    expect(await page.locator("#logs :focus").count()).toBe(0);
+
+    await messages.first().dblclick();
+    await page.waitForURL(/window=/);
+  });
+
   it("shows HTML from a node as text", async () => {
     const hostile = "</script><img src=x onerror=alert(1)>";
     const server = (node: Node): void => {

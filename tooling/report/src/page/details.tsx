@@ -98,11 +98,16 @@ function Body({ label, message }: { readonly label: string; readonly message: Se
   );
 }
 
-function Panel({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
+interface PanelProps {
+  readonly title: string;
+  readonly children: ComponentChildren;
+}
+
+export function Panel({ title, children }: PanelProps): JSX.Element {
   return (
-    <aside class="details">
+    <div class="details">
       <p class="title">{title}</p>
       {children}
-    </aside>
+    </div>
   );
 }

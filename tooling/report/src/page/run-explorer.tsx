@@ -1,4 +1,4 @@
-/** The part of the page below the first screen: the timeline, metrics, logs, commands and all findings. */
+/** The part of the page below the first screen: the timeline, messages, logs, metrics, commands and findings. */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Propagation, ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
@@ -6,14 +6,10 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { NS_PER_MS } from "../format.ts";
 import type { PageData } from "../page-data.ts";
+import { LogSection } from "./events/log-section.tsx";
+import { MessageSection } from "./events/message-section.tsx";
 import { followValue } from "./follow.ts";
-import {
-  CommandSection,
-  FindingsSection,
-  LogSection,
-  MetricsSection,
-  UntimedLogSection,
-} from "./sections.tsx";
+import { CommandSection, FindingsSection, MetricsSection } from "./sections.tsx";
 import type { Selection, SelectionHandler } from "./selection.ts";
 import { clampSpan, type Span } from "./timeline/span.ts";
 import { Timeline } from "./timeline/timeline.tsx";
@@ -34,8 +30,8 @@ const INITIAL_MESSAGE_COUNT = 40;
 /** The time that is shown before and after a value's propagation, as fractions of its duration. */
 const PROPAGATION_PADDING = { before: 0.1, after: 0.2 };
 
-/** The time that is shown before and after a clicked log line. */
-const LOG_LINE_PADDING_NS = 5 * NS_PER_MS;
+/** The time that is shown before and after a message or log line that the reader opens. */
+const EVENT_PADDING_NS = 5 * NS_PER_MS;
 
 interface Props {
   readonly data: PageData;
@@ -63,9 +59,10 @@ export function RunExplorer(props: Props): JSX.Element {
   );
 
   const setQuery = (follow: string): void => onSelect({ follow });
-  const showLogLine = (at: Nanoseconds): void => {
-    const around = { from: at - LOG_LINE_PADDING_NS, to: at + LOG_LINE_PADDING_NS };
+  const showTime = (at: Nanoseconds): void => {
+    const around = { from: at - EVENT_PADDING_NS, to: at + EVENT_PADDING_NS };
     onSelect({ window: clampSpan(around, tracks.extent) });
+    document.getElementById("run")?.scrollIntoView({ behavior: "smooth" });
   };
   return (
     <>
@@ -100,8 +97,8 @@ export function RunExplorer(props: Props): JSX.Element {
       {!props.isBrief && (
         <>
           <MetricsSection metrics={data.metrics} />
-          <LogSection run={run} span={span} onShowTime={showLogLine} />
-          <UntimedLogSection logs={data.logs} />
+          <MessageSection run={run} window={selection.window} onShowTime={showTime} />
+          <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={showTime} />
           {data.replay !== null && <CommandSection heading="Repeat this run" hint={data.replay} />}
           {data.debug !== null && <CommandSection heading="Debug one node" hint={data.debug} />}
           <FindingsSection findings={data.findings} />

@@ -1,14 +1,9 @@
-/** The sections below the timeline: metrics, logs, commands and the list of all findings. */
-
-import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, formatTime } from "@gossip-glomers/diagnostics";
-import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
+/** The short sections below the timeline: metrics, commands and the list of all findings. */
+import type { Finding } from "@gossip-glomers/diagnostics";
 import { Fragment, type JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
-import { pluralize } from "../format.ts";
-import type { CommandHint, Metrics, PageData } from "../page-data.ts";
+import { useState } from "preact/hooks";
+import type { CommandHint, Metrics } from "../page-data.ts";
 import { clamp } from "./geometry.ts";
-import type { Span } from "./timeline/span.ts";
 
 export function MetricsSection({ metrics: { challenge, rows } }: { readonly metrics: Metrics }): JSX.Element {
   return (
@@ -47,70 +42,6 @@ function LimitBar({ fraction }: { readonly fraction: number }): JSX.Element {
       <path stroke={fraction < 1 ? "var(--ink)" : "var(--bad)"} stroke-width={7} d={`M0 8H${length}`} />
       <path stroke="var(--ink)" stroke-width={1.5} d={`M${BAR_LENGTH.atLimit} 2V14`} />
     </svg>
-  );
-}
-
-/** To see further lines, the reader zooms into the timeline. */
-const MAX_LOG_LINES = 400;
-
-interface LogsProps {
-  readonly run: Run;
-  readonly span: Span;
-  readonly onShowTime: (at: Nanoseconds) => void;
-}
-
-/** Lists the lines that nodes wrote to stderr during the visible part of the timeline. */
-export function LogSection({ run, span, onShowTime }: LogsProps): JSX.Element | null {
-  const allLines = useMemo(
-    () => run.events.filter((event): event is LogEvent => event.kind === "log"),
-    [run],
-  );
-  if (allLines.length === 0) return null;
-  const lines = allLines.filter(({ at }) => at >= span.from && at <= span.to);
-  return (
-    <section>
-      <h2>Node logs</h2>
-      <p class="lead">
-        {lines.length === allLines.length
-          ? `${pluralize(allLines.length, "line")} of stderr.`
-          : `${lines.length} of ${pluralize(allLines.length, "line")} of stderr in the visible part of the run.`}{" "}
-        Click a line to show it in the run.
-      </p>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable list must be reachable by keyboard */}
-      <ol class="logs" tabIndex={0} aria-label="Lines of stderr">
-        {lines.slice(0, MAX_LOG_LINES).map(({ at, node, line }, index) => (
-          <li key={index}>
-            <button type="button" onClick={() => onShowTime(at)}>
-              <time>{formatTime(at)}</time>
-              <b>{node}</b>
-              <span>{line}</span>
-            </button>
-          </li>
-        ))}
-        {lines.length > MAX_LOG_LINES && (
-          <li class="more">{lines.length - MAX_LOG_LINES} more; zoom in to see them</li>
-        )}
-      </ol>
-    </section>
-  );
-}
-
-/** Lists the logs of a run of Maelstrom's, which records no times for them. */
-export function UntimedLogSection({ logs }: Pick<PageData, "logs">): JSX.Element | null {
-  if (logs.length === 0) return null;
-  return (
-    <section>
-      <h2>Node logs</h2>
-      <p class="lead">What the nodes wrote to stderr. Maelstrom does not record when.</p>
-      {logs.map(({ node, lines, totalLines }) => (
-        <div class="finding" key={node}>
-          <p>
-            <b>{node}</b> {lines.length < totalLines && `the last ${lines.length} of ${totalLines} lines`}
-          </p>
-          <pre>{lines.join("\n")}</pre>
-        </div>
-      ))}
-    </section>
   );
 }
 

@@ -5,11 +5,13 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";
 import { StepDetails } from "../details.tsx";
+import { clamp } from "../geometry.ts";
 import { LinearizationView } from "../linearization/linearization-view.tsx";
 import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
 import type { Case } from "./cases.ts";
 import { SequenceDiagram } from "./sequence-diagram.tsx";
+import { useArrowKeys } from "./use-arrow-keys.ts";
 import { type Stepper, useStepper } from "./use-stepper.ts";
 
 /** The end of the page lists all findings. */
@@ -44,6 +46,11 @@ export function CaseView(props: Props): JSX.Element {
     () => onStepHover?.(hoveredIndex === null ? null : (steps[hoveredIndex] ?? null)),
     [hoveredIndex],
   );
+  useArrowKeys(ref, (delta) => {
+    setHoveredIndex(null);
+    if (revealedCount !== null) stepper.advance(delta);
+    else setSelectedIndex((index) => clamp(index + delta, 0, steps.length - 1));
+  });
 
   // The indexes may still refer to a previous case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
@@ -64,13 +71,14 @@ export function CaseView(props: Props): JSX.Element {
             data={data}
             availableWidth={width}
             activeIndex={activeIndex}
+            selectedIndex={Math.min(selectedIndex, steps.length - 1)}
             revealedCount={revealedCount ?? steps.length}
             onHover={setHoveredIndex}
             onSelect={setSelectedIndex}
             onShowSpan={onShowSpan}
           />
           {/* Screen readers announce the details while the reader moves through steps, not on a new case. */}
-          <div style="display:contents" aria-live={hoveredIndex === null ? "off" : "polite"}>
+          <div style="display:contents" aria-live={activeIndex === keyIndex ? "off" : "polite"}>
             <StepDetails step={activeStep} run={run} />
           </div>
         </div>
@@ -104,10 +112,10 @@ function findKeyStep(steps: readonly StoryStep[]): number {
 }
 
 function StepperControls({ stepper, stepCount }: { readonly stepper: Stepper; readonly stepCount: number }) {
-  const { revealedCount, next } = stepper;
+  const { revealedCount, advance } = stepper;
   return (
     <>
-      <button type="button" class="button" aria-pressed={revealedCount !== null} onClick={next}>
+      <button type="button" class="button" aria-pressed={revealedCount !== null} onClick={() => advance(1)}>
         Step by step
       </button>
       {revealedCount !== null && (

@@ -2,7 +2,7 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { NS_PER_MS } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
 import { cssFont, FONT_WEIGHTS } from "../font.ts";
@@ -16,6 +16,8 @@ interface Props {
   readonly availableWidth: number;
   /** The index of the step whose details are shown. */
   readonly activeIndex: number;
+  /** The step that Tab reaches. The pointer can make another one active for a moment. */
+  readonly selectedIndex: number;
   /** The steps after this many are dimmed. */
   readonly revealedCount: number;
   readonly onHover: (index: number | null) => void;
@@ -25,17 +27,24 @@ interface Props {
 }
 
 export function SequenceDiagram(props: Props): JSX.Element {
-  const { steps, data, availableWidth, activeIndex, revealedCount, onHover, onSelect, onShowSpan } = props;
+  const { steps, data, availableWidth, activeIndex, selectedIndex, revealedCount } = props;
+  const { onHover, onSelect, onShowSpan } = props;
   const layout = useMemo(
     () => layOutDiagram(steps, data, availableWidth, measureSentence),
     [steps, data, availableWidth],
   );
   const { rows, text, width, height, isNarrow } = layout;
   const firstHiddenRow = rows[revealedCount];
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => {
+    // Arrow keys move the selection. If the focus is in the list, it follows.
+    if (list.current?.contains(document.activeElement) !== true) return;
+    list.current.children[selectedIndex]?.querySelector("button")?.focus();
+  }, [selectedIndex]);
   return (
     <div class={isNarrow ? "story narrow" : "story"} style={`width:${width}px;height:${height}px`}>
       <Lifelines layout={layout} kills={data.kills} activeRow={rows[activeIndex]} />
-      <ol onMouseLeave={() => onHover(null)}>
+      <ol ref={list} onMouseLeave={() => onHover(null)}>
         {rows.map(({ step, sentence, top, bottom, timeLabel }, index) => (
           <li
             key={index}
@@ -46,8 +55,8 @@ export function SequenceDiagram(props: Props): JSX.Element {
               type="button"
               class={classifyStep(step)}
               aria-pressed={index === activeIndex}
+              tabIndex={index === selectedIndex ? 0 : -1}
               onMouseEnter={() => onHover(index)}
-              onFocus={() => onHover(index)}
               onClick={() => onSelect(index)}
             >
               <span style={isNarrow ? "" : `left:${text.x}px;width:${text.width}px`}>{sentence}</span>
@@ -56,6 +65,7 @@ export function SequenceDiagram(props: Props): JSX.Element {
               <button
                 type="button"
                 class="time"
+                tabIndex={index === selectedIndex ? 0 : -1}
                 title="Show this in the whole run"
                 onClick={() => onShowSpan(findSpanAround(steps, step.at))}
               >

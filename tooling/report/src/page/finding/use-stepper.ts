@@ -4,8 +4,8 @@ import { useLayoutEffect, useState } from "preact/hooks";
 export interface Stepper {
   /** How many steps are revealed, or null if the reader is not stepping. */
   readonly revealedCount: number | null;
-  /** Starts stepping, or reveals the next step. After the last step, it stops stepping. */
-  readonly next: () => void;
+  /** Starts stepping, or reveals that many more steps. After the last step, it stops stepping. */
+  readonly advance: (delta: number) => void;
 }
 
 /** The state remembers its steps, so that another case is shown in full. */
@@ -45,7 +45,7 @@ export function useStepper(steps: readonly StoryStep[]): Stepper {
     addEventListener("keydown", onKeyDown);
     return () => removeEventListener("keydown", onKeyDown);
   });
-  return { revealedCount, next: () => advance(1) };
+  return { revealedCount, advance };
 }
 
 function isEditable(target: EventTarget | null): boolean {

@@ -1,0 +1,91 @@
+/** A filter, a table of the events that match it, and the details of the selected one. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { groupDigits } from "../../format.ts";
+import type { Span } from "../timeline/span.ts";
+import { useMatches } from "./use-matches.ts";
+import { type Column, VirtualTable } from "./virtual-table.tsx";
+
+/** Connects a table to the timeline, in both directions. */
+export interface TimelineLink {
+  /** The part of the run that the reader has zoomed into. The table moves there. */
+  readonly window: Span | null;
+  readonly onShowTime: (at: Nanoseconds) => void;
+}
+
+/** Maelstrom records no times for log lines. */
+interface Event {
+  readonly at?: Nanoseconds;
+}
+
+interface Props<Row> extends TimelineLink {
+  /** The plural of a row, such as "messages". */
+  readonly noun: string;
+  /** In order of time. */
+  readonly rows: readonly Row[];
+  readonly columns: readonly Column<Row>[];
+  /** The text that the filter searches. */
+  readonly toText: (row: Row) => string;
+  readonly exampleQuery: string;
+  readonly renderDetails: (row: Row) => ComponentChildren;
+}
+
+export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element {
+  const { noun, columns, window, onShowTime } = props;
+  const [query, setQuery] = useState("");
+  const { rows, isComplete } = useMatches(props.rows, query, props.toText);
+  // The state is a row and not an index, so that clearing the filter shows a match among its neighbours.
+  const [chosenRow, setChosenRow] = useState<Row | undefined>(undefined);
+  const selectedIndex = chosenRow === undefined ? 0 : Math.max(rows.indexOf(chosenRow), 0);
+  const selectedRow = rows[selectedIndex];
+
+  useEffect(() => {
+    if (window === null) return;
+    const isInWindow = ({ at }: Row): boolean => at !== undefined && at >= window.from && at <= window.to;
+    if (selectedRow !== undefined && isInWindow(selectedRow)) return;
+    setChosenRow(rows.find(isInWindow) ?? chosenRow);
+  }, [window]);
+
+  const showInTimeline = ({ at }: Row): void => {
+    if (at !== undefined) onShowTime(at);
+  };
+  return (
+    <>
+      <div class="tools">
+        <label class="filter">
+          Filter {noun}
+          <input
+            type="search"
+            value={query}
+            placeholder={props.exampleQuery}
+            spellcheck={false}
+            onInput={(event) => setQuery(event.currentTarget.value)}
+          />
+        </label>
+        <span role="status" aria-busy={!isComplete}>
+          {rows !== props.rows && `${groupDigits(rows.length)}${isComplete ? "" : "…"} of `}
+          {groupDigits(props.rows.length)} {noun}
+        </span>
+        {selectedRow?.at !== undefined && (
+          <span class="keys">double-click or Enter: show in the timeline</span>
+        )}
+      </div>
+      <div class="events">
+        {selectedRow !== undefined && (
+          <>
+            <VirtualTable
+              label={noun}
+              columns={columns}
+              rows={rows}
+              selectedIndex={selectedIndex}
+              onSelect={(index) => setChosenRow(rows[index])}
+              onOpen={showInTimeline}
+            />
+            {props.renderDetails(selectedRow)}
+          </>
+        )}
+      </div>
+    </>
+  );
+}
