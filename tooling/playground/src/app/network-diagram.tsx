@@ -1,5 +1,6 @@
 /**
- * The nodes on a circle, with services in the centre. A link's thickness shows its traffic.
+ * The nodes on a circle, with services in the centre. A large cluster without services is drawn as the grid
+ * that the `topology` message suggests. A link's thickness shows its traffic.
  *
  * Clicking a link cuts or heals it, and clicking a node moves it across the partition. For the keyboard, the
  * diagram is one tab stop: the arrow keys move between nodes and links, and Enter or Space acts as a click.
@@ -23,6 +24,7 @@ const HEIGHT = 132;
 const CENTER = { x: WIDTH / 2, y: HEIGHT / 2 + 3 };
 const SERVICE_BOX = { width: 48, height: 18, pitch: 20 };
 const LABEL_DISTANCE = 14;
+const GRID_SIZE = 108;
 
 /** A larger cluster is drawn without labels, and without the links that carried nothing. */
 const MAX_LABELLED_NODES = 8;
@@ -53,9 +55,10 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
   const getStrokeStyle = (count: number): string =>
     count === 0 ? "" : `stroke-width:${sizes.minStroke + sizes.strokeRange * Math.sqrt(count / maxCount)}`;
 
-  const positions = placeNodes(nodes, sizes.circleRadius);
-  const links = listLinks(positions).filter(({ key }) => !isLarge || countByLink.has(key));
   const services = listServices(countByLink);
+  const positions =
+    isLarge && services.length === 0 ? placeOnGrid(nodes) : placeOnCircle(nodes, sizes.circleRadius);
+  const links = listLinks(positions).filter(({ key }) => !isLarge || countByLink.has(key));
 
   const renderServiceLinks = (service: string): JSX.Element => (
     <g key={service} class="service">
@@ -120,13 +123,25 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
 }
 
 /** A single node is in the centre, and two are side by side. Of more, the first is at the top. */
-function placeNodes(nodes: readonly string[], circleRadius: number): readonly NodePosition[] {
+function placeOnCircle(nodes: readonly string[], circleRadius: number): readonly NodePosition[] {
   const radius = nodes.length === 1 ? 0 : circleRadius;
   const startAngle = nodes.length === 2 ? -Math.PI : -Math.PI / 2;
   return nodes.map((name, index) => {
     const angle = startAngle + (index / nodes.length) * 2 * Math.PI;
     return { name, angle, x: CENTER.x + radius * Math.cos(angle), y: CENTER.y + radius * Math.sin(angle) };
   });
+}
+
+/** Row by row, as in Maelstrom's grid topology. */
+function placeOnGrid(nodes: readonly string[]): readonly NodePosition[] {
+  const side = Math.ceil(Math.sqrt(nodes.length));
+  const toOffset = (cell: number): number => (cell / (side - 1) - 0.5) * GRID_SIZE;
+  return nodes.map((name, index) => ({
+    name,
+    angle: 0,
+    x: CENTER.x + toOffset(index % side),
+    y: CENTER.y + toOffset(Math.floor(index / side)),
+  }));
 }
 
 function listLinks(positions: readonly NodePosition[]): readonly Link[] {

@@ -159,11 +159,13 @@ const hangingIndents = EditorView.decorations.compute(["doc"], ({ doc }) => {
   return Decoration.set(ranges);
 });
 
-/** Highlights with weight and grey, because blue and red mean "good" and "bad" on this page. */
-const monochromeStyle = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], fontWeight: "600" },
+/** The colours avoid blue and red, which mean "good" and "bad" on this page. */
+const syntaxColours = HighlightStyle.define([
+  { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: "var(--keyword)" },
+  { tag: [tags.string, tags.regexp], color: "var(--string)" },
+  { tag: [tags.number, tags.bool, tags.null, tags.typeName], color: "var(--literal)" },
+  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: "var(--call)" },
   { tag: [tags.comment, tags.meta], color: "var(--soft)", fontStyle: "italic" },
-  { tag: [tags.string, tags.number, tags.bool, tags.null, tags.regexp], color: "var(--soft)" },
   { tag: [tags.punctuation, tags.operator, tags.bracket], color: "var(--soft)" },
 ]);
 
@@ -181,7 +183,7 @@ const baseExtensions: Extension = [
   // Below the cursor, the list would cover the line's note.
   autocompletion({ override: [complete], icons: false, aboveCursor: true }),
   new LanguageSupport(javascriptLanguage.configure({ dialect: "ts" })),
-  syntaxHighlighting(monochromeStyle),
+  syntaxHighlighting(syntaxColours),
   // To avoid a keyboard trap, Tab moves the focus until the learner types or clicks, and again after Escape.
   EditorView.domEventHandlers({
     focus: (_, view) => view.setTabFocusMode(true),

@@ -1,4 +1,4 @@
-/** Completes the API of the reference and the workloads' names, as after `node.` or `broadcast.`. */
+/** Completes the API of the reference, the workloads' names and the fields of their requests. */
 import {
   type Completion,
   type CompletionContext,
@@ -6,29 +6,26 @@ import {
   completeAnyWord,
   snippetCompletion,
 } from "@codemirror/autocomplete";
-import {
-  broadcast,
-  type Contract,
-  echo,
-  gCounter,
-  kafka,
-  txnRwRegister,
-  uniqueIds,
-} from "@gossip-glomers/protocol";
+import { type WorkloadName, workloadContracts } from "@gossip-glomers/protocol";
 import { REFERENCE, type ReferenceEntry } from "../lessons/reference.ts";
+import { findRequestAt } from "./request-fields.ts";
 
-const WORKLOADS: Readonly<Record<string, Contract>> = {
-  echo,
-  uniqueIds,
-  broadcast,
-  gCounter,
-  kafka,
-  txnRwRegister,
-};
+/** The description of each field, by workload and type. The build inlines it (see `scripts/sources.ts`). */
+declare const REQUEST_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-const REQUEST_TYPES: readonly ReferenceEntry[] = Object.entries(WORKLOADS).flatMap(([workload, contract]) =>
-  Object.keys(contract).map((type) => ({
-    name: `${workload}.${type}`,
+/** The steps' workloads, by the names under which code imports them. */
+const WORKLOADS: ReadonlyMap<string, WorkloadName> = new Map([
+  ["echo", "echo"],
+  ["uniqueIds", "unique-ids"],
+  ["broadcast", "broadcast"],
+  ["gCounter", "g-counter"],
+  ["kafka", "kafka"],
+  ["txnRwRegister", "txn-rw-register"],
+]);
+
+const REQUEST_TYPES: readonly ReferenceEntry[] = [...WORKLOADS].flatMap(([importName, workload]) =>
+  Object.keys(workloadContracts[workload]).map((type) => ({
+    name: `${importName}.${type}`,
     parameters: "",
     description: "What clients send. Nodes can send it to each other, too.",
   })),
@@ -37,10 +34,20 @@ const REQUEST_TYPES: readonly ReferenceEntry[] = Object.entries(WORKLOADS).flatM
 const WORD = /^\w*$/;
 
 export function complete(context: CompletionContext): CompletionResult | Promise<CompletionResult> | null {
+  const fields = completeRequestField(context);
+  if (fields !== null) return fields;
   const member = context.matchBefore(/(?:\bnode\.log|\w*)\.\w*/);
   if (member !== null) return completeMember(member.from, member.text);
   const word = context.matchBefore(/\w+/);
   return word === null ? null : completeIdentifier(word.from, context);
+}
+
+function completeRequestField(context: CompletionContext): CompletionResult | null {
+  const [importName = "", type] = findRequestAt(context.state, context.pos)?.split(".") ?? [];
+  const fields = REQUEST_FIELDS[`${WORKLOADS.get(importName)}.${type}`];
+  if (fields === undefined) return null;
+  const options = Object.entries(fields).map(([label, info]) => ({ label, info }));
+  return { from: context.matchBefore(/\w+/)?.from ?? context.pos, options, validFor: WORD };
 }
 
 /** @param text the expression before the cursor, such as `node.se` */
@@ -56,7 +63,7 @@ function completeMember(from: number, text: string): CompletionResult {
 async function completeIdentifier(from: number, context: CompletionContext): Promise<CompletionResult> {
   const functions = REFERENCE.filter(({ name }) => !name.includes("."));
   const options = functions.map((entry) => createCompletion(entry, entry.name));
-  for (const label of Object.keys(WORKLOADS)) {
+  for (const label of WORKLOADS.keys()) {
     options.push({ label, info: 'What clients ask. Import it from "@gossip-glomers/protocol".' });
   }
   const offered = new Set(options.map(({ label }) => label));

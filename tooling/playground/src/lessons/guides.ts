@@ -16,7 +16,10 @@ export interface Guide {
   readonly api: Hint;
   /** The edit to the starter code. */
   readonly solution: Hint;
-  /** Names what the learner built in the field's terms, why it works, and what it costs. */
+  /**
+   * Names the usual solution in the field's terms, why it works, and what it costs. Any node that passes sees
+   * it, so it must not claim that the learner wrote that one.
+   */
   readonly summary: string;
   /** The folder in `packages/` with this project's full solution. */
   readonly packageName: string;
@@ -34,7 +37,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     },
     solution: { text: 'Replace `"hello"` with `request.echo`.' },
     summary:
-      "You built a *request handler*. Every step works like this: a node reacts to messages, and all that anyone can know about it is what it sends.",
+      "A function that answers a message is a *request handler*. Every step works like this: a node reacts to messages, and all that anyone can know about it is what it sends.",
     packageName: "echo",
   },
   "2": {
@@ -48,7 +51,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "return { id: `${node.id}-${count}` };",
     },
     summary:
-      "You split the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold something that changes with every start, such as the time.",
+      "One solution splits the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold something that changes with every start, such as the time.",
     packageName: "unique-ids",
   },
   "3a": {
@@ -59,7 +62,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     api: { text: "`seen` is a JavaScript `Set`. Its method `add` ignores a value that it already has." },
     solution: { text: "In `broadcast`, add the number to the set.", code: "seen.add(message);" },
     summary:
-      "You built a *grow-only set*. Adding a number twice changes nothing, so adding is *idempotent*, and the order does not matter either. The next steps depend on both properties.",
+      "The usual solution is a *grow-only set*. Adding a number twice changes nothing, so adding is *idempotent*, and the order does not matter either. The next steps depend on both properties.",
     packageName: "broadcast",
   },
   "3b": {
@@ -78,7 +81,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "if (seen.has(message)) return;\nseen.add(message);\nfor (const other of neighbours) {\n  node.send(other, broadcast.broadcast, { message });\n}",
     },
     summary:
-      "You built *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
+      "One solution is *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
     packageName: "broadcast",
   },
   "3c": {
@@ -97,7 +100,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "try {\n  await node.rpc(other, broadcast.broadcast, { message });\n} catch {\n  tell(other, message);\n}",
     },
     summary:
-      "You built *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
+      "One solution is to retry, for *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
     packageName: "broadcast",
   },
   "3d": {
@@ -116,7 +119,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "seen.add(message);\nif (node.peers.includes(src)) return;\nfor (const other of node.peers) tell(other, message);",
     },
     summary:
-      "You replaced the grid with a *full mesh*: one hop, and one message per node. The *topology* decides both delay and cost. The price is redundancy: only one node spreads each number, so if it crashes midway, the others never get it.",
+      "One solution replaces the grid with a *full mesh*: one hop, and one message per node. The *topology* decides both delay and cost. The price is redundancy: only one node spreads each number, so if it crashes midway, the others never get it.",
     packageName: "broadcast",
   },
   "3e": {
@@ -135,7 +138,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "let waiting = [];\nnode.every(1000, () => {\n  if (waiting.length === 0) return;\n  for (const other of node.peers) tell(other, waiting);\n  waiting = [];\n});",
     },
     summary:
-      "You built *batching*. However many numbers arrive, each peer gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
+      "The usual solution is *batching*. However many numbers arrive, each peer gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
     packageName: "broadcast",
   },
   "4": {
@@ -154,7 +157,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: 'await store.update("total", (total = 0) => total + delta);',
     },
     summary:
-      "You fixed a *lost update*. A read followed by a write is two steps, and another node’s write between them is overwritten. `store.update` writes with *compare-and-set*: the store checks and writes in one step that nothing can interrupt. So the slower node fails, and retries with the new total. This is *optimistic concurrency control*.",
+      "The first node had a *lost update*: a read followed by a write is two steps, and another node’s write between them is overwritten. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
     packageName: "g-counter",
   },
   "5a": {
@@ -165,7 +168,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     api: { text: "After `push`, an array’s `length` is one more than the index of its last element." },
     solution: { text: "In `send`, subtract 1.", code: "return { offset: logs[key].length - 1 };" },
     summary:
-      "You built an *append-only log*, as in Kafka. Offsets put a log’s messages in one order that never changes, so a consumer needs to remember only a single number. On one node, that order comes for free.",
+      "This is an *append-only log*, as in Kafka. Offsets put a log’s messages in one order that never changes, so a consumer needs to remember only a single number. On one node, that order comes for free.",
     packageName: "kafka",
   },
   "5b": {
@@ -184,7 +187,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "async send({ key, msg }) {\n  const log = await store.update(`log ${key}`, (log = []) => [...log, msg]);\n  return { offset: log.length - 1 };\n},",
     },
     summary:
-      "You let a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is given out twice. Every request now costs at least one round trip.",
+      "One solution lets a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is given out twice. Every request then costs at least one round trip.",
     packageName: "kafka",
   },
   "5c": {
@@ -201,7 +204,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "async function answer(what, request) {\n  const [first] = node.nodeIds;\n  if (node.id === first) return keeper[what](request);\n  const { reply } = await node.rpc(first, ask, { what, request });\n  return reply;\n}",
     },
     summary:
-      "You made one node the *leader*. It orders all messages in its own memory, so nothing conflicts and nothing is retried. But it is a *single point of failure*: a node that cannot reach it cannot answer. Replacing a leader safely is what consensus protocols such as Raft are for.",
+      "One solution makes one node the *leader*. It orders all messages in its own memory, so nothing conflicts and nothing is retried. But it is a *single point of failure*: a node that cannot reach it cannot answer. Replacing a leader safely is what consensus protocols such as Raft are for.",
     packageName: "kafka",
   },
   "6a": {
@@ -215,7 +218,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: 'return ["r", key, store.get(key) ?? null];',
     },
     summary:
-      "You built a transactional key-value store. The handler never awaits anything, so transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
+      "This is a transactional key-value store. If the handler never awaits anything, transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
     packageName: "txn",
   },
   "6b": {
@@ -229,7 +232,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "node.send(other, news, { key, value });",
     },
     summary:
-      "You built *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Your copies can also differ for good, if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, would fix that.",
+      "The usual solution is *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Copies can differ for good if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, prevent that.",
     packageName: "txn",
   },
   "6c": {
@@ -248,7 +251,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: "// After the loop in txn:\nfor (const other of node.peers) {\n  node.send(other, news, { writes: [...writes] });\n}\n// Instead of the old node.on:\nnode.on(news, ({ writes }) => {\n  for (const [key, value] of writes) store.set(key, value);\n});",
     },
     summary:
-      "You replicate each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",
+      "One solution replicates each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",
     packageName: "txn",
   },
 };

@@ -29,7 +29,7 @@ export function describeError(error: unknown): string {
 function describeInvalidArgument({ argument, received }: InvalidArgumentError): string {
   switch (argument) {
     case "definition":
-      return "The second argument must be a message type, such as `broadcast.broadcast`";
+      return "Expected a message type, such as `broadcast.broadcast`. To send, pass (receiver, type, content)";
     case "dest":
       return `The destination must be one name, such as n1; it was ${String(received)}`;
     case "payload":

@@ -1,7 +1,8 @@
 /**
  * Turns a learner's compiled module into a server for the simulator.
  *
- * The module is evaluated once per node, so that nodes share no top-level state, just like processes.
+ * The module is evaluated once per node, with a `globalThis` of its own, so that nodes share no state, just
+ * like processes.
  */
 import { simulatedGlobals } from "@gossip-glomers/engine";
 import type { Node } from "@gossip-glomers/protocol";
@@ -21,7 +22,7 @@ export function loadServer(code: string, observer: CodeObserver): (node: Node) =
     const moduleExports: { server?: unknown } = {};
     const globals = simulatedGlobals(node.runtime);
     observeErrorLog(globals.console, observer);
-    evaluate(code, {
+    evaluate(code, createGlobalObject(globals), {
       ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
       ...globals,
       ...createProbes(node, observer),
@@ -34,6 +35,14 @@ export function loadServer(code: string, observer: CodeObserver): (node: Node) =
     observeNode(node, code, observer);
     moduleExports.server(node);
   };
+}
+
+/** Writes stay in the returned object. Reads fall back to the worker's globals, such as `Map`. */
+function createGlobalObject(globals: object): object {
+  const globalObject: object = new Proxy(Object.assign(Object.create(null), globals), {
+    get: (own, name) => (name in own ? own[name] : Reflect.get(globalThis, name)),
+  });
+  return Object.assign(globalObject, { globalThis: globalObject });
 }
 
 /** Returns the functions that `editor/compile.ts` inserts calls to. */
@@ -51,12 +60,12 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
   };
 }
 
-/** Runs `code` with the fields of `scope` as its variables. */
-function evaluate(code: string, scope: Readonly<Record<string, unknown>>): void {
+/** Runs `code` with the fields of `scope` as its variables. The slower `with` only resolves other names. */
+function evaluate(code: string, globalObject: object, scope: Readonly<Record<string, unknown>>): void {
   // The wrapper shares the code's first line, so that stack traces have the learner's line numbers.
-  const script = `(function(${Object.keys(scope)}){${code}\n})\n//# sourceURL=${SOURCE_FILE}`;
+  const script = `(function(){with(this)return function(${Object.keys(scope)}){${code}\n}})\n//# sourceURL=${SOURCE_FILE}`;
   // biome-ignore lint/complexity/noCommaOperator: an indirect eval cannot see this function's variables
   // biome-ignore lint/security/noGlobalEval: running the learner's code is the purpose
-  const runModule = (0, eval)(script);
+  const runModule = (0, eval)(script).call(globalObject);
   runModule(...Object.values(scope));
 }

@@ -16,14 +16,12 @@ import type {
   SimulateRequest,
 } from "./messages.ts";
 import { simulate } from "./simulate.ts";
-import { limitUselessStacks } from "./stack.ts";
 
 /** If the browser has not reported a syntax error after this time, there is none. */
 const SYNTAX_ERROR_TIMEOUT_MS = 50;
 
 // A worker has a global `name`. With it, a learner's undeclared `name` would be "" instead of an error.
 Reflect.deleteProperty(globalThis, "name");
-limitUselessStacks();
 
 /** Responds to the current request. Calls after the first are ignored. */
 let respond: (response: RunResponse) => void = () => {};

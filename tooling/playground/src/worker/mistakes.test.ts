@@ -147,11 +147,44 @@ describe("an error or a slip in the code", () => {
     });
   });
 
+  test.each([
+    ["3b", "send", '{ type: "broadcast", message }', "node.send takes (receiver, type, content)"],
+    ["3c", "rpc", '{ type: "broadcast", message }', "node.rpc takes (receiver, type, content)"],
+    ["3b", "send", "{ message }", "pass (receiver, type, content)"],
+    ["3b", "send", "broadcast.broadcast", "reject this broadcast: `message` must be present"],
+    ["3b", "send", "broadcast.broadcast, { number: message }", "`message` must be present"],
+  ])("in step %s, node.%s(other, %s) is reported at the call", async (stepId, method, rest, text) => {
+    expect(await explainSolution(stepId, ["broadcast.broadcast, { message }", rest])).toMatchObject({
+      headline: expect.stringContaining(text),
+      markedLine: expect.stringContaining(`node.${method}(`),
+    });
+  });
+
   test("a retry that forgets an argument is reported at the rpc", async () => {
     const edit: Edit = ["catch {\n      tell(other, message)", "catch {\n      tell(other)"];
     expect(await explainSolution("3c", edit)).toMatchObject({
       headline: "broadcast is sent without `message`. Did the function get it?",
       markedLine: expect.stringContaining("node.rpc("),
+    });
+  });
+});
+
+describe("state outside of the module", () => {
+  test("on globalThis belongs to one node", async () => {
+    const { headline } = await explainStarter("2", ["id: count", "id: (globalThis.n = (globalThis.n ?? 0) + 1)"]);
+    expect(headline).toContain("the same id");
+  });
+
+  test("on globalThis is a variable of that node", async () => {
+    const { headline } = await explainSolution("3b", ["const seen", "globalThis.seen"]);
+    expect(headline).toBeUndefined();
+  });
+
+  test("on an imported object is detected", async () => {
+    const code = editStarter("3b", ["new Set()", "(broadcast.read.shared ??= new Set())"]);
+    expect(await runStep("3b", code)).toMatchObject({
+      kind: "stopped",
+      headline: expect.stringContaining("no node had sent it a message yet"),
     });
   });
 });

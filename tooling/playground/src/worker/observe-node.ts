@@ -12,6 +12,7 @@ import {
   isRpcError,
   type Message,
   type Node,
+  type RpcOptions,
 } from "@gossip-glomers/protocol";
 
 /** Receives events from the running code. */
@@ -50,6 +51,7 @@ export function observeNode(node: Node, code: string, observer: CodeObserver): v
   observeTasks(node, observer);
   observeErrorLog(node.log, observer);
   observeUndefinedFields(node, observer);
+  observeSends(node, observer);
 }
 
 /** Reports the errors that the code logs, as in `promise.catch(console.error)`. */
@@ -144,6 +146,43 @@ function reportSlips(type: string, handler: AnyHandler, line: number, observer: 
 function findFieldsWithDefaults(handler: AnyHandler): ReadonlySet<string> {
   const [parameters = ""] = String(handler).split(")");
   return new Set(parameters.match(/\w+(?=\s*=[^>])/g));
+}
+
+/** The node itself rejects only arguments that it cannot send. It sends these, but not as they were meant. */
+function observeSends(node: Node, observer: CodeObserver): void {
+  const { send, rpc } = node;
+  const check = (method: string, definition: AnyDefinition, payload: object | undefined): void => {
+    const slip = findSlipInSend(method, definition, payload);
+    if (slip !== null) observer.onLikelySlip(slip);
+  };
+  Object.assign(node, {
+    send(dest: string, definition: AnyDefinition, payload: object): void {
+      send.call(node, dest, definition, payload);
+      check("send", definition, payload);
+    },
+    rpc(dest: string, definition: AnyDefinition, payload: object, options?: RpcOptions): Promise<object> {
+      const reply = rpc.call(node, dest, definition, payload, options);
+      check("rpc", definition, payload);
+      return reply;
+    },
+  });
+}
+
+function findSlipInSend(method: string, definition: AnyDefinition, payload: object = {}): string | null {
+  // The node reports a definition without a type.
+  if (typeof definition?.type !== "string") return null;
+  const { type, replyType, checkRequest } = definition;
+  if (replyType === undefined) {
+    const content = Object.keys(definition).filter((field) => field !== "type");
+    if (content.length === 0) return null;
+    return `node.${method} takes (receiver, type, content): pass a message type, and then { ${content.join(", ")} }`;
+  }
+  // The node reports content that is no object, and `observeUndefinedFields` a field without a value.
+  const isObject = typeof payload === "object" && payload !== null && !Array.isArray(payload);
+  if (!isObject || Object.values(payload).includes(undefined)) return null;
+  const violation = checkRequest?.({ ...payload, type }) ?? null;
+  if (violation === null) return null;
+  return `The receiver will reject this ${type}: \`${violation.path.slice(1)}\` ${violation.message}`;
 }
 
 /** JSON drops undefined fields, so a helper that is called without an argument sends a message without it. */

@@ -29,7 +29,7 @@ import {
 } from "./messages.ts";
 import type { CodeObserver } from "./observe-node.ts";
 import { evaluateRules } from "./rules.ts";
-import { SOURCE_FILE } from "./stack.ts";
+import { SOURCE_FILE, setStackTraceLimit } from "./stack.ts";
 import { Watchdog } from "./watchdog.ts";
 import { chooseWording } from "./wording.ts";
 
@@ -51,6 +51,7 @@ export async function simulate(
   onStop: (stopped: StoppedRun) => void,
   onProgress: (simulatedSeconds: number) => void = () => {},
 ): Promise<RunResponse> {
+  setStackTraceLimit();
   const trackers = { lines: new LineTracker(request.code), errors: new ErrorTracker() };
   const watchdog = new Watchdog(request, trackers.lines, trackers.errors, onStop);
   const setUpNode = loadServer(request.code, createObserver(trackers, watchdog));
@@ -83,6 +84,8 @@ export async function simulate(
       options: parseTestArguments([...argv, "--module", SOURCE_FILE]),
       seed: request.seed,
       environment: inVirtualTime(server),
+      // Each node has its own globals, but built-in objects and imported packages are common to all.
+      mayShareState: true,
       trace: { write: onEvent },
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
     });

@@ -46,9 +46,12 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
   return lastCallLine === null ? [] : [lastCallLine];
 }
 
-/** In JavaScriptCore, each frame of a stack copies the data URL. Two frames suffice for the `line` property. */
-export function limitUselessStacks(): void {
-  if (isJavaScriptCore()) Error.stackTraceLimit = 2;
+/**
+ * V8's default of ten frames can end within the library, above the learner's line. In JavaScriptCore, each
+ * frame copies the data URL, and two suffice for the `line` property.
+ */
+export function setStackTraceLimit(): void {
+  Error.stackTraceLimit = isJavaScriptCore() ? 2 : 16;
 }
 
 /** The node logs an error's stack. With JavaScriptCore's data URLs, that would be megabytes per error. */
