@@ -32,8 +32,9 @@ const createProject = async (
   folder: string,
   language: LanguageName,
   workload: WorkloadName,
+  ...flags: readonly string[]
 ): Promise<string> => {
-  await glomers(directory.path, "new", folder, "--lang", language, "--workload", workload);
+  await glomers(directory.path, "new", folder, "--lang", language, "--workload", workload, ...flags);
   return join(directory.path, folder);
 };
 
@@ -62,6 +63,37 @@ it.skipIf(!hasGo)(
   GO_BUILD_TIMEOUT_MS,
 );
 
+it.skipIf(!hasGo)(
+  "go test fails for the empty node, and passes for one that is written as on Fly.io's pages",
+  async () => {
+    const cwd = await createProject("go-empty", "go", "g-counter", "--empty");
+    await expect(run("go", ["test"], { cwd })).rejects.toMatchObject({
+      stdout: expect.stringContaining("the add handler is not written yet"),
+    });
+    copyFileSync(fixture("cas-counter.go"), join(cwd, "main.go"));
+    expect((await run("go", ["test"], { cwd })).stdout).toMatch(/^PASS/m);
+  },
+  GO_BUILD_TIMEOUT_MS,
+);
+
+it.each(languages.filter((name) => name !== "go" && name !== "rust"))(
+  "an empty node in %s acknowledges the topology, and refuses what is left to write",
+  async (language) => {
+    const cwd = await createProject(`${language}-empty`, language, "broadcast", "--empty");
+    const [program = ""] = readdirSync(cwd).filter((file) => /^node\.\w+$/.test(file));
+    const bodies = [{ type: "topology", topology: {} }, { type: "broadcast", message: 7 }, { type: "read" }];
+    const node = run(join(cwd, program), { env: environment });
+    const lines = bodies.map((body, msg_id) => JSON.stringify({ src: "c1", body: { ...body, msg_id } }));
+    node.child.stdin?.end(lines.join("\n"));
+    const replies = (await node).stdout.trim().split("\n");
+    expect(replies.map((line) => JSON.parse(line).body)).toEqual([
+      { type: "topology_ok", in_reply_to: 0 },
+      { type: "error", code: 10, text: "the broadcast handler is not written yet", in_reply_to: 1 },
+      { type: "error", code: 10, text: "the read handler is not written yet", in_reply_to: 2 },
+    ]);
+  },
+);
+
 it("the generated test also runs under Vitest", async () => {
   const cwd = await createProject("in-a-project", "js", "echo");
   mkdirSync(join(cwd, "node_modules"));
@@ -75,9 +107,11 @@ it("the generated test also runs under Vitest", async () => {
 });
 
 it("the TypeScript templates type-check", async () => {
-  const folders = await Promise.all(
-    workloadNames.map((workload) => createProject(`ts-${workload}`, "ts", workload)),
-  );
+  const folders = await Promise.all([
+    ...workloadNames.map((workload) => createProject(`ts-${workload}`, "ts", workload)),
+    createProject("ts-empty-kafka", "ts", "kafka", "--empty"),
+    createProject("ts-empty-txn", "ts", "txn-rw-register", "--empty"),
+  ]);
   const settings = JSON.parse(readFileSync(join(directory.path, "ts-echo/tsconfig.json"), "utf8"));
   const typeRoots = [join(import.meta.dirname, "../node_modules/@types")];
   const compilerOptions = { ...settings.compilerOptions, typeRoots, noEmit: true };

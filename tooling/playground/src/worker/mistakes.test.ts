@@ -171,7 +171,10 @@ describe("an error or a slip in the code", () => {
 
 describe("state outside of the module", () => {
   test("on globalThis belongs to one node", async () => {
-    const { headline } = await explainStarter("2", ["id: count", "id: (globalThis.n = (globalThis.n ?? 0) + 1)"]);
+    const { headline } = await explainStarter("2", [
+      "id: count",
+      "id: (globalThis.n = (globalThis.n ?? 0) + 1)",
+    ]);
     expect(headline).toContain("the same id");
   });
 

@@ -1,6 +1,6 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
-import { oneOf, option, workloadNames } from "@gossip-glomers/engine";
+import { flag, oneOf, option, workloadNames } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
@@ -25,17 +25,22 @@ export const create = defineCommand({
       parse: oneOf(workloadNames),
       description: "what the node must do",
     }),
+    empty: flag({
+      flags: "--empty",
+      description: "leave the handlers for you to write, as in the challenges",
+    }),
   },
   help: `Examples:
+  glomers new echo --lang go --empty                         the start of challenge 1
   glomers new my-node                                        an echo node in JavaScript
   glomers new my-node --lang python --workload broadcast
 
 Exit codes:
   0 the folder was created   254 bad arguments, or the folder is not empty`,
   read: ({ operands: [folder = ""], values }) => ({ folder, ...values }),
-  run({ folder, language: languageName, workload }, context) {
+  run({ folder, language: languageName, workload, empty }, context) {
     const language = resolveLanguage(languageName, detectNodeVersion());
-    const project = planProject(languageName, language, workload, folder, getCliName());
+    const project = planProject(languageName, language, workload, folder, getCliName(), empty);
     writeProject(project, folder, context);
     const fileNames = [...project.files.keys()].join(", ");
     const paragraphs = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`];

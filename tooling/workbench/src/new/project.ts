@@ -1,11 +1,12 @@
 /**
- * Plans the folder that `glomers new` creates. Apart from the README, its files are unchanged copies from
- * `templates/`: the node for the workload, a small Maelstrom library, and a first test.
+ * Plans the folder that `glomers new` creates. Apart from the README and an empty node, its files are
+ * unchanged copies from `templates/`: the node for the workload, a small Maelstrom library, and a first test.
  */
 import { CHALLENGES, shellQuote } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { getWorkload } from "../challenges/challenge-options.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
+import { renderEmptyNode } from "./empty-node.ts";
 import { exercises } from "./exercises.ts";
 
 export const languageNames = ["js", "ts", "python", "go", "ruby", "rust"] as const;
@@ -114,6 +115,7 @@ export interface Project {
 /**
  * @param folder - the new folder, as the user wrote it
  * @param cliName - the command that starts `glomers`
+ * @param isEmpty - whether the node's handlers are left to the learner
  */
 export function planProject(
   name: LanguageName,
@@ -121,6 +123,7 @@ export function planProject(
   workload: WorkloadName,
   folder: string,
   cliName: string,
+  isEmpty = false,
 ): Project {
   const { buildCommand } = language;
   const folderWithSlash = folder.replace(/\/*$/, "/");
@@ -142,14 +145,18 @@ export function planProject(
 
   const files = new Map<string, FileContent>();
   const nodeName = workload === "g-counter" || workload === "pn-counter" ? "counter" : workload;
-  files.set(language.source, { template: `${name}/${language.templatePath(nodeName)}` });
+  const solvedNode = { template: `${name}/${language.templatePath(nodeName)}` };
+  files.set(language.source, isEmpty ? { text: renderEmptyNode(name, workload) } : solvedNode);
+  // Only Go's test accepts any correct node. The others expect the ids and offsets of the solved one.
+  const hasUnitTest = !isEmpty || name === "go";
   for (const file of language.supportFiles) {
+    if (!hasUnitTest && file.includes("test")) continue;
     // npm does not publish a file named .gitignore, so its template has no leading dot.
     files.set(file, { template: `${name}/${file.replace(/^\./, "")}` });
   }
-  files.set("conversation.json", { template: `conversations/${workload}.json` });
+  if (hasUnitTest) files.set("conversation.json", { template: `conversations/${workload}.json` });
   const commands = { testCommand, playCommand, virtualTestCommand, sweepCommand };
-  files.set("README.md", { text: renderReadme(language, workload, commands) });
+  files.set("README.md", { text: renderReadme(language, workload, commands, { isEmpty, hasUnitTest }) });
   return { files, ...commands };
 }
 
@@ -157,7 +164,14 @@ function renderReadme(
   language: Language,
   workload: WorkloadName,
   { testCommand, virtualTestCommand, sweepCommand }: Omit<Project, "files">,
+  { isEmpty, hasUnitTest }: { readonly isEmpty: boolean; readonly hasUnitTest: boolean },
 ): string {
+  const unitTest = hasUnitTest
+    ? ` In this folder, \`${language.unitTestCommand}\` runs the node's first test.`
+    : "";
+  const next = isEmpty
+    ? "The tests fail until you have written the handlers marked TODO."
+    : exercises[workload].next;
   const trigger = language.buildCommand === null ? "change" : "build";
   const virtualTime =
     virtualTestCommand === null
@@ -170,8 +184,8 @@ function renderReadme(
 
     ${testCommand}
 
-Add \`--watch\` to test again after each ${trigger}. In this folder, \`${language.unitTestCommand}\` runs the node's first test.
+Add \`--watch\` to test again after each ${trigger}.${unitTest}
 
-${virtualTime}${sweep}${exercises[workload].next}
+${virtualTime}${sweep}${next}
 `;
 }

@@ -1,0 +1,208 @@
+/**
+ * Writes the node of `glomers new --empty`. It has a handler for each request, below an example of the
+ * exchange. A handler replies with error 10, "not supported", until the learner has written it.
+ */
+import { OptionError } from "@gossip-glomers/engine";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import type { LanguageName } from "./project.ts";
+import { type Field, REQUESTS, type Request } from "./requests.ts";
+
+type RenderNode = (title: string, requests: readonly Request[]) => string;
+
+const RENDERERS: { readonly [name in LanguageName]: RenderNode } = {
+  js: (title, requests) => renderScript(title, requests, "mjs"),
+  ts: (title, requests) => renderScript(title, requests, "ts"),
+  python: renderPython,
+  go: renderGo,
+  ruby: renderRuby,
+  rust: renderRust,
+};
+
+/** @throws {OptionError} if no challenge has the workload */
+export function renderEmptyNode(language: LanguageName, workload: WorkloadName): string {
+  const requests = REQUESTS[workload];
+  if (requests === undefined) {
+    const workloads = Object.keys(REQUESTS).join(", ");
+    throw new OptionError(
+      `--empty is for the challenges' workloads: ${workloads}. Leave it out for ${workload}`,
+    );
+  }
+  return RENDERERS[language](`A node for Maelstrom's workload ${workload}.`, requests);
+}
+
+/** @param prefix - the indentation and the comment marker of each line */
+function renderComment({ type, fields, reply, task }: Request, prefix: string): string {
+  const example = Object.fromEntries(fields.map(({ name, example }) => [name, example]));
+  const lines = [
+    `Request: ${JSON.stringify({ type, ...example })}`,
+    `Reply:   ${JSON.stringify({ type: `${type}_ok`, ...reply })}`,
+    task === null ? "The node may use this, but need not." : `TODO: ${task}`,
+  ];
+  return lines.map((line) => `${prefix} ${line}`).join("\n");
+}
+
+function describeGap({ type }: Request): string {
+  return `the ${type} handler is not written yet`;
+}
+
+/** Returns the fields of an object literal. JavaScript and Ruby leave the keys unquoted. */
+function renderReply(request: Request, quoteKey: (key: string) => string = JSON.stringify): string {
+  const body =
+    request.task === null
+      ? { type: `${request.type}_ok` }
+      : { type: "error", code: 10, text: describeGap(request) };
+  const fields = Object.entries(body).map(([key, value]) => `${quoteKey(key)}: ${JSON.stringify(value)}`);
+  return fields.join(", ");
+}
+
+function renderScript(title: string, requests: readonly Request[], extension: "mjs" | "ts"): string {
+  const renderParameter = (fields: readonly Field[]): string => {
+    if (fields.length === 0) return "";
+    const pattern = `{ ${fields.map(({ name }) => name).join(", ")} }`;
+    const type = `{ ${fields.map(({ name, tsType }) => `${name}: ${tsType}`).join("; ")} }`;
+    return extension === "ts" ? `${pattern}: ${type}` : pattern;
+  };
+  const handlers = requests.map(
+    (request) => `  ${request.type}(${renderParameter(request.fields)}) {
+${renderComment(request, "    //")}
+    return { ${renderReply(request, String)} };
+  },`,
+  );
+  return `#!/usr/bin/env node
+/**
+ * ${title} A handler gets the body and the sender of a message, and returns the reply.
+ * It can use node.id, node.peers, send(dest, body) and every(ms, task). Log with console.error.
+ */
+import { every, node, send, serve } from "./maelstrom.${extension}";
+
+serve({
+${handlers.join("\n\n")}
+});
+`;
+}
+
+function renderPython(title: string, requests: readonly Request[]): string {
+  const branches = requests.map(
+    (request) => `    if body["type"] == "${request.type}":
+${renderComment(request, "        #")}
+        return {${renderReply(request)}}`,
+  );
+  return `#!/usr/bin/env python3
+"""${title}
+
+It can use maelstrom.node_id, maelstrom.peers, maelstrom.send(dest, body) and
+maelstrom.every(seconds, task). Log to stderr.
+"""
+
+import maelstrom
+
+
+def handle(body, src):
+    """Returns the body of the reply, or None."""
+${branches.join("\n\n")}
+
+    return maelstrom.unknown(body)
+
+
+maelstrom.serve(handle)
+`;
+}
+
+function renderRuby(title: string, requests: readonly Request[]): string {
+  const branches = requests.map(
+    (request) => `  when "${request.type}"
+${renderComment(request, "    #")}
+    { ${renderReply(request, String)} }`,
+  );
+  return `#!/usr/bin/env ruby
+# ${title} The block returns the body of the reply, or nil.
+# It can use $id, $peers, send_message(dest, body) and every(seconds) { }. Log with warn.
+require_relative "maelstrom"
+
+serve do |body, src|
+  case body["type"]
+${branches.join("\n")}
+  else unknown(body)
+  end
+end
+`;
+}
+
+function renderRust(title: string, requests: readonly Request[]): string {
+  const arms = requests.map(
+    (request) => `        "${request.type}" => {
+${renderComment(request, "            //")}
+            Some(json!({ ${renderReply(request)} }))
+        }`,
+  );
+  return `//! ${title} The closure returns the body of the reply, if any.
+//! It can use node.id, node.peers and node.send(dest, body). Log with eprintln!.
+use node::{serve, unknown};
+use serde_json::json;
+
+fn main() {
+    serve(|_node, body, _src| match body["type"].as_str()? {
+${arms.join("\n")}
+        // This arrives every half second, for periodic work.
+        "tick" => None,
+        _ => unknown(body),
+    });
+}
+`;
+}
+
+function renderGo(title: string, requests: readonly Request[]): string {
+  const parsesBodies = requests.some(({ fields }) => fields.length > 0);
+  return `// ${title}
+//
+// A handler ends with: return n.Reply(msg, map[string]any{"type": "…_ok"})
+// It can use n.ID(), n.NodeIDs(), n.Send, n.SyncRPC and maelstrom.NewSeqKV(n). Log with log.Printf.
+// Handlers run concurrently, so the state that they share needs a lock.
+package main
+
+import (
+${parsesBodies ? '\t"encoding/json"\n' : ""}\t"log"
+
+\tmaelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
+
+func main() {
+\tn := maelstrom.NewNode()
+
+${requests.map(renderGoHandler).join("\n\n")}
+
+\tif err := n.Run(); err != nil {
+\t\tlog.Fatal(err)
+\t}
+}
+`;
+}
+
+function renderGoHandler(request: Request): string {
+  const result =
+    request.task === null
+      ? `n.Reply(msg, map[string]any{${renderReply(request)}})`
+      : `maelstrom.NewRPCError(maelstrom.NotSupported, "${describeGap(request)}")`;
+  return `\tn.Handle("${request.type}", func(msg maelstrom.Message) error {
+${renderGoParsing(request.fields)}${renderComment(request, "\t\t//")}
+\t\treturn ${result}
+\t})`;
+}
+
+function renderGoParsing(fields: readonly Field[]): string {
+  if (fields.length === 0) return "";
+  // gofmt aligns the columns.
+  const nameWidth = Math.max(...fields.map(({ name }) => name.length));
+  const typeWidth = Math.max(...fields.map(({ goType }) => goType.length));
+  const declarations = fields.map(({ name, goType }) => {
+    const exportedName = name.charAt(0).toUpperCase() + name.slice(1);
+    return `\t\t\t${exportedName.padEnd(nameWidth)} ${goType.padEnd(typeWidth)} \`json:"${name}"\``;
+  });
+  return `\t\tvar body struct {
+${declarations.join("\n")}
+\t\t}
+\t\tif err := json.Unmarshal(msg.Body, &body); err != nil {
+\t\t\treturn err
+\t\t}
+`;
+}

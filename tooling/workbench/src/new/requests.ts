@@ -1,0 +1,127 @@
+/** The requests of the challenges' workloads, from which `empty-node.ts` writes handlers in any language. */
+import type { Json, WorkloadName } from "@gossip-glomers/protocol";
+
+export interface Request {
+  readonly type: string;
+  readonly fields: readonly Field[];
+  /** The fields of an example reply. */
+  readonly reply: { readonly [field: string]: Json };
+  /** What the handler must achieve, but not how. Null if an acknowledgement is enough. */
+  readonly task: string | null;
+}
+
+export interface Field {
+  readonly name: string;
+  readonly example: Json;
+  readonly goType: string;
+  readonly tsType: string;
+}
+
+const OFFSETS: Field = {
+  name: "offsets",
+  example: { a: 0 },
+  goType: "map[string]int",
+  tsType: "Record<string, number>",
+};
+
+export const REQUESTS: { readonly [workload in WorkloadName]?: readonly Request[] } = {
+  echo: [
+    {
+      type: "echo",
+      fields: [{ name: "echo", example: "hello", goType: "string", tsType: "string" }],
+      reply: { echo: "hello" },
+      task: "Reply with the text of the request.",
+    },
+  ],
+  "unique-ids": [
+    {
+      type: "generate",
+      fields: [],
+      reply: { id: "any JSON value" },
+      task: "Reply with an id that no node has given out before.",
+    },
+  ],
+  broadcast: [
+    {
+      type: "broadcast",
+      fields: [{ name: "message", example: 7, goType: "int", tsType: "number" }],
+      reply: {},
+      task: "See to it that later reads, on every node, return this number.",
+    },
+    { type: "read", fields: [], reply: { messages: [7] }, task: "Reply with all numbers, in any order." },
+    {
+      type: "topology",
+      fields: [
+        {
+          name: "topology",
+          example: { n0: ["n1"], n1: ["n0"] },
+          goType: "map[string][]string",
+          tsType: "Record<string, string[]>",
+        },
+      ],
+      reply: {},
+      task: null,
+    },
+  ],
+  "g-counter": [
+    {
+      type: "add",
+      fields: [{ name: "delta", example: 3, goType: "int", tsType: "number" }],
+      reply: {},
+      task: "Add delta to the counter that all nodes share.",
+    },
+    { type: "read", fields: [], reply: { value: 3 }, task: "Reply with the counter's total." },
+  ],
+  kafka: [
+    {
+      type: "send",
+      fields: [
+        { name: "key", example: "a", goType: "string", tsType: "string" },
+        { name: "msg", example: 7, goType: "int", tsType: "number" },
+      ],
+      reply: { offset: 0 },
+      task: "Append msg to the log with this key, and reply with its offset.",
+    },
+    {
+      type: "poll",
+      fields: [OFFSETS],
+      reply: { msgs: { a: [[0, 7]] } },
+      task: "Reply with each log's [offset, msg] pairs, from the given offset on.",
+    },
+    {
+      type: "commit_offsets",
+      fields: [OFFSETS],
+      reply: {},
+      task: "Record how far each log has been processed.",
+    },
+    {
+      type: "list_committed_offsets",
+      fields: [{ name: "keys", example: ["a", "b"], goType: "[]string", tsType: "string[]" }],
+      reply: { offsets: { a: 0 } },
+      task: "Reply with the committed offset of each key that has one.",
+    },
+  ],
+  "txn-rw-register": [
+    {
+      type: "txn",
+      fields: [
+        {
+          name: "txn",
+          example: [
+            ["w", 1, 7],
+            ["r", 1, null],
+          ],
+          goType: "[][3]any",
+          tsType: '[f: "r" | "w", key: number, value: number | null][]',
+        },
+      ],
+      reply: {
+        txn: [
+          ["w", 1, 7],
+          ["r", 1, 7],
+        ],
+      },
+      task: "Execute the reads and writes in order. A key that nobody has written reads as null.",
+    },
+  ],
+};
