@@ -76,6 +76,18 @@ it.skipIf(!hasGo)(
   GO_BUILD_TIMEOUT_MS,
 );
 
+it.skipIf(!hasGo)(
+  "the Go template's library fails where the official one does",
+  async () => {
+    const folder = await createProject("go-failures", "go", "echo");
+    copyFileSync(fixture("library_test.go"), join(folder, "maelstrom/library_test.go"));
+    const cwd = join(folder, "maelstrom");
+    const { stdout } = await run("go", ["test", "-vet=off"], { cwd }).catch((error) => error);
+    expect(stdout).toMatch(/^PASS$/m);
+  },
+  GO_BUILD_TIMEOUT_MS,
+);
+
 it.each(languages.filter((name) => name !== "go" && name !== "rust"))(
   "an empty node in %s acknowledges the topology, and refuses what is left to write",
   async (language) => {
