@@ -14,8 +14,8 @@ import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 
 const PROGRAM = fixture("go-races");
 
-/** A few hundred overlapping requests, so that one seed is enough. */
-const BUSY = "--node-count 1 --concurrency 4 --rate 100 --time-limit 4 --preempt 10";
+/** A few hundred requests, so close together that most pauses are overtaken, and one seed is enough. */
+const BUSY = "--node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
 /** Long enough for a client to give up. */
 const QUIET = "--node-count 1 --rate 1 --time-limit 7";
 
@@ -105,6 +105,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     "append-only-slice",
     "locking-marshalers",
     "unencoded-fields",
+    "size-of-operand",
     "language",
   ])("that is correct (%s) has no finding, although its handlers overtake each other", async (variant) => {
     const { valid, findings, events } = await run(variant, BUSY);
@@ -117,6 +118,22 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
 
   test.each(["waits-after-reply", "idle-worker"])("may wait forever by design (%s)", async (variant) => {
     expect((await run(variant, QUIET)).findings).toEqual([]);
+  });
+
+  test("takes no time in loops that compute, and lets time pass in loops that poll", async () => {
+    const { events } = await run("loops", "--node-count 1 --rate 1 --time-limit 2 --preempt 0");
+    expect(events.flatMap((event) => (event.kind === "log" ? [event.line] : []))).toEqual([
+      "counter: 0 ms",
+      "counter under a lock: 0 ms",
+      "break on a counter: 0 ms",
+      "methods: 0 ms",
+      "standard library: 0 ms",
+      "atomic flag: 100 ms",
+      "plain flag: 100 ms",
+      "swap under a lock: 100 ms",
+      "select: 100 ms",
+      "clock: 100 ms",
+    ]);
   });
 
   test("is preempted at the same lines for the same seed", async () => {

@@ -1,16 +1,21 @@
 // Lets time pass in loops that poll. WebAssembly has no preemption and computing takes no virtual time, so a
 // loop such as `for !ready.Load() {}` would otherwise stop the whole simulation.
+//
+// A loop sleeps once its iterations in one instant have used up an allowance, and only an iteration that polls
+// costs much of it. An iteration computes if it advances a variable on which the loop's end depends, or if it
+// changes something and observes neither other goroutines nor the clock. Any other iteration polls.
 
 package race
 
 import "time"
 
 const (
-	// A loop sleeps once its iterations in one instant cost this much. A loop that only computes seldom does.
-	// The allowance halves with each sleep, so that polling takes little real time.
-	initialAllowance = 1 << 17
-	// An iteration costs 1, and this much more if it calls a dependency or uses a channel, which is far slower.
-	stepCost      = 15
+	// The allowance halves with each sleep, so that polling takes little real time. An iteration that computes
+	// costs 1, so such a loop sleeps only if it is probably endless, and the report can then name its line.
+	initialAllowance = 1 << 27
+	pollCost         = 1 << 10
+	// Calling a dependency or using a channel is far slower than reading a flag.
+	slowPollCost  = 1 << 14
 	minIterations = 4
 	pollInterval  = time.Millisecond
 	// Goroutines in the same loop share the processor: each further group of this size adds an interval.
@@ -24,8 +29,9 @@ type loopState struct {
 	// The iterations in that instant, and their cost.
 	iterations int
 	cost       int
-	// The value of stepCount in the latest iteration.
-	stepCount uint64
+	// The counters when the latest iteration began, and whether Advance has been called since.
+	counters    activityCounters
+	hasAdvanced bool
 	// How often the loop has slept since it last waited by itself, and whether it did in that instant.
 	sleeps   uint
 	hasSlept bool
@@ -38,6 +44,30 @@ type pollingState struct {
 	since    int64
 	isAsleep bool
 	lastAt   int64
+}
+
+// Changes counts the updates that outlast an iteration, and the calls of standard packages that only compute.
+var Changes uint64
+
+var observations uint64
+
+type activityCounters struct{ changes, observations, steps uint64 }
+
+// Change precedes a call of a standard package that only computes. Like Step, it returns false.
+func Change() bool {
+	Changes++
+	return false
+}
+
+// Observe precedes whatever can see other goroutines or the clock. Like Step, it returns false.
+func Observe() bool {
+	observations++
+	return false
+}
+
+// Advance precedes a statement such as `i++`, in a loop whose end depends on i.
+func Advance(index int) {
+	sites[index].loop.hasAdvanced = true
 }
 
 // EnterLoop precedes a loop that may poll.
@@ -55,14 +85,24 @@ func Iterate(index int) {
 		loop.beginInstant()
 	}
 	loop.iterations++
-	loop.cost++
-	if loop.stepCount != stepCount {
-		loop.stepCount = stepCount
-		loop.cost += stepCost
-	}
+	loop.cost += loop.finishIteration()
 	if loop.iterations > minIterations && loop.cost > initialAllowance>>loop.sleeps {
 		sleepInLoop(site)
 	}
+}
+
+// finishIteration returns the cost of the iteration that has just ended.
+func (loop *loopState) finishIteration() int {
+	before, hasAdvanced := loop.counters, loop.hasAdvanced
+	loop.counters = activityCounters{Changes, observations, stepCount}
+	loop.hasAdvanced = false
+	switch {
+	case hasAdvanced || Changes != before.changes && observations == before.observations:
+		return 1
+	case stepCount != before.steps:
+		return slowPollCost
+	}
+	return pollCost
 }
 
 func (loop *loopState) beginInstant() {

@@ -37,13 +37,34 @@ func (f *sourceFile) isEvent(node ast.Node) bool {
 	return false
 }
 
+// isUnevaluated reports whether an expression never evaluates its operands, as `unsafe.Sizeof(x)` does not.
+func (f *sourceFile) isUnevaluated(node ast.Node) bool {
+	call, ok := node.(*ast.CallExpr)
+	if !ok {
+		return false
+	}
+	// With an operand whose type is a type parameter, these are no constants.
+	name := f.builtinName(call)
+	return f.info.Types[call].Value != nil || name == "Sizeof" || name == "Alignof" || name == "Offsetof"
+}
+
+// builtinName also knows the functions of package unsafe.
 func (f *sourceFile) builtinName(call *ast.CallExpr) string {
-	if name, ok := unparen(call.Fun).(*ast.Ident); ok {
+	if name := findCalledName(call); name != nil {
 		if builtin, ok := f.info.Uses[name].(*types.Builtin); ok {
 			return builtin.Name()
 		}
 	}
 	return ""
+}
+
+// findCalledName returns the f of `f()` and of `x.f()`, and otherwise nil.
+func findCalledName(call *ast.CallExpr) *ast.Ident {
+	if selector, ok := unparen(call.Fun).(*ast.SelectorExpr); ok {
+		return selector.Sel
+	}
+	name, _ := unparen(call.Fun).(*ast.Ident)
+	return name
 }
 
 // findEvents returns the calls and receives in the expressions, each before those among its operands.
@@ -55,7 +76,7 @@ func (f *sourceFile) findEvents(exprs ...ast.Expr) []ast.Expr {
 				events = append(events, node.(ast.Expr))
 			}
 			_, isLiteral := node.(*ast.FuncLit)
-			return !isLiteral
+			return !isLiteral && !f.isUnevaluated(node)
 		})
 	}
 	return events
@@ -116,7 +137,7 @@ func isShortCircuit(binary *ast.BinaryExpr) bool {
 // read lists the accesses of an expression without events whose value is used.
 func (l *accessList) read(expr ast.Expr) {
 	f := l.file
-	if typed := f.info.Types[expr]; typed.Value != nil || typed.IsType() {
+	if typed := f.info.Types[expr]; typed.Value != nil || typed.IsType() || f.isUnevaluated(expr) {
 		return
 	}
 	switch expr := expr.(type) {

@@ -50,7 +50,14 @@ func run(input io.Reader, output io.Writer) error {
 	if err := json.NewDecoder(input).Decode(&req); err != nil {
 		return fmt.Errorf("read the request: %w", err)
 	}
-	tables := &tables{handedOver: map[mutexClass]bool{}, addressTaken: map[mutexClass]bool{}}
+	tables := &tables{
+		ownPackages:  map[string]bool{},
+		handedOver:   map[mutexClass]bool{},
+		addressTaken: map[mutexClass]bool{},
+	}
+	for _, pkg := range req.Packages {
+		tables.ownPackages[pkg.ImportPath] = true
+	}
 	overlay := map[string]string{}
 	for _, pkg := range req.Packages {
 		files, err := loadPackage(pkg, req.Exports, tables)

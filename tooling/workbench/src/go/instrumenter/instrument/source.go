@@ -29,7 +29,9 @@ type sourceFile struct {
 	info      *types.Info
 	tables    *tables
 	// The local variables that a function literal uses, but does not declare.
-	captured   map[*types.Var]bool
+	captured map[*types.Var]bool
+	// The loops that have been instrumented so far.
+	loops      []watchedLoop
 	insertions []insertion
 }
 

@@ -53,6 +53,8 @@ type point struct {
 	accessList
 	hasEvent bool
 	mayBlock bool
+	// The hook that tells the loops around it what the events do, if any. See findMark.
+	mark string
 }
 
 func (f *sourceFile) newPoint() *point {
@@ -65,6 +67,9 @@ func (p *point) noteEvents(exprs ...ast.Expr) bool {
 	for _, event := range events {
 		p.hasEvent = true
 		p.mayBlock = p.mayBlock || p.file.mayBlock(event)
+		if mark := p.file.findMark(event); mark != "" && p.mark != "Observe" {
+			p.mark = mark
+		}
 	}
 	return len(events) > 0
 }
@@ -77,6 +82,7 @@ func (p *point) addExpressions(exprs ...ast.Expr) {
 func (p *point) addChannelOperation() {
 	p.hasEvent = true
 	p.mayBlock = true
+	p.mark = "Observe"
 }
 
 // mayBlock reports whether an event can block outside of instrumented code. It only saves calls of Step.
@@ -85,12 +91,8 @@ func (f *sourceFile) mayBlock(event ast.Expr) bool {
 	if !ok {
 		return true
 	}
-	name, _ := unparen(call.Fun).(*ast.Ident)
-	if selector, ok := unparen(call.Fun).(*ast.SelectorExpr); ok {
-		name = selector.Sel
-	}
-	function, ok := f.info.Uses[name].(*types.Func)
-	if !ok || function.Pkg() == nil {
+	function := f.findCallee(call)
+	if function == nil {
 		return f.builtinName(call) == ""
 	}
 	if function.Pkg() == f.pkg || lockWrappers[function.FullName()] != "" {
@@ -114,6 +116,9 @@ func (p *point) renderCalls(pos token.Pos) []string {
 		}
 		site := p.file.addSite(pos)
 		hooks = append(hooks, fmt.Sprintf("%s.Host.IsWatching && %[1]s.At(%d, %s)", hooksName, site, listAccesses))
+	}
+	if p.mark != "" {
+		hooks = append(hooks, hooksName+"."+p.mark+"()")
 	}
 	if p.mayBlock {
 		hooks = append(hooks, hooksName+".Step()")
@@ -144,6 +149,7 @@ func (f *sourceFile) instrumentList(statements []ast.Stmt) {
 			statement = labeled.Stmt
 		}
 		f.insertPoint(outer.Pos(), f.describeStart(statement), statement)
+		f.markProgress(outer.Pos(), statement)
 		switch statement := statement.(type) {
 		case *ast.AssignStmt:
 			f.instrumentWriteAfterCall(statement)
@@ -353,28 +359,4 @@ func (f *sourceFile) instrumentRange(loop *ast.RangeStmt) {
 	}
 	_, p.mayBlock = f.underlyingType(loop.X).(*types.Chan)
 	f.insertPoint(loop.Body.Lbrace+1, p, loop)
-}
-
-// instrumentPolling covers all loops but those that count up to a bound.
-func (f *sourceFile) instrumentPolling(start token.Pos, loop *ast.ForStmt) {
-	if loop.Cond != nil && loop.Post != nil && f.isComparison(loop.Cond) {
-		return
-	}
-	site := f.addSite(loop.Pos())
-	f.insertBefore(start, fmt.Sprintf("%s.EnterLoop(%d); ", hooksName, site))
-	f.insertBefore(loop.Body.Lbrace+1, fmt.Sprintf("%s.Iterate(%d); ", hooksName, site))
-}
-
-func (f *sourceFile) isComparison(condition ast.Expr) bool {
-	binary, ok := unparen(condition).(*ast.BinaryExpr)
-	if !ok {
-		return false
-	}
-	switch binary.Op {
-	case token.LSS, token.LEQ, token.GTR, token.GEQ:
-		return true
-	case token.LAND:
-		return f.isComparison(binary.X) || f.isComparison(binary.Y)
-	}
-	return false
 }

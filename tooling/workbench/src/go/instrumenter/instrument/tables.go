@@ -10,6 +10,8 @@ import (
 type tables struct {
 	files []*sourceFile
 	sites []site
+	// The import paths of the author's packages.
+	ownPackages map[string]bool
 	// The mutexes that some function unlocks without having locked them.
 	handedOver map[mutexClass]bool
 	// The names of all variables and fields that are an operand of &.
