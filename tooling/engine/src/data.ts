@@ -12,6 +12,8 @@ export {
   type LookUpMetrics,
   noOtherMetrics,
 } from "./challenges/grade.ts";
+export { HARD_LATENCY_MS, type HardRun, listHardRuns } from "./challenges/hard-runs.ts";
+export { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./challenges/judge-hard-run.ts";
 export { describeLoad } from "./challenges/machine-load.ts";
 export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export * from "./challenges/metrics.ts";

@@ -3,7 +3,6 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from "node:path";
 import { CHALLENGES } from "@gossip-glomers/engine";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { getTestArguments } from "../src/challenges/challenge-options.ts";
 import { runChallenge } from "../src/challenges/run-challenge.ts";
 import { Interruption } from "../src/run/interruption.ts";
 import {
@@ -86,7 +85,7 @@ describe("glomers challenges", () => {
   it("stores only failing runs in virtual time, and prints their reports", async () => {
     const { out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual", "--store", "kept");
     expect(readdirSync(join(directory.path, "kept")).sort()).toEqual(["broadcast", "current", "latest"]);
-    expect(out).toMatch(/✗ 3b .*invalid\n\nINVALID {2}/);
+    expect(out).toMatch(/✗ 3b .*invalid in the smoke run\n\nINVALID {2}/);
     expect(out).toMatch(/Store {7}kept\/broadcast\//);
   });
 });
@@ -117,8 +116,15 @@ it("reports a row whose node crashes as invalid, and as the node's fault", async
   const project = createTempDirectory();
   const [row] = CHALLENGES;
   if (row === undefined) throw new Error("there is no challenge");
-  const testArguments = [...getTestArguments(row), "--module", fixture("misbehave.mjs")];
-  const task = { row, testArguments, programArgs: ["exit"], seed: 1, colours: false };
+  const sharedArguments = ["--module", fixture("misbehave.mjs")];
+  const task = {
+    row,
+    sharedArguments,
+    programArgs: ["exit"],
+    seed: 1,
+    colours: false,
+    isOfficialOnly: false,
+  };
   const context = { directory: project.path, interruption: new Interruption(() => {}), version: "0.0.0" };
   expect(await runChallenge(task, context, () => {})).toMatchObject({ valid: false, isNodesFault: true });
   project.remove();

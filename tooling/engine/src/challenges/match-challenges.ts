@@ -3,7 +3,7 @@ import { getOrAdd } from "@gossip-glomers/checkers";
 import type { TraceHeader } from "@gossip-glomers/history";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
-import { DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
+import { DEFAULT_HOP_MS, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { CHALLENGES, type Challenge } from "./challenges.ts";
 
@@ -18,7 +18,10 @@ const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key"
 export function matchChallenges(header: TraceHeader): readonly Challenge[] {
   // A stored run lacks the options that were added after it was made, so it ran with their defaults.
   const defaults = parseHeader("-w echo").options;
-  const runKey = toComparisonKey({ ...header, options: { ...defaults, ...header.options } });
+  const options = { ...defaults, ...header.options };
+  // In virtual time, the default hop stands for Maelstrom's latency of 0.
+  if (header.clock === "virtual" && options.latency === DEFAULT_HOP_MS) options.latency = 0;
+  const runKey = toComparisonKey({ ...header, options });
   const isPreempted = (header.options[PREEMPT_OPTION] ?? 0) !== 0;
   return CHALLENGES.filter(({ args, limit }) => {
     if (limit === null || (isPreempted && limit.length > 0)) return false;

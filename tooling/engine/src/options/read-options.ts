@@ -10,7 +10,14 @@ import {
 } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { getLongFlag, OptionError, type OptionReader, readTable, type ValuesOf } from "./option.ts";
-import { callOptions, clusterOptions, ignoredOptions, type ReadFile, runOptions } from "./test-options.ts";
+import {
+  callOptions,
+  clusterOptions,
+  DEFAULT_HOP_MS,
+  ignoredOptions,
+  type ReadFile,
+  runOptions,
+} from "./test-options.ts";
 
 /** The code under test, with its arguments: a program that runs in real time, or a module in virtual time. */
 export interface Subject {
@@ -34,6 +41,8 @@ export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "
   readonly slowMs: ReadonlyMap<string, number>;
   /** Faults and operations at fixed times, from `--script` and `--at`. */
   readonly script: Script | null;
+  /** False if the latency is only a default, which `withDefaultLatency` may replace. */
+  readonly isLatencyFixed: boolean;
   /** Warnings for the user, about options that are ignored or probably not what they meant. */
   readonly notes: readonly string[];
 }
@@ -78,8 +87,20 @@ export function readTestOptions(
     faults: [...faults].filter((kind) => kind !== "partition"),
     slowMs: run.slowMs ?? new Map(),
     script,
+    isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
   return { ...options, notes: collectNotes(reader, options) };
+}
+
+/** A script of operations reproduces one schedule, which a change of the default latency would spoil. */
+export function hasOperations(script: Script | null): boolean {
+  return script !== null && script.operations.length > 0;
+}
+
+/** Fills in `--latency` for a guest, whose handlers take no time either. */
+export function withDefaultLatency(options: TestOptions): TestOptions {
+  if (options.isLatencyFixed) return options;
+  return { ...options, latencyMs: DEFAULT_HOP_MS, latencyDistribution: "constant", isLatencyFixed: true };
 }
 
 /** Reads `--bin` and `--module`, exactly one of which must be given. */

@@ -50,6 +50,9 @@ const nodeName: Parse<string> = (text) => {
   return name;
 };
 
+/** In real time no message is instantaneous. Without this latency, the handlers of two guests never overlap. */
+export const DEFAULT_HOP_MS = 1;
+
 /** Short enough not to trip a program's own timeouts, which are seldom below 100 ms. */
 export const DEFAULT_PREEMPT_MS = 20;
 /** A longer preemption could make a client time out by itself. */
@@ -138,7 +141,7 @@ export const runOptions = {
     flags: "--latency <ms>",
     fallback: "0",
     parse: integerFrom(0),
-    description: "mean latency between nodes in milliseconds",
+    description: `mean latency between nodes in milliseconds; if omitted, ${DEFAULT_HOP_MS} for a program in virtual time that follows no script`,
   }),
   latencyDistribution: option({
     flags: "--latency-dist <d>",
@@ -255,7 +258,7 @@ export const runOptions = {
     fallback: "clamped",
     parse: oneOf(LOST_STATES),
     description:
-      "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom)",
+      "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom); stalest always answers from the oldest state that sequential consistency allows",
   }),
   maelstromCompat: flag({
     ...OWN_GROUP,

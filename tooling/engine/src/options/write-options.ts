@@ -3,7 +3,7 @@ import type { TraceHeader } from "@gossip-glomers/history";
 import { formatScript } from "../script/notation.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { getLongFlag, type OptionEntry } from "./option.ts";
-import type { TestOptions } from "./read-options.ts";
+import { hasOperations, type TestOptions } from "./read-options.ts";
 import { runOptions } from "./test-options.ts";
 
 /** Returns the arguments of `glomers test` that parse to these options. Omits the seed and all defaults. */
@@ -18,8 +18,7 @@ export function toTestArguments(options: TestOptions): readonly string[] {
   for (const { name, flags, fallback, value } of listRunOptions(options)) {
     if (name === "script") continue;
     const text = name === "concurrency" ? formatConcurrency(options) : formatValue(value);
-    // Only Maelstrom's workloads have Maelstrom's default concurrency.
-    const isDefault = text === fallback && (name !== "concurrency" || isMaelstromWorkload(workload));
+    const isDefault = text === fallback && isFallbackCertain(name, options);
     if (text === null || isDefault) continue;
     if (typeof value === "boolean") argv.push(flags);
     else argv.push(getLongFlag(flags), text);
@@ -29,6 +28,17 @@ export function toTestArguments(options: TestOptions): readonly string[] {
     for (const line of formatScript(script, nodes)) argv.push("--at", line);
   }
   return argv;
+}
+
+/** Whether a command that omits the option gets its fallback. */
+function isFallbackCertain(
+  name: string,
+  { workload, subject, script, isLatencyFixed }: TestOptions,
+): boolean {
+  // Only Maelstrom's workloads have Maelstrom's default concurrency.
+  if (name === "concurrency") return isMaelstromWorkload(workload);
+  if (name === "latencyMs") return !isLatencyFixed || subject.kind === "bin" || hasOperations(script);
+  return true;
 }
 
 /** Set among a header's options if a file defined the workload. That file may have the name of an example. */

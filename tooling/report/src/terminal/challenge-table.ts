@@ -100,7 +100,8 @@ function renderLegend(rows: readonly Challenge[], columns: number): readonly str
 /** Returns the measurements as the first line, then what was missed or not judged, then the notes. */
 function describeResult({ row, outcome, judgement, measures, notes }: CompletedRow): readonly string[] {
   const isInconclusive = outcome === "not judged";
-  const lines = [formatMeasures(row, measures).join(", ")];
+  const measured = formatMeasures(row, measures);
+  const lines = measured.length === 0 ? [] : [measured.join(", ")];
   for (const shortfall of judgement.shortfalls) lines.push(`${isInconclusive ? "?" : "✗"} ${shortfall}`);
   if (isInconclusive) lines.push("the machine was too busy for a verdict");
   for (const reason of judgement.unjudged) lines.push(`not judged: ${reason}`);

@@ -24,7 +24,7 @@ export interface ServiceOptions {
   readonly network: SimulatedNetwork;
   /** The parent of each service's random stream. */
   readonly random: Random;
-  /** The state that seq-kv serves in place of one it has evicted. Defaults to `clamped`. */
+  /** The past state from which seq-kv answers. Defaults to `clamped`. */
   readonly lostStates?: LostStates;
   /** Called for each request that gets no reply, because it is invalid or its sender is gone. */
   readonly warn: (service: ServiceName, line: string) => void;

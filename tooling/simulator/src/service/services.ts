@@ -60,7 +60,7 @@ export function createSeqKv(randomInteger: RandomInteger, lostStates: LostStates
   let newest = 0;
   const lastSeenByClient = new Map<string, number>();
   /** The versions of each key that a retained state may need, oldest first. */
-  const versionsByKey = new Map<string, readonly Version[]>();
+  const versionsByKey = new Map<string, Version[]>();
 
   function readAt(state: number, key: string): ExactJson | undefined {
     return versionsByKey.get(key)?.findLast(({ since }) => since <= state)?.value;
@@ -68,18 +68,27 @@ export function createSeqKv(randomInteger: RandomInteger, lostStates: LostStates
 
   function addVersion(key: string, value: ExactJson): void {
     const versions = versionsByKey.get(key) ?? [];
-    // Versions before the one that the oldest retained state holds can no longer be read.
-    const oldestNeeded = versions.findLastIndex(({ since }) => since <= newest - RETAINED_STATES + 1);
-    versionsByKey.set(key, [...versions.slice(Math.max(0, oldestNeeded)), { since: newest, value }]);
+    if (lostStates !== "stalest") {
+      // Versions before the one that the oldest retained state holds can no longer be read.
+      const oldestNeeded = versions.findLastIndex(({ since }) => since <= newest - RETAINED_STATES + 1);
+      versions.splice(0, Math.max(0, oldestNeeded));
+    }
+    versions.push({ since: newest, value });
+    versionsByKey.set(key, versions);
+  }
+
+  /** Returns the state that the client counts as having seen, and the one whose values it gets. */
+  function chooseState(lastSeen: number): { readonly state: number; readonly stateInSlot: number } {
+    if (lostStates === "stalest") return { state: lastSeen, stateInSlot: lastSeen };
+    const drawn = lastSeen + randomInteger(newest - lastSeen + 1);
+    const state = lostStates === "wrapping" ? drawn : Math.max(drawn, newest - RETAINED_STATES + 1);
+    // The slot of an evicted state holds a newer one, whose index is greater by a multiple of the ring size.
+    return { state, stateInSlot: newest - ((newest - state) % RETAINED_STATES) };
   }
 
   return (src, request) => {
     const key = encodeKey(request);
-    const lastSeen = lastSeenByClient.get(src) ?? 0;
-    const drawn = lastSeen + randomInteger(newest - lastSeen + 1);
-    const state = lostStates === "wrapping" ? drawn : Math.max(drawn, newest - RETAINED_STATES + 1);
-    // The slot of an evicted state holds a newer one, whose index is greater by a multiple of the ring size.
-    const stateInSlot = newest - ((newest - state) % RETAINED_STATES);
+    const { state, stateInSlot } = chooseState(lastSeenByClient.get(src) ?? 0);
     const current = readAt(stateInSlot, key);
     const tentative = evaluateRequest(request, current);
     const isUpdate =

@@ -14,13 +14,8 @@ import type { Context } from "../cli/context.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { forwardInterruption } from "../run/interruption.ts";
 import { TailBuffer } from "../tail-buffer.ts";
-import {
-  type ChallengeError,
-  type ChallengeReport,
-  type ChallengeTask,
-  type ProgressListener,
-  runChallenge,
-} from "./run-challenge.ts";
+import type { ChallengeError, ChallengeReport } from "./challenge-report.ts";
+import { type ChallengeTask, type ProgressListener, runChallenge } from "./run-challenge.ts";
 
 export interface ChildTask extends ChallengeTask {
   /** Tags the nodes' processes, so that the parent can kill them if the child dies first. */

@@ -2,8 +2,8 @@ import { CHALLENGES, type Challenge, type MachineLoad, type MetricName } from "@
 import { type RowResult, renderResultsSummary } from "@gossip-glomers/report/terminal";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
+import type { ChallengeReport } from "./challenge-report.ts";
 import { type Attempt, collectResults, exitCodeForResults, findRetryReason } from "./results.ts";
-import type { ChallengeReport } from "./run-challenge.ts";
 
 const late: MachineLoad = { seconds: 30, latestMs: 90, starvedSeconds: 0 };
 const starved: MachineLoad = { seconds: 30, latestMs: 3, starvedSeconds: 12 };

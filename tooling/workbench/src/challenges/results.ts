@@ -1,9 +1,9 @@
 /** Grades the runs of the selected challenges, and decides which deserve a second attempt. */
-import { type Challenge, gradeRun, type LookUpMetrics, noOtherMetrics } from "@gossip-glomers/engine";
+import { type Challenge, type LookUpMetrics, noOtherMetrics } from "@gossip-glomers/engine";
 import { describeLoad } from "@gossip-glomers/engine/data";
 import type { RowResult } from "@gossip-glomers/report/terminal";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import type { ChallengeError, ChallengeReport } from "./run-challenge.ts";
+import { type ChallengeError, type ChallengeReport, gradeReport } from "./challenge-report.ts";
 import { isSolved, type Solution, type Unsolved } from "./solutions.ts";
 
 /** The latest run of a challenge. */
@@ -35,7 +35,7 @@ function gradeSolution(solution: Solution, solutions: readonly Solution[], attem
   if (report.interrupted !== null) return { row, outcome: "not run", reason: "interrupted while running" };
 
   const metrics = new Map(report.metrics);
-  const grade = gradeRun(row, report.valid, metrics, createMetricsLookup(solution, solutions, attempts));
+  const grade = gradeReport(row, report, createMetricsLookup(solution, solutions, attempts));
   const isInconclusive = grade.isExcusable && findRetryReason(attempt, row) !== null;
   const outcomeOfMiss = isInconclusive ? "not judged" : "failed";
   const outcome = grade.passed ? "passed" : outcomeOfMiss;
@@ -60,6 +60,7 @@ function createMetricsLookup(
   return (id) => {
     const report = attempts.get(id)?.report;
     if (report === undefined || "error" in report) return noOtherMetrics(id);
+    if (report.disqualification !== undefined) return `row ${id} failed`;
     const other = solutions.find(({ row }) => row.id === id);
     const hasSameArguments = JSON.stringify(other?.args) === JSON.stringify(solution.args);
     return hasSameArguments ? `same arguments as in row ${id}` : new Map(report.metrics);
@@ -76,7 +77,7 @@ export function findRetryReason(attempt: Attempt | undefined, row: Challenge): s
   // would hide a real bug.
   if (valid === false && metrics.get("availability") === 1) return null;
   // Load only makes the metrics worse, so a pass under load counts.
-  if (gradeRun(row, valid, metrics).passed) return null;
+  if (gradeReport(row, attempt.report).passed) return null;
   return describeLoad(machineLoad, row);
 }
 

@@ -1,79 +1,45 @@
-/** Runs one challenge in this process, and collects the metrics that its requirements need. */
+/** Runs one challenge in this process: its hard runs, and then the official run. */
 
 import { resolve } from "node:path";
-import type { Run, Validity } from "@gossip-glomers/checkers";
 import {
   buildRepeatCommand,
   type Challenge,
-  DERIVED_METRIC_UNITS,
-  type DerivedMetricName,
-  deriveMetrics,
-  type Grade,
-  gradeRun,
-  listRequirements,
-  type MachineLoad,
-  type MetricName,
-  type Metrics,
+  hasMalformedReply,
+  listHardRuns,
   parseTestArguments,
   readReportedMetrics,
 } from "@gossip-glomers/engine";
-import type { DatumRecord } from "@gossip-glomers/history";
-import {
-  DEFAULT_COLUMNS,
-  escapeControls,
-  explainMissedLimits,
-  renderCrash,
-  renderRunDetails,
-  wrapText,
-} from "@gossip-glomers/report/terminal";
 import { seconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
-import { writePage } from "../page/write-page.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runCase } from "../run/run-case.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { getTestArguments } from "./challenge-options.ts";
+import { type ChallengeReport, collectMetrics, gradeReport } from "./challenge-report.ts";
+import { explainFailure, listWarnings } from "./explain-challenge.ts";
 import { isNodesFault } from "./nodes-fault.ts";
+import { type CompletedHardRun, runHardRuns } from "./run-hard-runs.ts";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
 export interface ChallengeTask {
   readonly row: Challenge;
-  /** The arguments of `glomers test` before `--`. */
-  readonly testArguments: readonly string[];
+  /** The arguments of `glomers test` that all runs share: the program, and the store. */
+  readonly sharedArguments: readonly string[];
   /** The arguments after `--`. */
   readonly programArgs: readonly string[];
   readonly seed: number;
   readonly colours: boolean;
-}
-
-/** The result of one run of a challenge. It must survive JSON, too. */
-export interface ChallengeReport {
-  readonly valid: Validity;
-  /** Completes the sentence "The run was …" if it ended early, and is null otherwise. */
-  readonly interrupted: string | null;
-  readonly metrics: readonly (readonly [MetricName, number | null])[];
-  /** Null if the load was not measured: in virtual time, and on Maelstrom. */
-  readonly machineLoad: MachineLoad | null;
-  /** Whether the run proves a bug that no load on the machine can explain, such as a crash. */
-  readonly isNodesFault?: boolean;
-  /** The explanation of a failure. Empty if the challenge passed. */
-  readonly text: string;
-  /** The run's folder, for display, or null if the run was not stored. */
-  readonly store: string | null;
-  /** Warnings that are shown even if the challenge passed. */
-  readonly notes: readonly string[];
-}
-
-/** Takes the place of a report if the challenge could not be run to its end. */
-export interface ChallengeError {
-  readonly error: string;
+  /** Skips the hard runs. */
+  readonly isOfficialOnly: boolean;
 }
 
 /** Receives a line of progress about once a second. */
 export type ProgressListener = (line: string) => unknown;
+
+type RunSummary = Omit<ChallengeReport, "store" | "text" | "notes">;
 
 /** @throws {OptionError} if the program or module cannot be started */
 export async function runChallenge(
@@ -81,98 +47,101 @@ export async function runChallenge(
   { directory, interruption, version }: Pick<Context, "directory" | "interruption" | "version">,
   onProgress: ProgressListener,
 ): Promise<ChallengeReport> {
-  const { row, testArguments, programArgs, seed } = task;
-  const options = parseTestArguments(testArguments, programArgs);
-  const subject = await resolveSubject(options.subject, directory);
-  const progressOutput = {
-    interactive: true,
-    print: onProgress,
-    status: (line: string | null) => onProgress(line ?? ""),
-  };
-  const config = {
-    subject,
-    again: buildRepeatCommand(["test", ...testArguments], programArgs, seed, getCliName()),
-    signal: interruption.signal,
-    observer: createProgressObserver(progressOutput, seconds(options.timeLimitSeconds)),
-  };
-  const storeConfig = { root: resolve(directory, options.store), version };
+  const { row, sharedArguments, programArgs, seed } = task;
+  const { signal } = interruption;
+  const officialArgs = getTestArguments(row);
+  const {
+    store,
+    workload,
+    subject: named,
+  } = parseTestArguments([...officialArgs, ...sharedArguments], programArgs);
+  const subject = await resolveSubject(named, directory);
+  const storeConfig = { root: resolve(directory, store), version };
+
+  function prepare(args: readonly string[], name: string) {
+    const testArguments = [...withOfficialSeqKv(args), ...sharedArguments];
+    const options = parseTestArguments(testArguments, programArgs);
+    const show = (line: string | null) => onProgress(`${name} run   ${line ?? ""}`);
+    show(null);
+    const progressOutput = { interactive: true, print: show, status: show };
+    const config = {
+      subject,
+      again: buildRepeatCommand(["test", ...testArguments], programArgs, seed, getCliName()),
+      signal,
+      observer: createProgressObserver(progressOutput, seconds(options.timeLimitSeconds)),
+    };
+    return { testCase: { options, seed }, config };
+  }
+
+  function execute(args: readonly string[], name: string): Promise<CompletedRun> {
+    const { testCase, config } = prepare(args, name);
+    return runCase(testCase, config);
+  }
+
+  function reportFailure(
+    run: CompletedRun,
+    summary: RunSummary,
+    folder: string,
+    difference: string | null,
+  ): ChallengeReport {
+    const store = displayPath(folder, directory);
+    const grade = gradeReport(row, summary);
+    const text = explainFailure(run, { grade, difference, folder, store, colours: task.colours });
+    return { ...summary, store, text, notes: [], isNodesFault: isNodesFault(run.outcome) };
+  }
+
+  const isRealTime = subject.kind === "bin";
+  const hardRuns = task.isOfficialOnly ? [] : listHardRuns(row);
+  const completed = await runHardRuns(hardRuns, { workload, isRealTime, signal, execute });
+  const last = completed.at(-1);
+  if (last !== undefined && (last.verdict === "failed" || signal.aborted)) {
+    const folder = storeRun(last.run, storeConfig);
+    return reportFailure(last.run, summarizeHardRun(last, signal), folder, last.hardRun.difference);
+  }
+
+  const { testCase, config } = prepare(officialArgs, "official");
   // In virtual time, only failures are stored: writing is a third of the work, and the seed repeats the run.
-  const run =
-    subject.kind === "bin"
-      ? await runAndStore({ options, seed }, config, storeConfig)
-      : { ...(await runCase({ options, seed }, config)), folder: null };
+  const run = isRealTime
+    ? await runAndStore(testCase, config, storeConfig)
+    : { ...(await runCase(testCase, config)), folder: null };
+  const summary = summarizeOfficialRun(row, run, signal);
+  if (!gradeReport(row, summary).passed) {
+    return reportFailure(run, summary, run.folder ?? storeRun(run, storeConfig), null);
+  }
+  const folder = run.folder === null ? null : displayPath(run.folder, directory);
+  return { ...summary, store: folder, text: "", notes: listWarnings(run, completed) };
+}
 
-  const judged = run.outcome.kind === "judged" ? run.outcome.judged : null;
+/** A solution must cope with the behaviour of Maelstrom's own seq-kv. */
+function withOfficialSeqKv(args: readonly string[]): readonly string[] {
+  return args.includes("--seq-kv") ? args : [...args, "--seq-kv", "wrapping"];
+}
+
+function summarizeRun({ outcome, machineLoad }: CompletedRun, signal: AbortSignal): RunSummary {
+  const judged = outcome.kind === "judged" ? outcome.judged : null;
   const valid = judged?.nodeExited ? false : (judged?.valid ?? "unknown");
-  const metrics: Metrics =
-    judged === null ? new Map() : collectMetrics(row, judged.results, judged.run, options.nodes);
-  const report: Omit<ChallengeReport, "store" | "text"> = {
+  const isMalformed = valid !== false && judged !== null && hasMalformedReply(judged.findings);
+  return {
     valid,
+    ...(isMalformed && { disqualification: "malformed reply" }),
     // A run that a storm cut short has failed its challenge. Only the user's interruption leaves it open.
-    interrupted: interruption.signal.aborted ? (judged?.interrupted ?? null) : null,
-    metrics: [...metrics],
-    machineLoad: run.machineLoad,
-    notes: [],
+    interrupted: signal.aborted ? (judged?.interrupted ?? "interrupted") : null,
+    metrics: [],
+    machineLoad,
   };
-  const grade = gradeRun(row, valid, metrics);
-  if (grade.passed) {
-    const store = run.folder === null ? null : displayPath(run.folder, directory);
-    // Only an executable can have Go's race detector, and findings take time to compute.
-    const findings = subject.kind === "bin" ? (judged?.findings ?? []) : [];
-    const races = findings.filter(({ kind }) => kind === "logged-data-race");
-    const notes = races.map(({ story }) => `warning: ${escapeControls(story.headline)}`);
-    return { ...report, store, text: "", notes };
-  }
-  const folder = run.folder ?? storeRun(run, storeConfig);
-  const store = displayPath(folder, directory);
-  const text = reportFailure(run, grade, folder, store, task.colours);
-  return { ...report, store, text, isNodesFault: isNodesFault(run.outcome) };
 }
 
-/**
- * Writes the run's HTML report, and returns the text for the terminal.
- *
- * @param store - the run's folder, for display
- */
-function reportFailure(
-  { outcome, options, again, machineLoad }: CompletedRun,
-  grade: Grade,
-  folder: string,
-  store: string,
-  colours: boolean,
-): string {
-  if (outcome.kind === "crashed")
-    return renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad);
-  const { judged } = outcome;
-  const page = writePage(folder, judged);
-  const debugCommand = debugCommandFor(store, judged);
-  const paragraphs = [renderRunDetails(judged, { store, colours, page, debugCommand })];
-  // Missed limits matter only once the run is valid.
-  if (judged.valid === true && !judged.nodeExited) {
-    const missedMetrics = new Set(grade.missed.map(({ measure }) => measure));
-    for (const reason of explainMissedLimits(judged.run, options.nodes, missedMetrics)) {
-      paragraphs.push(wrapText(reason, DEFAULT_COLUMNS).join("\n"));
-    }
-  }
-  return paragraphs.join("\n\n");
+function summarizeOfficialRun(row: Challenge, run: CompletedRun, signal: AbortSignal): RunSummary {
+  const summary = summarizeRun(run, signal);
+  if (run.outcome.kind === "crashed") return summary;
+  const { judged } = run.outcome;
+  return { ...summary, metrics: [...collectMetrics(row, judged.results, judged.run, run.options.nodes)] };
 }
 
-/** Returns the metrics in results.edn, and those derived from the trace that the challenge requires. */
-export function collectMetrics(
-  row: Challenge,
-  results: DatumRecord,
-  run: Run,
-  nodes: readonly string[],
-): Metrics {
-  const derivedNames = listRequirements(row)
-    .map(({ measure }) => measure)
-    .filter(isDerivedMetric);
-  return new Map<MetricName, number | null>([
-    ...readReportedMetrics(results),
-    ...deriveMetrics(run, nodes, new Set(derivedNames)),
-  ]);
-}
-
-function isDerivedMetric(name: MetricName): name is DerivedMetricName {
-  return Object.hasOwn(DERIVED_METRIC_UNITS, name);
+/** The limits apply to the official run, so the only metric is the one that tells whether requests timed out. */
+function summarizeHardRun({ hardRun, run }: CompletedHardRun, signal: AbortSignal): RunSummary {
+  const summary = summarizeRun(run, signal);
+  const problem = summary.disqualification ?? (summary.valid === false ? "invalid" : "no verdict");
+  const metrics = [...readReportedMetrics(run.outcome.results)].filter(([name]) => name === "availability");
+  return { ...summary, metrics, disqualification: `${problem} in the ${hardRun.name} run` };
 }

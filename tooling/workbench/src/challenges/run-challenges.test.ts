@@ -2,7 +2,7 @@ import { CHALLENGES, type Challenge } from "@gossip-glomers/engine";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
 import { Interruption } from "../run/interruption.ts";
-import type { ChallengeError, ChallengeReport } from "./run-challenge.ts";
+import type { ChallengeError, ChallengeReport } from "./challenge-report.ts";
 import { runChallenges } from "./run-challenges.ts";
 
 // The output includes durations, so the clock is frozen.

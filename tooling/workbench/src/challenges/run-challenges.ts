@@ -3,14 +3,15 @@
  * failed while the machine was busy is retried alone. The caller supplies the function that runs a
  * challenge, on our simulator or on Maelstrom.
  */
-import { type Challenge, gradeRun } from "@gossip-glomers/engine";
+import type { Challenge } from "@gossip-glomers/engine";
 import { formatMeasures } from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
 import type { Context } from "../cli/context.ts";
 import { forEachConcurrently } from "../run/concurrency-limit.ts";
 import { listNodes } from "./challenge-options.ts";
+import { type ChallengeError, type ChallengeReport, gradeReport } from "./challenge-report.ts";
 import { type Attempt, type Attempts, findRetryReason } from "./results.ts";
-import type { ChallengeError, ChallengeReport, ProgressListener } from "./run-challenge.ts";
+import type { ProgressListener } from "./run-challenge.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
 const ID_COLUMN_WIDTH = 6;
@@ -88,7 +89,7 @@ function renderAttempt(row: Challenge, { report, tookMs }: Attempt, colours: boo
   const store = report.store === null ? "" : `   ${report.store}`;
   if (report.interrupted !== null) return `${yellow("–")} ${idAndTime}   interrupted${store}`;
   const metrics = new Map(report.metrics);
-  const { passed, shortfalls } = gradeRun(row, report.valid, metrics);
+  const { passed, shortfalls } = gradeReport(row, report);
   if (!passed) return `${red("✗")} ${idAndTime}   ${shortfalls.join("; ")}\n\n${report.text}\n`;
   const line = `${green("✓")} ${idAndTime}   ${formatMeasures(row, metrics).join(", ")}${store}`;
   return [line, ...report.notes.map((note) => `  ${note}`)].join("\n");

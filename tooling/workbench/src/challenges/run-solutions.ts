@@ -4,7 +4,6 @@ import { availableParallelism } from "node:os";
 import { relative } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
-import { getTestArguments } from "./challenge-options.ts";
 import { runChallengeInChild } from "./child-process.ts";
 import type { Attempts } from "./results.ts";
 import { type ChallengeTask, runChallenge } from "./run-challenge.ts";
@@ -22,6 +21,8 @@ interface RunOptions {
   readonly jobs: number | null;
   /** The value of `--store`. */
   readonly store: string;
+  /** Skips the hard runs. */
+  readonly isOfficialOnly: boolean;
 }
 
 export function runSolutions(
@@ -48,14 +49,11 @@ export function runSolutions(
 
 function createTask(
   { row, file, args }: Solution,
-  { kind, seed, store }: RunOptions,
+  { kind, seed, store, isOfficialOnly }: RunOptions,
   { directory, output }: Context,
 ): ChallengeTask {
-  const testArguments = [...getTestArguments(row)];
-  // A solution must cope with the behaviour of Maelstrom's own seq-kv.
-  testArguments.push("--seq-kv", "wrapping");
-  testArguments.push(`--${kind}`, relative(directory, file));
+  const sharedArguments = [`--${kind}`, relative(directory, file) || "."];
   // These arguments are printed as the command that repeats the run, so the default is left out.
-  if (store !== "store") testArguments.push("--store", store);
-  return { row, testArguments, programArgs: args, seed, colours: output.colours };
+  if (store !== "store") sharedArguments.push("--store", store);
+  return { row, sharedArguments, programArgs: args, seed, colours: output.colours, isOfficialOnly };
 }

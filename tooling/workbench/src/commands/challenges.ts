@@ -38,6 +38,7 @@ export const challenges = defineCommand({
   description:
     "Runs the official Gossip Glomers challenges and checks the results against the official limits. With --bin, it tests " +
     "your program. Otherwise it tests the solutions in this workspace, which must also meet stricter targets.\n" +
+    "Each row begins with short, hard runs, which do what its official run may do but seldom does.\n" +
     "Arguments after -- are passed to your program.",
   usage: "[rows...] [options] [-- ARGUMENTS]",
   operands: [["[rows...]", "rows of the table, such as 3d, or 3 for the whole challenge; all by default"]],
@@ -49,6 +50,10 @@ export const challenges = defineCommand({
       "the same in virtual time, for a program in Go, JavaScript or TypeScript, or a module that exports `server`",
     ),
     virtual: flag({ flags: "--virtual", description: "run each solution in virtual time" }),
+    official: flag({
+      flags: "--official",
+      description: "make only the official run, without the hard runs before it",
+    }),
     jobs: option({
       flags: "--jobs <n>",
       parse: integerFrom(1),
@@ -123,7 +128,13 @@ Exit codes:
     prepareStore(virtual ? findNearestExisting(store) : store, options.store);
 
     const seed = options.seed ?? context.drawSeed();
-    const runOptions = { kind, seed, jobs: options.jobs, store: options.store } as const;
+    const runOptions = {
+      kind,
+      seed,
+      jobs: options.jobs,
+      store: options.store,
+      isOfficialOnly: options.official,
+    } as const;
     const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
     const results = collectResults(selected, attempts);
     output.print(`\n${renderResults(results, output)}`);

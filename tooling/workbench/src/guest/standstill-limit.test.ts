@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { StandstillLimit } from "./standstill-limit.ts";
 
 interface Traffic {
+  readonly latencyMs?: number;
   readonly operations?: number;
   readonly areReplies?: boolean;
   readonly timeOf?: (index: number) => Nanoseconds;
@@ -11,12 +12,13 @@ interface Traffic {
 
 /** Sends 20,000 messages that differ in their ids, in a run of five nodes. */
 function isStopped({
+  latencyMs = 0,
   operations = 1,
   areReplies = false,
   timeOf = () => 0,
   valueOfMessage = () => 1,
 }: Traffic): boolean {
-  const limit = new StandstillLimit(5);
+  const limit = new StandstillLimit(5, latencyMs);
   const op = { index: 0, time: 0, type: "invoke", process: 0, f: "add", value: 1 } as const;
   for (let count = 0; count < operations; count++) limit.write({ kind: "op", at: 0, op });
   for (let id = 0; id < 20_000; id++) {
@@ -50,4 +52,13 @@ test("a node may forward each of many equal operations at one instant", () => {
 
 test("replies without requests end the run, however many operations it had", () => {
   expect(isStopped({ operations: 2_000, areReplies: true })).toBe(true);
+});
+
+test("at the default latency, messages that repeat hop after hop end the run", () => {
+  expect(isStopped({ latencyMs: 1, timeOf: (index) => index * 1e6 })).toBe(true);
+});
+
+test("periodic gossip goes on, on a fast network and on a slow one", () => {
+  expect(isStopped({ latencyMs: 1, timeOf: (index) => Math.floor(index / 600) * 1e7 })).toBe(false);
+  expect(isStopped({ latencyMs: 100, timeOf: (index) => index * 1e6 })).toBe(false);
 });

@@ -1,10 +1,15 @@
 /**
- * Ends a run in virtual time whose nodes exchange the same messages without end, all at one instant.
+ * Ends a run in virtual time whose nodes exchange the same messages without end, and without a pause.
  *
  * Without latency, neither a message nor its handler takes time. So two nodes that reply to each other's replies
- * stop the clock, and the run would never reach its time limit. Like a storm in real time (`StormLimit`), the
- * run is judged as far as it got, so that the report shows the message that circulates.
+ * stop the clock, and the run would never reach its time limit. With the least latency, they slow it to a crawl.
+ * Like a storm in real time (`StormLimit`), the run is judged as far as it got, so that the report shows the
+ * message that circulates.
+ *
+ * A *burst* is a series of messages without a pause: at one instant if there is no latency, and else at most
+ * one hop apart.
  */
+import { DEFAULT_HOP_MS, HARD_LATENCY_MS } from "@gossip-glomers/engine";
 import {
   involvesClient,
   isExactRecord,
@@ -15,7 +20,7 @@ import {
   type TraceSink,
 } from "@gossip-glomers/history";
 
-/** Comparing messages takes time, so it begins only after this many at one instant, which few runs reach. */
+/** Comparing messages takes time, so it begins only after this many in one burst, which few runs reach. */
 const UNCOMPARED_MESSAGES = 1_000;
 
 /** An exchange counts as endless after this many consecutive repeats, unless they may be a backlog. */
@@ -27,17 +32,22 @@ const BACKLOG_PER_OPERATION_AND_NODE = 2;
 export class StandstillLimit implements TraceSink {
   readonly #controller = new AbortController();
   readonly #nodeCount: number;
+  /** The longest gap within a burst. */
+  readonly #maxGap: Nanoseconds;
   #operations = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
-  #instant: Nanoseconds = 0;
-  #messagesAtInstant = 0;
-  readonly #fingerprintsAtInstant = new Set<string>();
-  /** The number of messages since the last one that was new at this instant. */
+  #lastSentAt: Nanoseconds = 0;
+  #messagesInBurst = 0;
+  readonly #fingerprintsInBurst = new Set<string>();
+  /** The number of messages since the last one that was new in this burst. */
   #repeats = 0;
 
-  constructor(nodeCount: number) {
+  constructor(nodeCount: number, latencyMs: number) {
     this.#nodeCount = nodeCount;
+    // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
+    const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
+    this.#maxGap = isFastNetwork ? DEFAULT_HOP_MS * 1e6 : 0;
   }
 
   get signal(): AbortSignal {
@@ -53,15 +63,17 @@ export class StandstillLimit implements TraceSink {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind !== "send" || involvesClient(event)) return;
     if (!isReply(event)) this.#requests += 1;
-    if (event.at !== this.#instant) this.#beginInstant(event.at);
-    this.#messagesAtInstant += 1;
-    if (this.#messagesAtInstant <= UNCOMPARED_MESSAGES) return;
+    if (event.at - this.#lastSentAt > this.#maxGap) this.#beginBurst();
+    this.#lastSentAt = event.at;
+    this.#messagesInBurst += 1;
+    if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
 
     const fingerprint = fingerprintWithoutIds(event);
-    this.#repeats = this.#fingerprintsAtInstant.has(fingerprint) ? this.#repeats + 1 : 0;
-    this.#fingerprintsAtInstant.add(fingerprint);
+    this.#repeats = this.#fingerprintsInBurst.has(fingerprint) ? this.#repeats + 1 : 0;
+    this.#fingerprintsInBurst.add(fingerprint);
     if (this.#repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
-      this.#controller.abort(`stopped by a storm of ${this.#messagesAtInstant} messages at one instant`);
+      const pace = this.#maxGap === 0 ? "at one instant" : "without a pause";
+      this.#controller.abort(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
     }
   }
 
@@ -74,10 +86,9 @@ export class StandstillLimit implements TraceSink {
     return 2 * Math.min(this.#requests, maxRequests);
   }
 
-  #beginInstant(instant: Nanoseconds): void {
-    if (this.#messagesAtInstant > UNCOMPARED_MESSAGES) this.#fingerprintsAtInstant.clear();
-    this.#instant = instant;
-    this.#messagesAtInstant = 0;
+  #beginBurst(): void {
+    if (this.#messagesInBurst > UNCOMPARED_MESSAGES) this.#fingerprintsInBurst.clear();
+    this.#messagesInBurst = 0;
     this.#repeats = 0;
   }
 }

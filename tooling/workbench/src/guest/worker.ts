@@ -105,7 +105,7 @@ async function simulate({ options, seed }: TestCase, hooks: Hooks): Promise<Simu
     hosts.push(created.host);
     return created;
   };
-  const standstillLimit = new StandstillLimit(options.nodes.length);
+  const standstillLimit = new StandstillLimit(options.nodes.length, options.latencyMs);
   const signals = [standstillLimit.signal, hooks.signal].filter((signal) => signal !== undefined);
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const recordEvent = (event: TraceEvent): void => {

@@ -6,12 +6,8 @@ import { type Challenge, gradeRun, type Metrics } from "@gossip-glomers/engine";
 import { readSettings } from "@gossip-glomers/engine/stored";
 import { LaunchError } from "@gossip-glomers/maelstrom";
 import { getTestArguments, listNodes } from "../challenges/challenge-options.ts";
-import {
-  type ChallengeError,
-  type ChallengeReport,
-  collectMetrics,
-  type ProgressListener,
-} from "../challenges/run-challenge.ts";
+import { type ChallengeError, type ChallengeReport, collectMetrics } from "../challenges/challenge-report.ts";
+import type { ProgressListener } from "../challenges/run-challenge.ts";
 import type { Solution } from "../challenges/solutions.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";

@@ -12,6 +12,7 @@ import {
   type RunOutcome,
   runAndJudge,
   type Server,
+  withDefaultLatency,
   withDefaultPreemption,
 } from "@gossip-glomers/engine";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
@@ -69,9 +70,9 @@ export function noteIgnoredPreemption(isGiven: boolean, subject: ResolvedSubject
 
 /** Fills in the options whose defaults depend on the subject, so that the trace's header records them. */
 export function withSubjectDefaults(testCase: TestCase, subject: ResolvedSubject): TestCase {
-  return isPreemptible(subject)
-    ? { ...testCase, options: withDefaultPreemption(testCase.options) }
-    : testCase;
+  if (subject.kind !== "guest") return testCase;
+  const options = withDefaultLatency(testCase.options);
+  return { ...testCase, options: isPreemptible(subject) ? withDefaultPreemption(options) : options };
 }
 
 /** Runs and judges a test case. Stores nothing. */

@@ -53,7 +53,7 @@ export function withoutEachNetworkFault(options: TestOptions): readonly TestOpti
 }
 
 export function withLatency(options: TestOptions, latencyMs: number): TestOptions {
-  return { ...options, latencyMs, latencyDistribution: "constant" };
+  return { ...options, latencyMs, latencyDistribution: "constant", isLatencyFixed: true };
 }
 
 /**

@@ -3,11 +3,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { OptionError, parseTestArguments, type ReadFile } from "@gossip-glomers/engine";
+import { OptionError, parseTestArguments, type ReadFile, type TestOptions } from "@gossip-glomers/engine";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
-import { disk, findRuns } from "@gossip-glomers/history/store";
+import { disk, findRuns, readTrace, traceFile } from "@gossip-glomers/history/store";
 import type { TestCase } from "../run/run-case.ts";
 import type { NamedWorkload } from "../workload/stored-run-option.ts";
+import { withLatency } from "./changes.ts";
 import { splitStoredCommand } from "./stored-command.ts";
 
 interface StoredCase extends TestCase {
@@ -39,7 +40,14 @@ export function loadStoredCase(
   // The last -w wins.
   const argv = named === null ? testArguments : [...testArguments, "-w", named.reference];
   const options = parseTestArguments(argv, programArguments, readFile, named?.workload);
-  return { options, seed: options.seed ?? 0, folder };
+  return { options: withRecordedLatency(options, folder), seed: options.seed ?? 0, folder };
+}
+
+/** The default latency depends on the program, and was always 0 in older runs. The trace has the actual one. */
+function withRecordedLatency(options: TestOptions, folder: string): TestOptions {
+  if (options.isLatencyFixed || traceFile(folder) === null) return options;
+  const recorded = readTrace(folder).header.options.latency;
+  return typeof recorded === "number" ? withLatency(options, recorded) : options;
 }
 
 /** Returns the error that leads a stored run's report, or null if there is none. */

@@ -1,0 +1,67 @@
+import type { ExactRecord } from "@gossip-glomers/history";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { connect } from "./service-client.fixture.ts";
+import { createSeqKv } from "./services.ts";
+
+const connectStalest = () => connect((randomInteger) => createSeqKv(randomInteger, "stalest"));
+
+type Request =
+  | { readonly type: "read"; readonly key: string }
+  | { readonly type: "write"; readonly key: string; readonly value: number }
+  | { readonly type: "cas"; readonly key: string; readonly from: number; readonly to: number };
+
+interface Call {
+  readonly request: Request;
+  readonly reply: ExactRecord;
+}
+
+type State = { readonly [key: string]: number };
+
+/** Returns the next state of a plain map, or null if a map in this state would have replied otherwise. */
+function step(state: State, { request, reply }: Call): State | null {
+  const current = state[request.key];
+  if (request.type === "read") return reply.value === current ? state : null;
+  if (request.type === "write") return { ...state, [request.key]: request.value };
+  const succeeds = current === request.from;
+  if (succeeds !== (reply.type === "cas_ok")) return null;
+  return succeeds ? { ...state, [request.key]: request.to } : state;
+}
+
+/** Lamport's definition: some interleaving of the clients' calls is legal for a plain map. */
+function isSequentiallyConsistent(callsByClient: readonly (readonly Call[])[], state: State = {}): boolean {
+  if (callsByClient.every((calls) => calls.length === 0)) return true;
+  return callsByClient.some(([call, ...rest], client) => {
+    const next = call === undefined ? null : step(state, call);
+    return next !== null && isSequentiallyConsistent(callsByClient.with(client, rest), next);
+  });
+}
+
+test("the stalest seq-kv is sequentially consistent", () => {
+  const key = fc.constantFrom("a", "b");
+  const value = fc.nat(2);
+  const request = fc.oneof(
+    fc.record({ type: fc.constant("read" as const), key }),
+    fc.record({ type: fc.constant("write" as const), key, value }),
+    fc.record({ type: fc.constant("cas" as const), key, from: value, to: value }),
+  );
+  const schedules = fc.array(fc.tuple(fc.nat(2), request), { minLength: 6, maxLength: 12 });
+  const isConsistent = fc.property(schedules, (schedule) => {
+    const service = connectStalest();
+    const callsByClient: Call[][] = [[], [], []];
+    for (const [client, request] of schedule) {
+      callsByClient[client]?.push({ request, reply: service.send(`n${client}`, request) });
+    }
+    return isSequentiallyConsistent(callsByClient);
+  });
+  fc.assert(isConsistent, { numRuns: 500 });
+});
+
+test("a client of the stalest seq-kv stays at its last update, however many follow", () => {
+  const { read, write, send } = connectStalest();
+  write("n1", 0);
+  for (let value = 1; value <= 100; value++) write("n0", value);
+  expect([read("n1"), read("n1"), read("n2")]).toEqual([0, 0, undefined]);
+  send("n1", { type: "write", key: "other", value: 1 });
+  expect(read("n1")).toBe(100);
+});

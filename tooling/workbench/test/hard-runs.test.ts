@@ -1,0 +1,122 @@
+/** What a pass of `glomers challenges` means, and the latency of a program in virtual time. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { CHALLENGES, listHardRuns, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";
+import { afterAll, describe, expect, it } from "vitest";
+import { runHardRuns } from "../src/challenges/run-hard-runs.ts";
+import { runCase } from "../src/run/run-case.ts";
+import { loadStoredCase } from "../src/shrink/stored-case.ts";
+import { resolveSubject } from "../src/subject/resolve-subject.ts";
+import { createTempDirectory, fixture, glomers } from "./glomers.ts";
+
+const PROGRAM = fixture("subtle-nodes.mjs");
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+function run(command: string, mode: string) {
+  return glomers(directory.path, ...command.split(" "), "--module", PROGRAM, "--seed", "1", "--", mode);
+}
+
+describe("a row fails", () => {
+  it("if its node needs a fresh seq-kv, with the reason and a command that repeats the hard run", async () => {
+    const { code, out } = await run("challenges 4", "plain-read");
+    expect(out).toContain("invalid in the stale reads run");
+    expect(out).toContain("seq-kv answers from the");
+    expect(code).toBe(1);
+
+    const [, command = ""] = /^Again +glomers (test .*)$/m.exec(out) ?? [];
+    const repeated = await glomers(directory.path, ...splitShellWords(command));
+    const headline = /^INVALID .*$/m;
+    expect(repeated.out).toContain(headline.exec(out)?.[0]);
+  });
+
+  it.each([
+    ["4", "lost-update", /invalid in the (smoke|stale reads|contention) run/],
+    ["3c", "no-retry", /invalid in the healed partition run/],
+    ["3a", "unwritten", /invalid in the smoke run/],
+    ["1", "sometimes-malformed", /✗ 1 .* malformed reply$/m],
+  ])("%s: %s", async (row, mode, reason) => {
+    const { code, out } = await run(`challenges ${row}`, mode);
+    expect(out).toMatch(reason);
+    expect(code).toBe(1);
+  });
+
+  it("only in the official run with --official", async () => {
+    const { out } = await run("challenges 3a --official", "unwritten");
+    expect(out).toMatch(/✗ 3a .* invalid$/m);
+  });
+});
+
+describe("a row passes", () => {
+  it.each([
+    ["3b", "no-retry", "needs no retries where there are no partitions"],
+    ["3a", "warms-up", "refuses all requests of the short runs"],
+  ])("%s: %s, which %s", async (row, mode) => {
+    expect((await run(`challenges ${row}`, mode)).code).toBe(0);
+  });
+
+  it.each([
+    ["4", "polling", /warning in the stale reads run: The nodes keep asking seq-kv/],
+    ["3a", "repeats-values", /warning: .*(twice|more than once)/],
+  ])("%s: %s, with a warning", async (row, mode, warning) => {
+    const { code, out } = await run(`challenges ${row}`, mode);
+    expect(out).toMatch(warning);
+    expect(code).toBe(0);
+  });
+});
+
+describe("the short recovery of real time", () => {
+  /** Schedules the hard runs of 3c as for `--bin`, but makes them in virtual time. */
+  async function runHurried(mode: string) {
+    const subject = await resolveSubject({ kind: "module", file: PROGRAM, args: [mode] }, directory.path);
+    const completed = await runHardRuns(CHALLENGES.filter(({ id }) => id === "3c").flatMap(listHardRuns), {
+      workload: "broadcast",
+      isRealTime: true,
+      signal: new AbortController().signal,
+      execute: (args) =>
+        runCase({ options: parseTestArguments([...args, "--module", PROGRAM]), seed: 1 }, { subject }),
+    });
+    return completed.map(({ verdict, run }) => `${verdict} after ${run.options.recoverySeconds} s`);
+  }
+
+  it("does not accuse a node that gossips every few seconds", async () => {
+    expect(await runHurried("slow-gossip")).toEqual(Array(4).fill("passed after 10 s"));
+  });
+
+  it("gives way to the official one before a node is accused", async () => {
+    expect(await runHurried("no-retry")).toEqual([
+      "passed after 1 s",
+      "passed after 1 s",
+      "failed after 10 s",
+    ]);
+  });
+});
+
+describe("a program in virtual time", () => {
+  const COUNTER = "test -w g-counter --node-count 3 --rate 100 --time-limit 5";
+
+  it("has hops that take time, unless --latency 0 is given", async () => {
+    expect((await run(COUNTER, "lost-update")).code).toBe(1);
+    expect((await run(`${COUNTER} --latency 0`, "lost-update")).code).toBe(0);
+  });
+
+  it("keeps the timing of a stored script", async () => {
+    writeFileSync(join(directory.path, "script.txt"), "0s n0 add 1\n0.001s n1 add 2\n");
+    expect((await run(`${COUNTER} --script script.txt`, "lost-update")).code).toBe(0);
+    expect((await run(`${COUNTER} --script script.txt --latency 1`, "lost-update")).code).toBe(1);
+  });
+
+  it("keeps the latency of a stored run whose command does not name it", async () => {
+    await run("test -w echo --node-count 1 --time-limit 1 --latency 0 --store old", "sometimes-malformed");
+    const file = join(directory.path, "old", "latest", "run.json");
+    writeFileSync(file, readFileSync(file, "utf8").replace(" --latency 0", ""));
+    const { options } = loadStoredCase("old/latest", "old", directory.path, () => "", null);
+    expect(options).toMatchObject({ latencyMs: 0, isLatencyFixed: true });
+  });
+
+  it.each(["ping-pong", "flood"])("is stopped by a storm: %s", async (mode) => {
+    const { out, err } = await run("test -w broadcast --node-count 5 --rate 10 --time-limit 5", mode);
+    expect(out).toContain("stopped by a storm");
+    expect(err).toBe("");
+  });
+});
