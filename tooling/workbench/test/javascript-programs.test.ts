@@ -260,7 +260,7 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
 });`;
 
   it.each([
-    ["test", "init", "--node-count 2 --time-limit 2 --seed 1"],
+    ["test", "init", "--node-count 2 --time-limit 2 --latency 0 --seed 1"],
     ["sweep", "echo", "--node-counts 2 --time-limit 2 --seeds 1 --latencies 0 --faults pause"],
     ["explore", "echo", "--node-count 2"],
   ])("get no verdict from %s, which shows the storm that %s began", async (command, trigger, flags) => {
