@@ -24,14 +24,17 @@ export const LATENCY_DISTRIBUTIONS = ["constant", "uniform", "exponential"] as c
 export type LatencyDistribution = (typeof LATENCY_DISTRIBUTIONS)[number];
 
 /**
- * The past state from which `seq-kv` answers. Two of the policies draw one at random, and differ in what they
- * serve if it has been evicted.
+ * The state that `seq-kv` serves when the one it drew has been evicted.
  *
  * - `clamped`: the oldest retained state, which keeps the store sequentially consistent.
  * - `wrapping`: as in Maelstrom, the newer state in slot i mod 32. After 200 writes, a new client may read
  *   the 198th value, then the 185th, then the 169th. That breaks nodes that rely on sequential consistency.
- * - `stalest`: always the oldest state that sequential consistency allows. No state is evicted.
  */
-export const LOST_STATES = ["clamped", "wrapping", "stalest"] as const;
+export const LOST_STATES = ["clamped", "wrapping"] as const;
 
 export type LostStates = (typeof LOST_STATES)[number];
+
+/** `stalest` draws no state and evicts none: it always serves the oldest that sequential consistency allows. */
+export const SEQ_KV_POLICIES = [...LOST_STATES, "stalest"] as const;
+
+export type SeqKvPolicy = (typeof SEQ_KV_POLICIES)[number];

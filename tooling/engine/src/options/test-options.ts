@@ -6,7 +6,7 @@
  */
 import { isClient } from "@gossip-glomers/history";
 import { layouts } from "@gossip-glomers/protocol/topology";
-import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, LOST_STATES } from "@gossip-glomers/simulator/vocabulary";
+import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, SEQ_KV_POLICIES } from "@gossip-glomers/simulator/vocabulary";
 import { parseScript, type ScriptContext } from "../script/notation.ts";
 import { parseWorkloadReference } from "../workloads/registry.ts";
 import { MAX_CLIENTS, MAX_KEYS, MAX_NODES, MAX_TXN_LENGTH, positiveIntegerUpTo } from "./limits.ts";
@@ -256,7 +256,7 @@ export const runOptions = {
     ...OWN_GROUP,
     flags: "--seq-kv <states>",
     fallback: "clamped",
-    parse: oneOf(LOST_STATES),
+    parse: oneOf(SEQ_KV_POLICIES),
     description:
       "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom); stalest always answers from the oldest state that sequential consistency allows",
   }),

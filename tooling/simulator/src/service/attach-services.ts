@@ -10,7 +10,7 @@ import { isExactRecord, printExactJson, withField } from "@gossip-glomers/histor
 import type { ServiceName } from "@gossip-glomers/protocol";
 import { type SimulatedNetwork, UnknownAddressError } from "../network/simulated-network.ts";
 import type { Random } from "../random/random.ts";
-import type { LostStates } from "../vocabulary.ts";
+import type { SeqKvPolicy } from "../vocabulary.ts";
 import {
   createLinKv,
   createLinTso,
@@ -25,7 +25,7 @@ export interface ServiceOptions {
   /** The parent of each service's random stream. */
   readonly random: Random;
   /** The past state from which seq-kv answers. Defaults to `clamped`. */
-  readonly lostStates?: LostStates;
+  readonly lostStates?: SeqKvPolicy;
   /** Called for each request that gets no reply, because it is invalid or its sender is gone. */
   readonly warn: (service: ServiceName, line: string) => void;
 }

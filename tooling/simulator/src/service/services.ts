@@ -3,7 +3,7 @@
  * (`kv-request.ts`), and differ only in the state against which they evaluate a request.
  */
 import type { ExactJson, ExactRecord } from "@gossip-glomers/history";
-import type { LostStates } from "../vocabulary.ts";
+import type { SeqKvPolicy } from "../vocabulary.ts";
 import { areEqual } from "./json-equality.ts";
 import { assertRequestType, encodeKey, evaluateRequest, KV_REQUEST_TYPES } from "./kv-request.ts";
 
@@ -55,7 +55,7 @@ interface Version {
  * For nodes this means that reads, and failed cas requests, may be stale forever. Writing a value that a past
  * state already holds may have no effect. After an update, a client sees the newest state.
  */
-export function createSeqKv(randomInteger: RandomInteger, lostStates: LostStates): Service {
+export function createSeqKv(randomInteger: RandomInteger, policy: SeqKvPolicy): Service {
   /** The index of the newest state. The initial, empty state has index 0. */
   let newest = 0;
   const lastSeenByClient = new Map<string, number>();
@@ -68,7 +68,7 @@ export function createSeqKv(randomInteger: RandomInteger, lostStates: LostStates
 
   function addVersion(key: string, value: ExactJson): void {
     const versions = versionsByKey.get(key) ?? [];
-    if (lostStates !== "stalest") {
+    if (policy !== "stalest") {
       // Versions before the one that the oldest retained state holds can no longer be read.
       const oldestNeeded = versions.findLastIndex(({ since }) => since <= newest - RETAINED_STATES + 1);
       versions.splice(0, Math.max(0, oldestNeeded));
@@ -79,9 +79,9 @@ export function createSeqKv(randomInteger: RandomInteger, lostStates: LostStates
 
   /** Returns the state that the client counts as having seen, and the one whose values it gets. */
   function chooseState(lastSeen: number): { readonly state: number; readonly stateInSlot: number } {
-    if (lostStates === "stalest") return { state: lastSeen, stateInSlot: lastSeen };
+    if (policy === "stalest") return { state: lastSeen, stateInSlot: lastSeen };
     const drawn = lastSeen + randomInteger(newest - lastSeen + 1);
-    const state = lostStates === "wrapping" ? drawn : Math.max(drawn, newest - RETAINED_STATES + 1);
+    const state = policy === "wrapping" ? drawn : Math.max(drawn, newest - RETAINED_STATES + 1);
     // The slot of an evicted state holds a newer one, whose index is greater by a multiple of the ring size.
     return { state, stateInSlot: newest - ((newest - state) % RETAINED_STATES) };
   }
