@@ -25,6 +25,7 @@ export const CAUSE_WORDING = {
   "advice-survive-crash": "Confirm a change only once it is stored where it survives a crash.",
 
   // Messages between nodes
+  "payload-unreadable": "What these messages carry cannot be read from the trace.",
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
   /**
    * `hasSync`: the sender also sends requests of another type, which may belong to an anti-entropy protocol.

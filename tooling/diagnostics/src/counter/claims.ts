@@ -1,9 +1,8 @@
 /** Claims about counters. Their proofs are in test/proofs/counter.ts. */
-import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
-import { DROP_CLAUSES } from "../wording/drops.ts";
+import type { Nanoseconds } from "@gossip-glomers/history";
 import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
-import { formatRoughDuration, formatTime } from "../wording/time.ts";
+import { formatTime } from "../wording/time.ts";
 import type { PeerField } from "./peer-fields.ts";
 import type { MergeModel, MergeRule, MergeTarget } from "./wrong-merge.ts";
 
@@ -23,15 +22,6 @@ interface AtService {
   readonly service: string;
 }
 
-interface LostDeltas extends PeerField {
-  readonly senders: readonly string[];
-  readonly to: string;
-  readonly count: number;
-  readonly sum: number;
-  /** Why the messages were dropped, or null if the reasons differ. */
-  readonly reason: DropReason | null;
-}
-
 export const COUNTER_CLAIMS = {
   "wrong-total": (p: WrongTotalParams): string => {
     const readers = p.nodes.length === 0 ? pluralize(p.readCount, "last read") : listNodes(p.nodes);
@@ -49,13 +39,10 @@ export const COUNTER_CLAIMS = {
     `${p.node} got an add before it had answered the previous one.`,
 
   // Replication between nodes
-  "deltas-lost": (p: LostDeltas): string => describeLostDeltas(p),
+  "deltas-lost": (p: PeerField & { to: string; sum: number }): string =>
+    `Lost "${firstWords(p.type, 2)}" messages to ${p.to} hold ${p.sum}, exactly what is missing.`,
   "total-matches-merge": (p: MergeModel & { node: string; total: number }): string =>
     `${p.total} results if ${p.node} ${describeMerge(p)}.`,
-  "add-never-reached": (p: { node: string; to: string; delta: number }): string =>
-    `${p.node} got an add of ${p.delta}. No later message from it reached ${p.to} in time, directly or via other nodes.`,
-  "add-held-while-idle": (p: { node: string; delta: number; duration: Nanoseconds }): string =>
-    `${p.node} got an add of ${p.delta}, but told no node during ${formatRoughDuration(p.duration)} without input.`,
   "answered-before-replies": (p: { node: string; type: string; callees: readonly string[] }): string =>
     `While it handled the read, ${p.node} sent "${firstWords(p.type, 2)}" to ${listNodes(p.callees)}, but answered before it had a reply.`,
 
@@ -70,14 +57,6 @@ function describeRightTotal({ total, min, max }: WrongTotalParams): string {
   if (min === max) return `${min}`;
   if (Number(total) < min) return `at least ${min}`;
   return Number(total) > max ? `at most ${max}` : "something else";
-}
-
-function describeLostDeltas({ type, senders, to, count, sum, reason }: LostDeltas): string {
-  const messages = pluralize(count, `"${firstWords(type, 2)}" message`);
-  const when = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
-  const loss = `${messages} from ${listNodes(senders)} to ${to} ${count === 1 ? "was" : "were"} lost${when}`;
-  const content = count === 1 ? `It holds ${sum}` : `They sum to ${sum}`;
-  return `${loss}, and not sent again. ${content}, exactly what is missing.`;
 }
 
 /** For each target, the node's own number, and the words that select the received one from the field. */

@@ -71,8 +71,7 @@ function buildWrongTotalCase(
 function findCause(run: Run, { acceptable }: CounterTotals, operation: Operation): Cause | undefined {
   const handling = findHandling(run, operation);
   if (handling === null || listAdds(run).length === 0) return undefined;
-  const { node, handlerReplyPosition } = handling;
-  const read = { operation, node, total: Number(totalOf(operation)), replyPosition: handlerReplyPosition };
+  const read = { ...handling, operation, total: Number(totalOf(operation)) };
   if (!isCounterInService(run)) return explainReplicatedCounter(run, read);
   return explainStoredCounter(run, read, (total) => includes(acceptable ?? [], total));
 }

@@ -9,10 +9,9 @@ import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { listCounterNodes } from "./adds.ts";
-import { explainLostDeltas } from "./lost-deltas.ts";
+import { explainLostDeltas, explainUnreachedAdd } from "./lost-adds.ts";
 import { explainConcurrentAdds, explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { explainUnawaitedRequests } from "./unawaited-requests.ts";
-import { explainUnreachedAdd } from "./unreached-add.ts";
 import { explainWrongMerge } from "./wrong-merge.ts";
 import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
 
@@ -39,7 +38,7 @@ function explainSingleNode(run: Run, read: WrongRead): Cause | undefined {
 function explainUnknownAdds(run: Run, read: WrongRead): Cause | undefined {
   if (!mayLackAdds(run, read)) return undefined;
   return (
-    explainLostDeltas(run, read, [read.node]) ??
+    explainLostDeltas(run, read) ??
     explainKilledNode(run, [read.node]) ??
     explainUnawaitedRequests(run, read) ??
     explainUnreachedAdd(run, read)

@@ -3,8 +3,7 @@
  *
  * The numbers that the service holds in the end tell which half of the program to look at. If they add up to
  * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
- * delta never got to the node that stores it (lost-deltas.ts), a write lost another (lost-updates.ts), or a
- * node did not store what its clients added (unstored-adds.ts).
+ * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
  */
 import { exchangeOf, type Run } from "@gossip-glomers/checkers";
 import {
@@ -18,7 +17,6 @@ import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { listCounterNodes } from "./adds.ts";
-import { explainLostDeltas } from "./lost-deltas.ts";
 import { explainLostUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
@@ -61,12 +59,7 @@ export function explainStoredCounter(
 function explainWrongUpdates(run: Run, read: WrongRead): Cause | undefined {
   if (!mayLackAdds(run, read)) return explainUnstoredAdds(run, read);
   const nodes = listCounterNodes(run);
-  return (
-    explainLostDeltas(run, read, nodes) ??
-    explainLostUpdate(run) ??
-    explainUnstoredAdds(run, read) ??
-    explainKilledNode(run, nodes)
-  );
+  return explainLostUpdate(run) ?? explainUnstoredAdds(run, read) ?? explainKilledNode(run, nodes);
 }
 
 /** The total that the service holds in the end, over all keys. */

@@ -30,7 +30,7 @@ export const COUNTER_WORDING = {
   "advice-send-every-add-to-all": (p: { wasMessageLost: boolean }): string =>
     `Does it tell all nodes of each add, even the last${p.wasMessageLost ? ", and again if a message is lost" : ""}?`,
   "advice-wait-for-replies": "Wait for the replies first.",
-  "advice-resend-and-count-once": "Resend each until it is acknowledged, and count it once.",
+  "advice-resend-and-count-once": "Resend until acknowledged, and count each once.",
 
   // Merging what peers send
   "advice-count-each-add-once": "Does an add count again when it is resent, or as part of a total?",

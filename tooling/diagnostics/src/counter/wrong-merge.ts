@@ -123,7 +123,7 @@ function isSentBySeveralNodes(run: Run, type: string): boolean {
 }
 
 /** Lists all that reached the node before its wrong reply, in order. */
-function listInputs(run: Run, { node, replyPosition }: WrongRead): readonly Input[] {
+function listInputs(run: Run, { node, handlerReplyPosition }: WrongRead): readonly Input[] {
   const journal = Journal.of(run);
   const inputs: Input[] = [];
   for (const { arrival, delta } of listAddsAt(run, node)) {
@@ -138,7 +138,9 @@ function listInputs(run: Run, { node, replyPosition }: WrongRead): readonly Inpu
     if (request?.dest !== node) continue;
     inputs.push({ kind: "read", position: journal.arrivalPosition(request), total: Number(value) });
   }
-  return inputs.filter(({ position }) => position < replyPosition).sort((a, b) => a.position - b.position);
+  return inputs
+    .filter(({ position }) => position < handlerReplyPosition)
+    .sort((a, b) => a.position - b.position);
 }
 
 function predictsReads(model: MergeModel, inputs: readonly Input[], { node, total }: WrongRead): boolean {

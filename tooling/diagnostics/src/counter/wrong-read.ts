@@ -1,17 +1,14 @@
 /** The symptom that the counter's recognisers explain. A cause must agree with its direction and size. */
+
 import type { Run } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import type { TracePosition } from "../evidence/journal.ts";
+import type { Reading } from "../causes/lost-write.ts";
 import { isAcknowledged, listAdds, sumDeltas } from "./adds.ts";
 
 /** A final read that returned a total which the adds cannot make. */
-export interface WrongRead {
+export interface WrongRead extends Reading {
   readonly operation: Operation;
-  /** The node that computed the total. With a leader, that is not the node that the client asked. */
-  readonly node: string;
   readonly total: number;
-  /** When that node replied. */
-  readonly replyPosition: TracePosition;
 }
 
 /** How much the total lacks of the acknowledged adds. Negative if the total is too high. */

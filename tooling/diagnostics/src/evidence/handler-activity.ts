@@ -17,6 +17,19 @@ export interface PeerCall {
   readonly reply: SendEvent | undefined;
 }
 
+/**
+ * The messages to peers and services that a node sent between a request and its next input. Unless a timer
+ * fired, they belong to that request.
+ */
+export function listReactions(run: Run, request: SendEvent): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  const arrival = journal.arrivalPosition(request);
+  const nextInput = journal.deliveriesTo(request.dest).find(({ position }) => position > arrival);
+  return journal
+    .sentBetween(request.dest, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
+    .filter(({ dest }) => !isClient(dest));
+}
+
 /** The service calls that the handler began before it replied. */
 export function listHandlerCalls(run: Run, handling: Handling): readonly ServiceCall[] {
   const journal = Journal.of(run);

@@ -89,3 +89,14 @@ export function parsePackedNumbers(value: ExactJson): ExactJson {
   const numbers = value.match(/-?\d+/g)?.map(Number) ?? [];
   return numbers.length === 1 ? (numbers[0] ?? value) : numbers;
 }
+
+/** A word such as `append_entries`, or the name of a node or a client. */
+const PLAIN_NAME = /^([a-z_-]*|[nc]\d+)$/;
+
+/** Whether a part of a body has a string that may be encoded data: any but a type, a name or numbers. */
+export function hasOpaqueText(part: ExactJson | undefined): boolean {
+  if (typeof part === "string") return !PLAIN_NAME.test(part) && !PACKED_INTEGERS.test(part);
+  if (isExactList(part)) return part.some(hasOpaqueText);
+  if (!isExactRecord(part)) return false;
+  return Object.entries(part).some(([name, field]) => name !== "type" && hasOpaqueText(field));
+}

@@ -14,15 +14,18 @@
  * The more a statement says, the more of the protocol must be known (see `FieldRoles`):
  *
  *     statement                                        condition
- *     a number that is in no message was never sent    no value travelled in a form that we cannot read
+ *     a number that is in no message was never sent    every payload can be read
  *     only these carriers brought a value to a node    the accepted fields explain every value (`isComplete`)
  *     a node's receipts are all that it received       `isProtocolUnderstood`
  */
+
 import { getOrAdd, lazily, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { type FieldRole, inferFieldRoles } from "./field-roles.ts";
 import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "./journal.ts";
+import { hasOpaqueText } from "./message-body.ts";
 import { Occurrences } from "./occurrences.ts";
+import type { Carriers } from "./write-fate.ts";
 import { type WrittenValue, WrittenValues } from "./written-values.ts";
 
 /** A delivery with the values that it carried. */
@@ -47,7 +50,7 @@ export interface Transmission {
  * | some are carriers                     | the carriers | true        | depends on the receivers  |
  * | all are doubtful                      | the doubtful | false       | false                     |
  * | none, and we can read the protocol    | empty        | true        | true                      |
- * | none, but values travel in other ways | empty        | false       | false                     |
+ * | none, but payloads cannot be read     | empty        | false       | false                     |
  */
 export interface Spread {
   readonly writtenValue: WrittenValue;
@@ -83,6 +86,7 @@ export class ValueFlow {
   readonly #getOccurrences = lazily(() => new Occurrences(this.run));
   readonly #getRoles = lazily(() => inferFieldRoles(this.#getOccurrences()));
   readonly #getCarrierTypes = lazily(() => this.#findCarrierTypes());
+  readonly #canReadAllPayloads = lazily(() => this.#testPayloads());
   readonly #carriedByMessageId = new Map<number, readonly WrittenValue[]>();
   readonly #receiptsByNode = new Map<string, readonly Receipt[]>();
   readonly #firstReceiptsByNode = new Map<string, ReadonlyMap<WrittenValue, Receipt>>();
@@ -184,12 +188,23 @@ export class ValueFlow {
     });
   }
 
-  /** Follows several values in one pass over the trace, and returns their spreads in the same order. */
-  traceSpreads(values: Iterable<WrittenValue>): readonly Spread[] {
+  /** The messages that carried one value to one node. */
+  findCarriersTo(node: string, value: WrittenValue): Carriers {
+    const toNode = [...this.run.messages.values()].filter(({ dest }) => dest === node);
+    const [spread] = this.traceSpreads([value], toNode);
+    const { messages = [], isCertain = false } = spread ?? {};
+    return { messages, isCertain, isComplete: spread?.listsAllCarriersTo([node]) === true };
+  }
+
+  /** Follows several values in one pass over the messages, and returns their spreads in the same order. */
+  traceSpreads(
+    values: Iterable<WrittenValue>,
+    messages: Iterable<SendEvent> = this.run.messages.values(),
+  ): readonly Spread[] {
     const { paths } = this.#getOccurrences();
     const matchesByValue = new Map<WrittenValue, Matches>();
     for (const value of values) matchesByValue.set(value, { all: new Set(), carriers: new Set() });
-    for (const message of this.run.messages.values()) {
+    for (const message of messages) {
       // The roles were inferred only among the nodes with clients, but any node can relay a value.
       if (!isBetweenNodes(message)) continue;
       paths.visitNumbers(message, (number, path, key) => {
@@ -209,7 +224,7 @@ export class ValueFlow {
     const roles = this.#getRoles();
     if (matches.all.size === 0) {
       // The number is in no message. That proves that it was never sent, unless nodes encode their values.
-      const wasNeverSent = !roles.hasHiddenCarriers;
+      const wasNeverSent = this.#canReadAllPayloads();
       return { writtenValue, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
     }
 
@@ -228,6 +243,26 @@ export class ValueFlow {
       return !doubtful.some(({ dest }) => receivers.has(dest));
     };
     return { writtenValue, messages: carriers, isCertain: true, listsAllCarriersTo };
+  }
+
+  /**
+   * Once known fields explain how values travel, the others are taken to be the protocol's own. Until then,
+   * any text or foreign number may be a value in base64 or in bytes, even if no such message ever arrived.
+   */
+  #testPayloads(): boolean {
+    const roles = this.#getRoles();
+    if (roles.hasHiddenCarriers) return false;
+    if (roles.isComplete) return true;
+    const { paths } = this.#getOccurrences();
+    let hasForeignNumber = false;
+    for (const message of this.run.messages.values()) {
+      if (!isBetweenNodes(message)) continue;
+      paths.visitNumbers(message, (_, path) => {
+        if (roles.roleOf(path) === "unrelated") hasForeignNumber = true;
+      });
+      if (hasForeignNumber || hasOpaqueText(message.body)) return false;
+    }
+    return true;
   }
 
   #findValues(message: SendEvent, roles: readonly FieldRole[]): readonly WrittenValue[] {

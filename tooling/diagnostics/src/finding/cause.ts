@@ -2,9 +2,8 @@
  * The result type of every recogniser. A recogniser looks for one bug, and returns undefined unless the trace
  * shows it:
  *
- *     if (!run.drops.has(copy.id)) return undefined;
- *     const claim: Claim = { kind: "txn-write-lost", node, to, key, value, messages: [copy.id] };
- *     return cause(claim, phrase("advice-resend-after-loss"));
+ *     if (!areNodesIsolated(run)) return undefined;
+ *     return cause({ kind: "no-messages-between-nodes", node }, phrase("advice-replicate-writes"));
  */
 import type { Claim } from "../wording/claim.ts";
 import type { Advice } from "../wording/phrase.ts";

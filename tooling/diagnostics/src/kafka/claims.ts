@@ -172,10 +172,6 @@ export const KAFKA_CAUSE_CLAIMS = {
     const pending = `${nameOrIt(p.holder, p.node)} had not yet ${p.stage} the message at offset ${p.offset}`;
     return `When ${p.node} was polled, ${pending}, but ${p.node} showed offset ${p.nextOffset}.`;
   },
-  "record-left-out": (p: RecordAtNode & { age: Nanoseconds }): string =>
-    `${p.node} had received it ${formatRoughDuration(p.age)} before being polled, but left it out.`,
-  "record-lost-in-transit": (p: RecordAtNode & { to: string; attemptCount: number }): string =>
-    `${p.node} sent it to ${p.to} ${formatTimes(p.attemptCount)}, but it never arrived.`,
   "all-polls-start-late": (p: { count: number }): string =>
     `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
   "all-polls-return-one-record": (p: { skipCount: number }): string =>

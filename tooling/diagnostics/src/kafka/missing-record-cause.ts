@@ -9,33 +9,34 @@
  *
  *     the broken link                                          claim
  *     the record was on its way, and the poll went past it     poll-passed-pending-record
- *     every message with the record was lost                   record-lost-in-transit
+ *     it was never sent, lost, late, or received and ignored   see causes/lost-write.ts
  *     the node had no copy, and asked nobody                   poll-served-locally
  *     a service returned an outdated value                     see causes/service-reads.ts
- *     the node had the record, and left it out                 record-left-out
  *
  * A mistake that all polls share (omission-patterns.ts) is stated in addition. If the trace shows none of
  * these, there is no cause, and the story only quotes the messages.
  */
+
 import { exchangeOf, type Run } from "@gossip-glomers/checkers";
 import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { explainLoss, locateLossOfValue } from "../causes/lost-write.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listHandlerPeerCalls, listHandlerReads } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
-import { type Delivery, Journal } from "../evidence/journal.ts";
+import { Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { callContains, type ServiceCall } from "../evidence/service-calls.ts";
-import { type Cause, cause } from "../finding/cause.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { PendingStage } from "./claims.ts";
 import { findOmissionPattern } from "./omission-patterns.ts";
-import { keyParam, recordParams, type SentRecord } from "./records.ts";
+import { keyParam, type SentRecord } from "./records.ts";
 import {
   explainLocalPoll,
   findFirstReceipt,
   findStoringCall,
-  listCarriers,
+  findWrittenValue,
   mentionsRecord,
 } from "./replication.ts";
 
@@ -101,12 +102,22 @@ function explainAmongNodes(run: Run, omission: TracedOmission): Cause | undefine
   if (isSameNode && isSendStillOpen)
     return explainPollPastGap(omission, "acknowledged", sendHandling.request);
 
-  const receipt = findFirstReceipt(run, record, pollHandling.node);
-  if (receipt === undefined)
-    return explainLostCarriers(run, omission) ?? explainUnreplicatedRecord(run, omission);
-  const arrivedAfterPoll = receipt.position >= Journal.of(run).arrivalPosition(pollHandling.request);
-  if (arrivedAfterPoll) return explainPollPastGap(omission, "received", receipt.message);
-  return explainOmittedRecord(run, omission, receipt);
+  const written = findWrittenValue(run, record);
+  const loss = written && locateLossOfValue(run, written, sendHandling.request, pollHandling);
+  if (loss === undefined) return explainUnreplicatedRecord(run, omission);
+  const cause = explainLoss(loss, { lost: phrase("advice-retransmit-records") });
+  switch (loss.fate.kind) {
+    case "never-sent":
+      return explainUnreplicatedRecord(run, omission) ?? cause;
+    case "lost":
+      return cause;
+    case "late":
+      return loss.carriers.isCertain
+        ? (explainPollPastGap(omission, "received", loss.fate.carrier) ?? cause)
+        : cause;
+    case "received":
+      return wasDroppedByForwarder(run, omission) ? undefined : cause;
+  }
 }
 
 /**
@@ -134,23 +145,6 @@ function explainPollPastGap(
   return { claims: [claim], advice: phrase("advice-hold-back-later-records"), isInternal: true };
 }
 
-/** The node that took the send did pass the record on, but the network dropped every attempt. */
-function explainLostCarriers(run: Run, omission: TracedOmission): Cause | undefined {
-  const { record, sendHandling, pollHandling } = omission;
-  const carriers = listCarriers(run, record, sendHandling.node, pollHandling.node);
-  const last = carriers.at(-1);
-  if (last === undefined || !carriers.every(({ id }) => run.drops.has(id))) return undefined;
-  const claim: Claim = {
-    kind: "record-lost-in-transit",
-    ...recordParams(record),
-    node: last.src,
-    to: last.dest,
-    attemptCount: carriers.length,
-    messages: [last.id],
-  };
-  return cause(claim, phrase("advice-retransmit-records"));
-}
-
 /** The record was sent to another node, and the polled node neither had a copy nor asked for one. */
 function explainUnreplicatedRecord(run: Run, omission: TracedOmission): Cause | undefined {
   const { record, poll, sendHandling, pollHandling } = omission;
@@ -161,15 +155,8 @@ function explainUnreplicatedRecord(run: Run, omission: TracedOmission): Cause | 
   return explainLocalPoll(run, request, reply);
 }
 
-/** The node had the record before the poll arrived. */
-function explainOmittedRecord(run: Run, omission: TracedOmission, receipt: Delivery): Cause | undefined {
-  const { record, pollHandling } = omission;
-  const journal = Journal.of(run);
-  // If the handler's reply had the record, then the node that had forwarded the poll dropped it.
-  const handlerReply = journal.replyTo(pollHandling.request);
-  if (handlerReply !== undefined && mentionsRecord(run, handlerReply, record)) return undefined;
-
-  const polledAt = journal.timeAt(journal.arrivalPosition(pollHandling.request));
-  const age = polledAt - journal.timeAt(receipt.position);
-  return cause({ kind: "record-left-out", ...recordParams(record), node: pollHandling.node, age });
+/** Whether the handler's reply had the record, so that the node which had forwarded the poll dropped it. */
+function wasDroppedByForwarder(run: Run, { record, pollHandling }: TracedOmission): boolean {
+  const handlerReply = Journal.of(run).replyTo(pollHandling.request);
+  return handlerReply !== undefined && mentionsRecord(run, handlerReply, record);
 }

@@ -20,16 +20,6 @@ export function findFirstReceipt(run: Run, record: LogRecord, node: string): Del
   return written && ValueFlow.of(run).firstReceiptsAt(node).get(written);
 }
 
-/** The messages with a record that one node sent to another, including the lost ones. */
-export function listCarriers(run: Run, record: LogRecord, from: string, to: string): readonly SendEvent[] {
-  const written = findWrittenValue(run, record);
-  if (written === undefined) return [];
-  return ValueFlow.of(run)
-    .transmissionsFrom(from)
-    .filter(({ message, values }) => message.dest === to && values.includes(written))
-    .map(({ message }) => message);
-}
-
 export function mentionsRecord(run: Run, message: SendEvent, record: LogRecord): boolean {
   const written = findWrittenValue(run, record);
   return written !== undefined && ValueFlow.of(run).mentionedIn(message).includes(written);
@@ -80,6 +70,6 @@ export function explainLocalPoll(run: Run, request: SendEvent, reply: SendEvent)
   );
 }
 
-function findWrittenValue(run: Run, { key, value }: LogRecord): WrittenValue | undefined {
+export function findWrittenValue(run: Run, { key, value }: LogRecord): WrittenValue | undefined {
   return typeof value === "number" ? ValueFlow.of(run).writtenValues.find(value, String(key)) : undefined;
 }

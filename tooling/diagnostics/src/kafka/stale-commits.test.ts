@@ -34,14 +34,14 @@ const NINE = { node: "n0", offset: 9 };
 const NINE_ELSEWHERE = { node: "n1", offset: 9 };
 
 test("warns of a node that keeps only the first commit", () => {
-  expect(explain({ commits: [FIVE, NINE], waitMs: 4_000, listed: 5 })).toBe(
-    "n0 listed offset 5 for key 7, though 9 was committed 4.0 s before. n0 had acknowledged that commit. " +
+  expect(explain({ commits: [FIVE, NINE], waitMs: 6_000, listed: 5 })).toBe(
+    "n0 listed offset 5 for key 7, though 9 was committed 6.0 s before. n0 had acknowledged that commit. " +
       "Does a later commit replace an earlier one? Maelstrom does not notice.",
   );
 });
 
 test("warns of a node that never learns of another node's commit", () => {
-  expect(explain({ commits: [NINE_ELSEWHERE], waitMs: 4_000 })).toMatch(
+  expect(explain({ commits: [NINE_ELSEWHERE], waitMs: 6_000 })).toMatch(
     /^n0 listed no offset .* Do nodes share their commits\?/,
   );
 });
@@ -51,9 +51,9 @@ test("allows time for replication", () => {
 });
 
 test("accepts a lower offset that was committed later", () => {
-  expect(explain({ commits: [NINE, FIVE], waitMs: 4_000, listed: 5 })).toBeUndefined();
+  expect(explain({ commits: [NINE, FIVE], waitMs: 6_000, listed: 5 })).toBeUndefined();
 });
 
 test("accepts a lower offset that was committed at about the same time as one elsewhere", () => {
-  expect(explain({ commits: [FIVE, NINE_ELSEWHERE], waitMs: 4_000, listed: 5 })).toBeUndefined();
+  expect(explain({ commits: [FIVE, NINE_ELSEWHERE], waitMs: 6_000, listed: 5 })).toBeUndefined();
 });

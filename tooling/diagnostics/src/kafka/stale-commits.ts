@@ -12,9 +12,11 @@
  */
 import type { Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { hasFaults } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {
@@ -24,7 +26,6 @@ import {
   isAcknowledged,
   listsLessThan,
 } from "./exchanges.ts";
-import { estimateSettlingTime } from "./settling-time.ts";
 
 interface StaleListing {
   readonly listing: AcknowledgedExchange;
@@ -34,8 +35,8 @@ interface StaleListing {
 
 /** Returns one warning for each such node. */
 export function explainStaleCommits(run: Run): readonly Finding[] {
+  if (hasFaults(run)) return [];
   const settlingTime = estimateSettlingTime(run);
-  if (settlingTime === null) return [];
   const stale = [...groupExchangesByKey(run).values()].flatMap((exchanges) =>
     findStaleListings(exchanges, settlingTime),
   );

@@ -14,15 +14,16 @@
  */
 import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { hasFaults } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { listPhrases, phrase } from "../wording/phrase.ts";
 import { type AcknowledgedExchange, listAcknowledged, listPolls, readOffset } from "./exchanges.ts";
 import { explainLocalPoll } from "./replication.ts";
-import { estimateSettlingTime } from "./settling-time.ts";
 
 interface StalePoll {
   readonly poll: AcknowledgedExchange;
@@ -32,8 +33,8 @@ interface StalePoll {
 
 /** Returns one warning for each such node, with one case for each key. */
 export function explainStalePolls(run: Run): readonly Finding[] {
+  if (hasFaults(run)) return [];
   const settlingTime = estimateSettlingTime(run);
-  if (settlingTime === null) return [];
   // A poll of several keys is listed once for each key, and these entries share one reply.
   const polls = listPolls(run);
   const repliesWithRecords = new Set(polls.filter(({ pairs }) => pairs.length > 0).map(({ reply }) => reply));

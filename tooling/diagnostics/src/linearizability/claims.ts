@@ -31,13 +31,6 @@ interface ValueAtNode {
   readonly value: string;
 }
 
-/** A message between nodes that carried an update. */
-interface UpdateMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly type: string;
-}
-
 /** Each of these cites its operations in the order of completion. */
 const CONFLICT_CLAIMS = {
   "register-stale-result": (p: OperationOnKey & { earlier: OperationEffect }): string =>
@@ -59,15 +52,7 @@ const CONFLICT_CLAIMS = {
 const CAUSE_CLAIMS = {
   /** Cites the stale operation. */
   "register-no-round-trip": (p: { node: string; f: string }): string =>
-    `While it handled the ${p.f}, ${p.node} made no round trip to another node.`,
-  /** Cites the update and the stale operation. */
-  "register-update-not-sent": (p: { from: string; to: string; key: string; value: string }): string =>
-    `${p.from} had not told ${p.to} that key ${p.key} was now ${p.value}.`,
-  /** Cites the update, the stale operation and the message. */
-  "register-update-late": (p: UpdateMessage): string =>
-    `${p.from}'s "${p.type}" reached ${p.to} only after the client's request.`,
-  /** Cites the update, the stale operation and the message. */
-  "register-update-lost": (p: UpdateMessage): string => `${p.from}'s "${p.type}" to ${p.to} was lost.`,
+    `${p.node} handled the ${p.f} without a round trip to another node.`,
   /** Cites the client's cas and the node's. */
   "register-cas-created-key": (p: { node: string; service: string }): string =>
     `${p.node} sent ${p.service} the cas with create_if_not_exists, and the key did not exist.`,

@@ -24,9 +24,8 @@ export const REGISTER_WORDING = {
   "advice-answer-with-error-20": "Answer a missing key with error 20.",
 
   // Advice for a cause
-  "advice-same-node-or-majority": "Send writes and reads of a key to the same node, or to a majority.",
-  "advice-lagging-node-must-not-answer":
-    "A node that missed a confirmed change must not answer alone, or become leader.",
+  "advice-same-node-or-majority": "Send a key's reads and writes to one node, or a majority.",
+  "advice-lagging-node-must-not-answer": "A lagging node must not answer alone, or become leader.",
   "advice-confirm-after-majority": "Confirm a change only once a majority has stored it.",
   "advice-reads-use-same-copy": "Do reads and changes use the same copy?",
   "advice-cas-of-missing-key-fails": "A client's cas of a missing key must fail with error 20.",

@@ -2,6 +2,7 @@
  * Finds the messages that carry the data of an operation, without knowing the nodes' protocol. A message
  * counts as a carrier if every argument of the operation occurs in its body.
  */
+
 import {
   type DeadEnd,
   type DescribedCall,
@@ -17,8 +18,10 @@ import {
   type Nanoseconds,
   type SendEvent,
 } from "@gossip-glomers/history";
+import { listReactions } from "../evidence/handler-activity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
+import { classifyWrite } from "../evidence/write-fate.ts";
 
 type Scalar = string | number;
 
@@ -54,21 +57,24 @@ export function listMessagesAbout(run: Run, call: DescribedCall): readonly SendE
   const request = findRequest(run, call);
   if (carriers.length > 0 || request === undefined) return carriers;
   const journal = Journal.of(run);
-  const arrival = journal.arrivalPosition(request);
-  const nextInput = journal.deliveriesTo(request.dest).find(({ position }) => position > arrival);
-  return journal
-    .sentBetween(request.dest, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
-    .filter((message) => !involvesClient(message) && message.at <= journal.timeAt(arrival) + REACTION_NS);
+  const deadline = journal.timeAt(journal.arrivalPosition(request)) + REACTION_NS;
+  return listReactions(run, request).filter(({ at }) => at <= deadline);
 }
 
 /** Whether another carrier of the call reached the receiver of a lost one, so that the loss did no harm. */
 export function wasLossRepaired(run: Run, call: DescribedCall, lost: SendEvent, until: Nanoseconds): boolean {
-  const journal = Journal.of(run);
-  return journal.deliveriesTo(lost.dest).some(({ message, position }) => {
-    const isLaterPeerMessage = message.id > lost.id && !involvesClient(message);
-    const arrivedInTime = journal.timeAt(position) <= until;
-    return isLaterPeerMessage && arrivedInTime && carries(message, call);
-  });
+  const request = findRequest(run, call);
+  if (request === undefined) return false;
+  const messages = [...run.messages.values()].filter(
+    (message) =>
+      message.id > lost.id &&
+      message.dest === lost.dest &&
+      !involvesClient(message) &&
+      carries(message, call),
+  );
+  const write = { request, carriers: { messages, isCertain: true, isComplete: true } };
+  const position = Journal.of(run).positionAt(until + 1);
+  return classifyWrite(run, write, { node: lost.dest, start: position, end: position })?.kind === "received";
 }
 
 /**

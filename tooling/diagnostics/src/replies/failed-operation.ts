@@ -13,14 +13,10 @@
  *
  * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
+
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import {
-  isClient,
-  isVector,
-  type Nanoseconds,
-  type Operation,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { isVector, type Nanoseconds, type Operation, type SendEvent } from "@gossip-glomers/history";
+import { listReactions } from "../evidence/handler-activity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import {
@@ -139,13 +135,8 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
  * belongs to the request only if the node sent it before it received anything else.
  */
 export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
-  const journal = Journal.of(run);
-  const node = request.dest;
-  const arrival = journal.arrivalPosition(request);
-  const nextInput = journal.deliveriesTo(node).find(({ position }) => position > arrival);
-  const call = journal
-    .sentBetween(node, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
-    .filter(({ at, dest }) => at <= until && !isClient(dest) && dest !== node)
+  const call = listReactions(run, request)
+    .filter(({ at, dest }) => at <= until && dest !== request.dest)
     .find((message) => isUnansweredAt(run, message, until));
   return call === undefined ? null : describeUnansweredCall(run, call);
 }

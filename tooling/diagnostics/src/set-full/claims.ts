@@ -1,7 +1,6 @@
 /** The claims about sets. Their proofs are in test/proofs/set-full.ts and test/proofs/set-causes.ts. */
-import { type DropReason, isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
-import { DROP_CLAUSES } from "../wording/drops.ts";
-import { formatTimes, listNodes, pluralize } from "../wording/english.ts";
+import { isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
+import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { type HistoryValue, historyValue, type Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
@@ -52,16 +51,6 @@ interface ValueOnLink {
   readonly value: number;
 }
 
-interface LostMessages extends ValueOnLink {
-  readonly attemptCount: number;
-  /** If false, the messages contain the number, but it may mean something else there. */
-  readonly isCertain: boolean;
-  /** Why the messages were dropped, or null if the reasons differ. */
-  readonly reason: DropReason | null;
-  /** Whether to add that the sender never tried again. */
-  readonly isFinal: boolean;
-}
-
 interface MisdirectedCopies {
   readonly senders: readonly string[];
   readonly type: string;
@@ -93,8 +82,6 @@ export const SET_CLAIMS = {
 /** What the recognisers in causes/ find in the trace. */
 export const SET_CAUSE_CLAIMS = {
   // A node received the value, and dropped it.
-  "value-not-in-next-read": (p: ReceivedValue): string =>
-    `${formatReceipt(p)}, but even ${p.node}'s next read lacks it.`,
   "value-read-then-lost": (p: { node: string; value: number; at: Nanoseconds }): string =>
     `${p.node} still showed ${p.value} at ${formatTime(p.at)}, and its next read lacks it.`,
   "number-delivered": (p: { node: string; from: string; type: string; value: number }): string =>
@@ -103,11 +90,6 @@ export const SET_CAUSE_CLAIMS = {
   "all-reads-empty": (p: { count: number }): string => `All ${p.count} reads of the run are empty.`,
   "returns-only-own-values": (p: { node: string }): string =>
     `${p.node}'s last read contains only values from its own clients.`,
-
-  // The network dropped the value.
-  "value-messages-lost": (p: LostMessages): string => formatLostMessages(p),
-  "msg-id-reused": (p: { node: string; msgId: number }): string =>
-    `${p.node} reused that msg_id, ${p.msgId}, for another request.`,
 
   // A node sent other values to a peer, but not this one.
   "value-not-sent-to-peer": (p: ValueOnLink): string =>
@@ -118,14 +100,6 @@ export const SET_CAUSE_CLAIMS = {
     `${p.node} got ${p.value}, and then ${formatMessageType(p.ackType)} from ${p.to} before it had passed ${p.value} on. It later told ${p.to} only of other values.`,
 
   // A node sent no values at all.
-  "value-sent-to-no-node": (p: { node: string; value: number }): string =>
-    `${p.node} had ${p.value}, but told no other node.`,
-  "value-not-sent-by-holders": (p: {
-    value: number;
-    holders: readonly string[];
-    lackingNodes: readonly string[];
-  }): string =>
-    `${p.value} reached ${listNodes(p.holders)}, but none of them told ${listNodes(p.lackingNodes)}.`,
   "topology-named-neighbours": (p: { node: string; neighbours: readonly string[] }): string =>
     `"topology" had named ${listNodes(p.neighbours)} as ${p.node}'s ${p.neighbours.length === 1 ? "neighbour" : "neighbours"}.`,
   "node-logged": (p: { node: string; text: string }): string => `${p.node} logged: ${p.text}.`,
@@ -170,31 +144,6 @@ function formatAbsentValue({ nodes, nodeCount, value, absence, isAcknowledged }:
     "partly-forgotten": nodes.length === 1 ? "does not show" : "do not show",
   };
   return `${listNodes(nodes, nodeCount)} ${verbs[absence]} ${value}, ${although}`;
-}
-
-function formatLostMessages({
-  from,
-  to,
-  value,
-  attemptCount,
-  reason,
-  isCertain,
-  isFinal,
-}: LostMessages): string {
-  if (!isCertain) {
-    // Other messages may contain the same number with another meaning, so the count is not given.
-    const clause = reason === null ? ", but it was lost" : DROP_CLAUSES[reason];
-    return `${from} sent ${to} a message with ${value} in it${clause}.`;
-  }
-  if (attemptCount === 1 && reason !== null && isFinal) {
-    return reason === "loss"
-      ? `${from} told ${to} of ${value} only once, and the network lost that message.`
-      : `${from} told ${to} of ${value} once,${DROP_CLAUSES[reason]}, and never again.`;
-  }
-  const clause =
-    reason === null || reason === "loss" ? ", but no such message arrived" : DROP_CLAUSES[reason];
-  const ending = isFinal ? " Then it stopped." : "";
-  return `${from} tried ${formatTimes(attemptCount)} to tell ${to} of ${value}${clause}.${ending}`;
 }
 
 function formatReceipt({ node, from, value }: ReceivedValue): string {

@@ -3,7 +3,13 @@
  * clients' side is in operation-steps.ts.
  */
 import { typeOf } from "@gossip-glomers/checkers";
-import { type ExactJson, isExactList, isExactRecord, type SendEvent } from "@gossip-glomers/history";
+import {
+  type ExactJson,
+  isClient,
+  isExactList,
+  isExactRecord,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { isFromPeer } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
@@ -46,8 +52,8 @@ function citedMessageSteps(missing: MissingValue, { claims, site }: MissingValue
   const steps: Step[] = [];
   for (const id of claims.flatMap(({ messages = [] }) => messages)) {
     const message = missing.flow.run.messages.get(id);
-    // The client's request has a step already.
-    if (message === undefined || message === missing.request) continue;
+    // The clients' operations have their steps already.
+    if (message === undefined || isClient(message.src)) continue;
     steps.push(carrierStep(missing, message, { quotesBody: site.kind === "node" }));
   }
   return steps;

@@ -1,8 +1,10 @@
 /**
  * Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input.
  */
+
 import { exchangeOf, getOrAdd, type SetRead } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
+import { type LostWrite, locateLoss } from "../causes/lost-write.ts";
 import type { Journal, TracePosition } from "../evidence/journal.ts";
 import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
@@ -10,6 +12,7 @@ import type { NodeReads } from "./node-reads.ts";
 
 /** A read with its positions in the trace. The node took its snapshot of the set between the two. */
 export interface TracedRead extends SetRead {
+  readonly request: SendEvent;
   readonly requestPosition: TracePosition;
   readonly replyPosition: TracePosition;
   readonly reply: SendEvent | undefined;
@@ -38,6 +41,8 @@ export interface MissingValue extends SetTrace {
   readonly lackingNodes: readonly [string, ...string[]];
   /** For each other node that received the value before the last reads, the first message with it. */
   readonly arrivals: ReadonlyMap<string, SendEvent>;
+  /** Where the value was lost on its way to each lacking node, as far as the trace shows that. */
+  readonly losses: readonly LostWrite[];
 }
 
 /** Follows all missing values in one pass over the trace. */
@@ -59,6 +64,7 @@ function traceReads({ run, journal }: ValueFlow, reads: readonly SetRead[]): rea
       invocation: read.invocation,
       completion: read.completion,
       values: read.values,
+      request,
       requestPosition: journal.arrivalPosition(request),
       replyPosition:
         reply === undefined ? journal.positionAt(read.completion.time) : journal.sendPosition(reply),
@@ -90,7 +96,7 @@ export function traceMissingValue(
   if (add?.node === undefined || spread === undefined || firstNode === undefined) return undefined;
 
   const lastReadPosition = Math.max(...nodes.map((node) => trace.readsAt(node).at(-1)?.requestPosition ?? 0));
-  return {
+  const missing: Omit<MissingValue, "losses"> = {
     ...trace,
     spread,
     value: written.value,
@@ -99,6 +105,21 @@ export function traceMissingValue(
     lackingNodes: [firstNode, ...otherNodes],
     arrivals: findFirstArrivals(journal, spread, add.node, lastReadPosition),
   };
+  return { ...missing, losses: nodes.flatMap((node) => locateLossAt(missing, node) ?? []) };
+}
+
+function locateLossAt(missing: Omit<MissingValue, "losses">, node: string): LostWrite | undefined {
+  const { flow, spread, value, request } = missing;
+  const read = missing.readsAt(node).at(-1);
+  if (request === undefined || read === undefined) return undefined;
+  const { messages, isCertain } = spread;
+  const isComplete = spread.listsAllCarriersTo([...listHolders(missing), node]);
+  const write = { name: { value: String(value) }, request, carriers: { messages, isCertain, isComplete } };
+  return locateLoss(flow.run, write, {
+    node,
+    request: read.request,
+    handlerReplyPosition: read.replyPosition,
+  });
 }
 
 /** Maps each node but the origin to the first message that brought it the value before `until`. */
@@ -119,7 +140,10 @@ function findFirstArrivals(
 }
 
 /** The nodes that received the value, in the order in which they did. */
-export function listHolders({ origin, arrivals }: MissingValue): readonly string[] {
+export function listHolders({
+  origin,
+  arrivals,
+}: Pick<MissingValue, "origin" | "arrivals">): readonly string[] {
   return [origin, ...arrivals.keys()];
 }
 

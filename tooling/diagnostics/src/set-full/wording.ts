@@ -95,8 +95,7 @@ export const SET_WORDING = {
   "advice-remove-only-acknowledged":
     "Does that acknowledgement clear the whole queue? Remove only what was sent.",
   "advice-gives-up-retrying": (p: { count: number }): string =>
-    `Does it give up after ${p.count} tries? Retry until it is acknowledged.`,
-  "advice-unique-msg-ids": "Does that replace the pending retry? Give each request its own msg_id.",
+    `Why does it stop after ${p.count} tries? Retry until it is acknowledged.`,
   "advice-use-real-timer": "Does it check the clock only then? Use a real timer.",
   "advice-error-stops-sending": "Does that stop it from sending?",
 

@@ -38,6 +38,11 @@ export const allFaultSteps: (run: Run) => readonly Step[] = perRun((run) =>
   faultSteps(run, 0, Number.POSITIVE_INFINITY),
 );
 
+/** Whether anything went wrong that excuses a delay. */
+export function hasFaults(run: Run): boolean {
+  return run.drops.size > 0 || allFaultSteps(run).length > 0;
+}
+
 /** Whether any node was killed, or exited by itself. */
 export function hasKills(run: Run): boolean {
   return allFaultSteps(run).some(({ role }) => role === "killed");

@@ -7,7 +7,7 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { formatTimes, nameOrIt } from "../wording/english.ts";
 import type { BodyValue } from "../wording/phrase.ts";
-import { formatRoughDuration, formatTime } from "../wording/time.ts";
+import { formatRoughDuration } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
 import { formatReadResult, type ReadResult } from "./read-result.ts";
 
@@ -95,8 +95,6 @@ const ANOMALY_CLAIMS = {
   }): string => `${p.node} answered ${formatMicroOp(p.requested)} with ${formatMicroOp(p.returned)}.`,
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.otherNode} showed ${formatReadResult(p.otherResult)} in key ${p.key}, but ${p.node} still showed ${formatReadResult(p.result)}.`,
-  "txn-write-never-received": (p: ValueAtNode & { origin: string }): string =>
-    `Replicas diverge: ${p.node} never received ${p.value} in key ${p.key}, which ${p.origin} had confirmed.`,
   "txn-never-replicated": (): string => "The nodes never send each other anything.",
 } as const;
 
@@ -131,20 +129,6 @@ const CAUSE_CLAIMS = {
   "txn-write-never-shown-again": (p: ValueAtNode): string =>
     `No later read on ${p.node} showed ${p.value} either.`,
 
-  /** Cites the lost message. */
-  "txn-write-lost": (p: ValueAtNode & { to: string }): string =>
-    `${p.node} sent ${p.value} to ${p.to}, but the message was lost.`,
-  /** Cites the writer, and the last message with `value`. The quiet time begins at `since`. */
-  "txn-write-not-resent": (p: {
-    key: string;
-    value: string;
-    since: Nanoseconds;
-    quietTime: Nanoseconds;
-  }): string =>
-    `It was not resent in ${formatRoughDuration(p.quietTime)} without a fault, and no newer write to key ${p.key} reached both nodes.`,
-  /** Cites the request that `node` handled, and the message with `value`. */
-  "txn-write-arrived-late": (p: ValueAtNode & { sender: string; at: Nanoseconds }): string =>
-    `${p.node} got ${p.value} from ${p.sender} only at ${formatTime(p.at)}, after the read of key ${p.key} had arrived.`,
   /** Cites the request that `node` handled, and the messages with `seenValue` and `value`. */
   "txn-writes-arrived-separately": (
     p: ValueAtNode & { sender: string; seenKey: string; seenValue: string },
@@ -153,9 +137,6 @@ const CAUSE_CLAIMS = {
   /** Cites the messages with `value` and `olderValue`. */
   "txn-writes-arrived-reordered": (p: ValueAtNode & { sender: string; olderValue: string }): string =>
     `${p.sender} told ${p.node} of ${p.olderValue}, and then of ${p.value}, but ${p.olderValue} arrived last.`,
-  /** Cites the reader, and the message with `value`. */
-  "txn-write-received-but-missed": (p: ValueAtNode & { at: Nanoseconds }): string =>
-    `${p.node} received ${p.value} at ${formatTime(p.at)}, but answered without it.`,
 
   /** Cites the request that `node` handled, and the reply to its last cas, if there was one. */
   "txn-confirmed-without-cas": (p: { node: string }): string =>

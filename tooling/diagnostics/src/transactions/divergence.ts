@@ -12,9 +12,6 @@
  *
  * No run can prove that a node would never catch up. So a read counts as settled only long after the writes
  * and the last fault, and a single node that does catch up that late silences the warning for the whole run.
- *
- * abandoned-writes.ts needs no such reads, but only this file notices nodes that get every write and still
- * disagree on the winner.
  */
 import {
   completedBefore,
@@ -29,17 +26,19 @@ import {
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { explainLoss } from "../causes/lost-write.ts";
+import { findHandling } from "../evidence/handling.ts";
+import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
 import { allFaultSteps, hasKills } from "../steps/fault-steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import { explainLostReplication, findFirstReceipt } from "./causes/replication.ts";
+import { findFirstReceipt, locateLossOfWrite } from "./causes/replication.ts";
 import type { TransactionContext } from "./context.ts";
 import { listQuietPeriods, type QuietPeriod } from "./quiet-periods.ts";
 import { toReadResult } from "./read-result.ts";
-import { estimateSettlingTime } from "./repair-time.ts";
 import { listCauseSteps, listTransactionSteps } from "./steps.ts";
 
 /** A read of a key that its transaction had not written before, so that it shows the state of the replica. */
@@ -228,5 +227,8 @@ function explainLostWrite(
   behind: ReplicaRead,
   { write }: ReplicaRead,
 ): Cause | undefined {
-  return write === undefined ? undefined : explainLostReplication(run, behind.node, write.step);
+  const reading = findHandling(run, behind.transaction.completion);
+  if (write === undefined || reading === null) return undefined;
+  const loss = locateLossOfWrite(run, write.transaction, write.step, reading);
+  return loss?.fate.kind === "lost" ? explainLoss(loss) : undefined;
 }

@@ -8,7 +8,7 @@
  *     not-replicated        it never sends anything to another node or to a service
  *     internal, G1a, G1b    a read missed its own write, or saw an aborted or intermediate one
  *     vanished-write        it lost a write that it had confirmed itself (vanished-writes.ts)
- *     diverged-replicas     replicas of a register stay different (divergence.ts, abandoned-writes.ts)
+ *     diverged-replicas     replicas of a register stay different (divergence.ts)
  */
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
@@ -17,7 +17,6 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
-import { warnOfAbandonedWrites } from "./abandoned-writes.ts";
 import { findMisusedState } from "./causes/misused-state.ts";
 import type { TransactionContext } from "./context.ts";
 import { warnOfDivergence } from "./divergence.ts";
@@ -29,15 +28,8 @@ import { warnOfVanishedWrites } from "./vanished-writes.ts";
 /** Anomalies that no author intends, even under a model that allows them. */
 const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"] as const;
 
-export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
-  const warnings = findFirstWarnings(context, analysis);
-  const showsDivergence = warnings.some(({ kind }) => kind === "diverged-replicas");
-  // A write that is never resent follows from none of the other mistakes, so it is reported beside them.
-  return showsDivergence ? warnings : [...warnings, ...warnOfAbandonedWrites(context)];
-}
-
 /** Returns the findings of the first check that has any, because the later ones may follow from it. */
-function findFirstWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
+export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
   const checks = [
     () => findUnwrittenValues(context),
     () => warnOfAlteredReplies(context),

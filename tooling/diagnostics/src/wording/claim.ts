@@ -1,15 +1,16 @@
 /**
  * A claim is a phrase that states a fact about the run. Tests verify each claim against the raw trace.
  *
- *     { kind: "txn-write-lost", node: "n0", to: "n1", key: "7", value: "5", messages: [41] }
+ *     { kind: "cas-refused", node: "n0", service: "lin-kv", from, value, messages: [40, 41] }
  *
- * renders as "n0 sent 5 to n1, but the message was lost", and its proof checks message 41.
+ * renders as "lin-kv refused n0's cas from 3 to 5", and its proof checks messages 40 and 41.
  *
  * Each folder declares its claims in a table from kind to wording, and this file joins the tables. A kind
  * without a proof in test/proofs does not compile there.
  */
 
 import { ISOLATION_CLAIMS } from "../causes/isolation-claims.ts";
+import { LOST_WRITE_CLAIMS } from "../causes/lost-write-claims.ts";
 import { RESTART_CLAIMS } from "../causes/restart-claims.ts";
 import { SERVICE_CLAIMS } from "../causes/service-claims.ts";
 import { CONCURRENCY_CLAIMS } from "../concurrency/claims.ts";
@@ -27,6 +28,7 @@ import { ID_CLAIMS } from "../unique-ids/claims.ts";
 import type { Params, Phrase, PhraseId } from "./phrase.ts";
 
 export type ClaimWording = typeof ISOLATION_CLAIMS &
+  typeof LOST_WRITE_CLAIMS &
   typeof SERVICE_CLAIMS &
   typeof REPLY_CLAIMS &
   typeof FAULT_CLAIMS &
@@ -46,6 +48,7 @@ export type ClaimWording = typeof ISOLATION_CLAIMS &
 
 export const CLAIM_WORDING: ClaimWording = {
   ...ISOLATION_CLAIMS,
+  ...LOST_WRITE_CLAIMS,
   ...SERVICE_CLAIMS,
   ...REPLY_CLAIMS,
   ...FAULT_CLAIMS,

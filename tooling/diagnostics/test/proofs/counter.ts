@@ -131,39 +131,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
 
   "total-matches-merge": proveMerge,
 
-  "add-never-reached": (claim, raw) => {
-    const { add } = raw.cited(claim, "add");
-    const betweenNodes = raw.messages.filter(({ src, dest }) => isNode(src) && isNode(dest));
-    // The earliest position at which news of the add could have reached each node.
-    const reachedAt = new Map([[claim.node, add.arrivalPosition]]);
-    // Bellman-Ford: a chain of messages has at most one link per node.
-    for (const _ of raw.nodes) {
-      for (const { src, dest, sendPosition, arrivalPosition } of betweenNodes) {
-        if (sendPosition > (reachedAt.get(src) ?? NEVER))
-          reachedAt.set(dest, Math.min(arrivalPosition, reachedAt.get(dest) ?? NEVER));
-      }
-    }
-    const lastReply = raw.reads.findLast(({ node }) => node === claim.to)?.replyPosition ?? NEVER;
-    const isInTime = (reachedAt.get(claim.to) ?? NEVER) < lastReply;
-    const isDescribed = add.dest === claim.node && add.body.delta === claim.delta;
-    return isDescribed && raw.nodes.includes(claim.to) && !isInTime;
-  },
-
-  // After the add, two consecutive events of the node must lie exactly that far apart.
-  "add-held-while-idle": (claim, raw) => {
-    const { add } = raw.cited(claim, "add");
-    const sends = raw.messages
-      .filter(({ src }) => src === claim.node)
-      .map(({ sendPosition }) => sendPosition);
-    const deliveries = raw.to(claim.node).flatMap(({ arrivalPositions }) => arrivalPositions);
-    const times = [...sends, ...deliveries]
-      .filter((position) => position >= add.arrivalPosition)
-      .map(raw.timeAt)
-      .sort((a, b) => a - b);
-    const wasIdle = times.some((time, index) => time - (times[index - 1] ?? time) === claim.duration);
-    return add.dest === claim.node && add.body.delta === claim.delta && wasIdle;
-  },
-
   "answered-before-replies": (claim, raw) => {
     const calls = raw.messages.filter(({ id }) => claim.messages?.includes(id));
     const isUnawaitedIn = ({ node, requestPosition, replyPosition }: RawRead, call: RawMessage) =>
@@ -193,32 +160,11 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
   },
 };
 
-function proveDeltasLost(claim: ClaimOf<"deltas-lost">, raw: RawTrace): boolean {
-  const { type, field, senders, to, reason } = claim;
-  const sumField = (messages: readonly RawMessage[]) => sum(messages.map(({ body }) => body[field]));
-  const sent = raw
-    .to(to)
-    .filter((message) => isNode(message.src) && hasType(message, type) && field in message.body);
-  const findDrop = ({ id }: RawMessage) =>
-    raw.events.find((event) => event.kind === "drop" && event.id === id);
-  const lost = sent.filter((message) => findDrop(message) !== undefined && !wasDelivered(message));
-  const hasReason = (message: RawMessage) => {
-    const drop = findDrop(message);
-    return reason === null || (drop?.kind === "drop" && drop.reason === reason);
-  };
-  // A delta that was sent again would make the messages sum to more than the adds.
-  const sentEachAddOnce = (sender: string) =>
-    sumField(sent.filter(({ src }) => src === sender)) === sumDeltas(listAddsAt(raw, sender));
-  const acknowledged = listAdds(raw).filter(({ id }) => indexOutcomes(raw).get(id) === "ok");
-  return (
-    lost.length === claim.count &&
-    lost.every(hasReason) &&
-    isDeepStrictEqual([...new Set(lost.map(({ src }) => src))], senders) &&
-    senders.every(sentEachAddOnce) &&
-    sumField(lost) === claim.sum &&
-    isFinalTotal(raw, sumDeltas(acknowledged) - claim.sum) &&
-    raw.allCited(claim).every((message) => lost.includes(message))
-  );
+function proveDeltasLost({ type, field, to, sum: lostSum }: ClaimOf<"deltas-lost">, raw: RawTrace): boolean {
+  const lost = raw.to(to).filter((message) => hasType(message, type) && !wasDelivered(message));
+  const acknowledged = listAdds(raw).filter((add) => hasSucceeded(raw, add));
+  const isWhatIsMissing = isFinalTotal(raw, sumDeltas(acknowledged) - lostSum);
+  return sum(lost.map(({ body }) => body[field])) === lostSum && isWhatIsMissing;
 }
 
 const MERGE_RULES = new Map<string, (own: number, received: number) => number>([

@@ -20,7 +20,6 @@ import {
   wasDelivered,
   wasSentBefore,
 } from "./raw-trace.ts";
-import { pair } from "./transaction-messages.ts";
 
 export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
   "polls-asked-for-acknowledged-records": ({ pollCount }, raw) => {
@@ -132,30 +131,6 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       (poll) => isOpenAt(poll, request.arrivalPosition) && skipsRecord(poll),
     );
     return request.dest === claim.node && wasPending && wentPastRecord;
-  },
-
-  // A poll without the record was open at the node `age` after the record had arrived there.
-  "record-left-out": (claim, raw) => {
-    const { node, key, value, age } = claim;
-    const receiptTimes = listArrivals(raw, node, findSend(raw, claim)).map((position) =>
-      raw.timeAt(position),
-    );
-    // The request may be the client's, or one that another node forwarded.
-    const requests = raw
-      .to(node)
-      .filter(({ arrivalPosition }) => receiptTimes.includes(raw.timeAt(arrivalPosition) - age))
-      .filter((request) => !raw.replyTo(request)?.values.includes(pair(key, value)));
-    return listPolls(raw, key).some(
-      (poll) =>
-        !returnsValue(poll, value) && requests.some(({ arrivalPosition }) => isOpenAt(poll, arrivalPosition)),
-    );
-  },
-
-  "record-lost-in-transit": ({ node, to, key, value, attemptCount }, raw) => {
-    const attempts = raw
-      .to(to)
-      .filter(({ src, values }) => src === node && values.includes(pair(key, value)));
-    return attempts.length === attemptCount && !attempts.some(wasDelivered);
   },
 
   "all-polls-start-late": ({ count }, raw) => {

@@ -4,6 +4,7 @@
  * Each kind of claim has a proof: a naive predicate that shares no code with the explanation that made the
  * claim. The proofs are tested in turn: each must reject its claim once any one param is falsified.
  */
+
 import { type Claim, type ClaimKind, type ClaimOf, claimToPhrase } from "../../src/wording/claim.ts";
 import { render } from "../../src/wording/render.ts";
 import { CONCURRENCY_PROOFS } from "./concurrency.ts";
@@ -14,6 +15,7 @@ import { ISOLATION_PROOFS } from "./isolated-nodes.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
 import { KAFKA_CAUSE_PROOFS } from "./kafka-causes.ts";
 import { REGISTER_PROOFS } from "./linearizability/index.ts";
+import { LOST_WRITE_PROOFS } from "./lost-writes.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
 import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
@@ -29,6 +31,7 @@ import { ID_PROOFS } from "./unique-ids.ts";
 
 const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...ISOLATION_PROOFS,
+  ...LOST_WRITE_PROOFS,
   ...SERVICE_PROOFS,
   ...REPLY_PROOFS,
   ...FAULT_PROOFS,

@@ -54,7 +54,7 @@ test("proves claims about a lost add", () => {
   );
 });
 
-test("proves claims about logs and their replication", () => {
+test("proves claims about logs", () => {
   const script = new Script();
   for (const [index, msg] of [5, 6, 7].entries())
     script.operation(10 * index, 0, node, "send", null, {
@@ -69,7 +69,6 @@ test("proves claims about logs and their replication", () => {
     asked: { offsets: { 1: 0, 2: 0 } },
     reply: { type: "poll_ok", msgs: { 1: [[0, 9]], 2: [] }, in_reply_to: 4 },
   });
-  script.lost(40, node, "n1", { type: "copy", key: "1", msg: 5 });
   expectProven(
     script,
     { kind: "send-offsets-decreased", key: "1" },
@@ -77,6 +76,5 @@ test("proves claims about logs and their replication", () => {
     { kind: "unsent-record-polled", node: "n1", key: "1", value: "9" },
     { kind: "record-has-offset", key: "1", value: "6", offset: -1 },
     { kind: "key-always-polled-empty", key: "2" },
-    { kind: "record-lost-in-transit", node, to: "n1", key: "1", value: "5", attemptCount: 1 },
   );
 });

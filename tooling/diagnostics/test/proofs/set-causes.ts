@@ -1,13 +1,11 @@
 /** Proofs of the claims that the recognisers in src/set-full/causes make. */
 import { readEdn } from "@gossip-glomers/history";
 import type { SET_CAUSE_CLAIMS } from "../../src/set-full/claims.ts";
-import type { ClaimOf } from "../../src/wording/claim.ts";
-import { exempting, type ProofsOf } from "./proof.ts";
+import type { ProofsOf } from "./proof.ts";
 import {
   carriersFrom,
   carriersTo,
   containsNumber,
-  everHadValue,
   hadValue,
   hasType,
   isClient,
@@ -27,15 +25,6 @@ import {
 const MAX_REACTION_TIME_NS = 1e8;
 
 export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
-  "value-not-in-next-read": ({ node, from, value }, raw) => {
-    const firstCarrier = carriersTo(raw, node).find(({ values }) => values.includes(value));
-    if (firstCarrier === undefined || !wasReceivedFrom(raw, node, from, value)) return false;
-    const nextRead = listReads(raw, node).find(
-      ({ requestPosition }) => requestPosition > firstCarrier.arrivalPosition,
-    );
-    return nextRead !== undefined && !nextRead.values.includes(value);
-  },
-
   "value-read-then-lost": ({ node, value, at }, raw) => {
     const reads = listCompletions(raw).filter(
       (event) => event.node === node && event.op.f === "read" && event.op.type === "ok",
@@ -71,23 +60,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     return lastRead(raw, node)?.values.every((value) => ownValues.includes(Number(value))) === true;
   },
 
-  "value-messages-lost": exempting(
-    {
-      isCertain: "Without it, the claim only says less.",
-      isFinal: "`attemptCount` counts all attempts, so the claim implies that there were no more.",
-    },
-    proveMessagesLost,
-  ),
-
-  "msg-id-reused": (claim, raw) => {
-    const { first, second } = raw.cited(claim, "first", "second");
-    const haveThatId = [first, second].every(
-      ({ src, body }) => src === claim.node && body.msg_id === claim.msgId,
-    );
-    const isRetry = toJson(first.body) === toJson(second.body);
-    return haveThatId && !isRetry && first.sendPosition < second.sendPosition;
-  },
-
   "value-not-sent-to-peer": ({ from, to, value }, raw) => isOmittedOnLink(raw, from, to, value),
 
   "forwards-only-own-values": ({ node, from, to, value }, raw) => {
@@ -110,17 +82,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
       .to(to)
       .some(({ src, sendPosition }) => src === node && sendPosition > ack.arrivalPosition);
     return hadValueByThen && wroteToPeerLater && isOmittedOnLink(raw, node, to, value);
-  },
-
-  "value-sent-to-no-node": ({ node, value }, raw) =>
-    everHadValue(raw, node, value) && !carriersFrom(raw, node).some(({ values }) => values.includes(value)),
-
-  "value-not-sent-by-holders": ({ holders, lackingNodes, value }, raw) => {
-    const withheldIt = (holder: string) =>
-      everHadValue(raw, holder, value) &&
-      lackingNodes.every((node) => listAttempts(raw, holder, node, value).length === 0);
-    const areOtherNodes = lackingNodes.every((node) => raw.nodes.includes(node) && !holders.includes(node));
-    return areOtherNodes && holders.length > 0 && holders.every(withheldIt);
   },
 
   "topology-named-neighbours": ({ node, neighbours }, raw) =>
@@ -196,26 +157,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     );
   },
 };
-
-/** The claim cites the first attempt, if there were several, and then the last. */
-function proveMessagesLost(claim: ClaimOf<"value-messages-lost">, raw: RawTrace): boolean {
-  const { from, to, value, isCertain, attemptCount, reason } = claim;
-  const last = raw.lastCited(claim);
-  if (!isOnLink(last, from, to)) return false;
-
-  const hasReason = ({ id }: RawMessage) =>
-    raw.events.some((event) => event.kind === "drop" && event.id === id && event.reason === reason);
-  const wasLost = (message: RawMessage) => !wasDelivered(message) && (reason === null || hasReason(message));
-  if (isCertain) {
-    const attempts = listAttempts(raw, from, to, value);
-    return attempts.length === attemptCount && attempts.every(wasLost);
-  }
-
-  // An uncertain claim counts messages that may carry the value, which can only be bounded here.
-  const candidates = raw.to(to).filter(({ src, body }) => src === from && containsNumber(body, value));
-  const isCountPossible = attemptCount >= 1 && attemptCount <= candidates.length;
-  return isCountPossible && candidates.includes(last) && wasLost(last);
-}
 
 /**
  * Whether a node sent a peer other values, and wrote to it while it had this value, but never sent this one.

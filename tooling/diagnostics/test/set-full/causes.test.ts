@@ -80,23 +80,40 @@ test("gives no advice if the omitted values follow no known pattern", () => {
   expect(ids).not.toContain("advice-remove-only-acknowledged");
 });
 
-test.each<[string, boolean, PhraseId]>([
-  ["resends only the later one", true, "advice-unique-msg-ids"],
-  ["resends neither", false, "advice-resend"],
-])("advises a node that gives two requests one msg_id, and %s", (_, doesResend, expected) => {
+test("shows the lost message of a node that encodes its values, and does not say that it told nobody", () => {
   const run = new RunBuilder();
-  const gossip = (value: number) =>
-    run.sendInFlight("n0", "n1", { type: "gossip", values: [value], msg_id: 1 });
-  for (const value of [10, 11]) {
-    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
-    run.drop(gossip(value));
-  }
-  run.wait(1000);
-  if (doesResend) run.deliver(gossip(11));
-  run.wait(5000);
-  readSet(run, "n0", [10, 11]);
-  readSet(run, "n1", doesResend ? [11] : []);
-  expect(diagnoseEvents(run.events)[0]?.story.phrases.because.at(-1)?.id).toBe(expected);
+  const add = run.callBroadcast("n1", 5);
+  run.drop(run.sendInFlight("n1", "n0", { type: "update", data: btoa("5") }));
+  run.reply(add, { type: "broadcast_ok" });
+  readSet(run.wait(5000), "n0", []);
+  const story = diagnoseEvents(run.events)[0]?.story;
+  expect(story?.because).toBe(
+    'n1 had 5, but its "update" to n0 was lost while the network was cut. ' +
+      "What these messages carry cannot be read from the trace.",
+  );
+  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("lost");
+});
+
+test.each([
+  ["text", { data: btoa("5") }],
+  ["bytes", { data: [1, 1, 200, 53] }],
+])("states no fate for a value that may have arrived as %s", (_, payload) => {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  run.send("n1", "n0", { type: "update", ...payload });
+  readSet(run.wait(5000), "n0", []);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
+});
+
+test("says that a value was late if it arrived after the last read", () => {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  const gossip = run.sendInFlight("n1", "n0", { type: "gossip", values: [5] });
+  readSet(run.wait(5000), "n0", []);
+  run.deliver(gossip);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
+    'n1 had 5, but its "gossip" reached n0 after the request.',
+  );
 });
 
 describe("a node whose requests all go to one peer", () => {
@@ -120,14 +137,14 @@ describe("a node whose requests all go to one peer", () => {
 
   test("is asked about its loop if it sends the copies together", () => {
     expect(explainCopies(1)).toEqual([
-      "value-not-sent-by-holders",
+      "write-never-sent",
       "copies-sent-to-one-node",
       "advice-shared-destination",
     ]);
   });
 
   test("is not asked about its loop if the copies may be retries", () => {
-    expect(explainCopies(200)).toEqual(["value-not-sent-by-holders", "advice-send-to-all-neighbours"]);
+    expect(explainCopies(200)).toEqual(["write-never-sent", "advice-send-to-all-neighbours"]);
   });
 });
 
@@ -155,9 +172,7 @@ test("does not blame a check for 0 if another node accepted 0 from the same peer
   }
   run.wait(5000);
   for (const node of ["n0", "n1", "n2"]) readSet(run, node, node === "n2" ? values.slice(1) : values);
-  expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
-    "n0 told n2 of 0, but even n2's next read lacks it.",
-  );
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe("n0 told n2 of 0, but n2 answered without it.");
 });
 
 test.each([
@@ -177,7 +192,7 @@ test.each([
   readSet(run.wait(5000), "n0", [...VALUES, 5]);
   readSet(run, "n1", VALUES);
   const because = diagnoseEvents(run.events)[0]?.story.because;
-  expect(because).toMatch(/^n0 had 5, but told no other node\./);
+  expect(because).toMatch(/^n0 had 5, but no node had told n1 of it\./);
   expect(because?.includes("TypeError")).toBe(isLoggedLast);
 });
 

@@ -78,7 +78,7 @@ function findFalseStatements({ run, valuesByMessageId }: GossipRun, storyCase: C
       falseStatements.push(storyCase.headline);
   }
   for (const { id, params } of because) {
-    if (id !== "value-messages-lost" || !params.isCertain) continue;
+    if (id !== "write-lost") continue;
     const attempts = carriers.filter(({ src, dest }) => src === params.from && dest === params.to);
     if (attempts.length !== params.attemptCount) falseStatements.push(storyCase.because);
   }

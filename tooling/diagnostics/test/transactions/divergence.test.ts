@@ -39,7 +39,7 @@ test("replicas that differ long after a partition get a warning that shows the l
   expect(summarize(findings)).toEqual([
     "warning diverged-replicas: Replicas diverge: n0 showed 12 in key 7, but n1 still showed 11. " +
       "n1's read followed 6.0 s without a fault, in which those writes could have spread. " +
-      "n0 sent 12 to n1, but the message was lost. Resend writes until they are acknowledged.",
+      "n0 told n1 of 12 once, while the network was cut, and never again. Resend writes until they are acknowledged.",
   ]);
   const roles = findings[0]?.story.steps.map(({ role }) => role);
   expect(roles).toEqual(expect.arrayContaining(["lost", "healed"]));

@@ -9,11 +9,14 @@
  * before it replied. Such a node can know of an update only if a message has brought it, so the explanation
  * also says what became of that message.
  */
-import { formatValue, type Run, typeOf } from "@gossip-glomers/checkers";
+
+import { formatValue, type Run } from "@gossip-glomers/checkers";
 import { isClient, type SendEvent } from "@gossip-glomers/history";
+import { type LostWrite, locateLoss } from "../../causes/lost-write.ts";
 import { listRoundTripPeers } from "../../evidence/handler-activity.ts";
 import type { Handling } from "../../evidence/handling.ts";
 import { isBetweenNodes, Journal, type TracePosition } from "../../evidence/journal.ts";
+import { hasOpaqueText } from "../../evidence/message-body.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
@@ -58,18 +61,22 @@ function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefine
 
 function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefined {
   const noRoundTrip = stateNoRoundTrip(missed);
-  const delivery = describeFailedDelivery(run, missed);
-  if (delivery === undefined) {
+  const loss = locateLossOfUpdate(run, missed);
+  if (loss === undefined) {
     // The node may have had the update. A cas may then have gone wrong in its comparison instead.
     if (missed.stale.f !== "read") return undefined;
     return cause(noRoundTrip, phrase("advice-same-node-or-majority"));
   }
-  const claims = [noRoundTrip, delivery];
+  const claims = [noRoundTrip, loss.claim];
   // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
-  if (delivery.kind === "register-update-lost" && reachedMajority(run, missed)) {
+  if (loss.fate.kind === "lost" && reachedMajority(run, missed)) {
     return { claims, advice: phrase("advice-lagging-node-must-not-answer"), isInternal: true };
   }
-  return { claims, advice: phrase("advice-same-node-or-majority") };
+  return {
+    claims,
+    advice: phrase("advice-same-node-or-majority"),
+    isInternal: loss.fate.kind === "never-sent",
+  };
 }
 
 function stateNoRoundTrip({ stale, staleHandling }: MissedUpdate): Claim {
@@ -108,38 +115,25 @@ function listPossibleCarriers(
   });
 }
 
-/** Says why the update did not reach the stale node in time. Returns undefined if it may have. */
-function describeFailedDelivery(run: Run, missed: MissedUpdate): Claim | undefined {
-  const { stale, update, staleHandling, updateHandling } = missed;
+/** Values of registers repeat, so no message is certain to carry this very update. */
+function locateLossOfUpdate(run: Run, missed: MissedUpdate): LostWrite | undefined {
+  const { update, staleHandling, updateHandling } = missed;
+  const { node, handlerReplyPosition } = staleHandling;
+  const { request } = updateHandling;
+  const possible = listPossibleCarriers(run, missed, handlerReplyPosition).filter(
+    ({ dest }) => dest === node,
+  );
+  const likely = possible.filter((message) => carriesUpdate(run, message, update));
+
   const journal = Journal.of(run);
-  const to = staleHandling.node;
-  const carriers = listPossibleCarriers(run, missed, staleHandling.handlerReplyPosition)
-    .filter(({ dest }) => dest === to)
-    .sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b));
-  const requests = citeRequests(update, stale);
-  if (carriers.length === 0) {
-    const params = {
-      from: updateHandling.node,
-      to,
-      key: formatValue(update.key),
-      value: formatValue(update.newValue),
-    };
-    return { kind: "register-update-not-sent", ...params, messages: requests };
-  }
-
-  // A lost message counts as late, too: its arrival position is infinite.
-  const isLate = (message: SendEvent) =>
-    journal.arrivalPosition(message) > journal.arrivalPosition(staleHandling.request);
-  let carrier = carriers.find((message) => carriesUpdate(run, message, update));
-  // If every possible carrier was late, it does not matter which of them really had the update.
-  if (carrier === undefined && carriers.every(isLate))
-    carrier = carriers.find(({ src }) => src === updateHandling.node);
-  if (carrier === undefined || !isLate(carrier)) return undefined;
-
-  const params = { from: carrier.src, to, type: typeOf(carrier), messages: [...requests, carrier.id] };
-  if (run.deliveries.has(carrier.id)) return { kind: "register-update-late", ...params };
-  // A message that is neither delivered nor dropped was still in flight when the run ended.
-  return run.drops.has(carrier.id) ? { kind: "register-update-lost", ...params } : undefined;
+  const meanwhile = journal.sentBetween(request.dest, journal.arrivalPosition(request), handlerReplyPosition);
+  const isReadable = meanwhile.every(({ dest, body }) => dest !== node || !hasOpaqueText(body));
+  const carriers =
+    likely.length > 0
+      ? { messages: likely, isCertain: false, isComplete: false }
+      : { messages: possible, isCertain: false, isComplete: isReadable };
+  const name = { key: formatValue(update.key), value: formatValue(update.newValue) };
+  return locateLoss(run, { name, request, carriers }, staleHandling);
 }
 
 /** Whether most nodes may have had the update when it was confirmed. */

@@ -16,7 +16,7 @@
  * 4. All reads are empty, or it returns only its own clients' values. These two exclude each other. They only
  *    add advice to a drop, so they come after 3, which denies that there was one.
  */
-import { isClient, type Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Delivery } from "../../evidence/journal.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
@@ -24,17 +24,21 @@ import { phrase } from "../../wording/phrase.ts";
 import { findFirstReadWithout, findLastReadWith, type MissingValue } from "../missing-value.ts";
 import { explainOnlyOwnValues } from "./ignored-peers.ts";
 import { explainKill } from "./killed.ts";
-import { listFailedLinks } from "./lost-messages.ts";
 import type { CauseWithoutSite, MissingValueCause } from "./missing-value-cause.ts";
 
 /** Fewer reads may all be empty because they came early. */
 const MIN_EMPTY_READS = 3;
 
+interface Drop {
+  readonly node: string;
+  readonly symptom: Claim;
+}
+
 export function explainDroppedByNode(missing: MissingValue): MissingValueCause | undefined {
-  const node = findNodeThatForgot(missing) ?? findFirstReceiver(missing);
-  if (node === undefined) return undefined;
+  const drop = findNodeThatForgot(missing) ?? findFirstReceiver(missing);
+  if (drop === undefined) return undefined;
+  const { node, symptom } = drop;
   const site = { kind: "node", node } as const;
-  const symptom = describeDrop(missing, node);
 
   const kill = explainKillBeforeDrop(missing, node);
   if (kill !== undefined) return { ...kill, site, claims: [symptom, ...kill.claims] };
@@ -51,25 +55,24 @@ export function explainDroppedByNode(missing: MissingValue): MissingValueCause |
 }
 
 /** Finds the node that kept the value longest, among those that returned it once and lack it now. */
-function findNodeThatForgot(missing: MissingValue): string | undefined {
+function findNodeThatForgot(missing: MissingValue): Drop | undefined {
   let latest: { readonly node: string; readonly keptUntil: Nanoseconds } | undefined;
   for (const node of missing.lackingNodes) {
     const keptUntil = findLastReadWith(missing, node)?.completion.time;
     if (keptUntil === undefined) continue;
     if (latest === undefined || keptUntil > latest.keptUntil) latest = { node, keptUntil };
   }
-  return latest?.node;
+  if (latest === undefined) return undefined;
+  const { node, keptUntil } = latest;
+  return { node, symptom: { kind: "value-read-then-lost", node, value: missing.value, at: keptUntil } };
 }
 
-/**
- * Finds the first node that received the value before its last read, but lacks it. It may have kept the
- * value from the others.
- */
-function findFirstReceiver(missing: MissingValue): string | undefined {
-  const receivedAt = (node: string) => listReceipts(missing, node)[0]?.position ?? Number.POSITIVE_INFINITY;
-  const lastReadAt = (node: string) => missing.readsAt(node).at(-1)?.requestPosition ?? 0;
-  const receivers = missing.lackingNodes.filter((node) => receivedAt(node) < lastReadAt(node));
-  return receivers.sort((a, b) => receivedAt(a) - receivedAt(b))[0];
+/** Finds the first lacking node that received the value. It may have kept the value from the others. */
+function findFirstReceiver({ flow, losses }: MissingValue): Drop | undefined {
+  const [first] = losses
+    .flatMap(({ fate, claim }) => (fate.kind === "received" ? [{ carrier: fate.carrier, claim }] : []))
+    .sort((a, b) => flow.journal.arrivalPosition(a.carrier) - flow.journal.arrivalPosition(b.carrier));
+  return first && { node: first.carrier.dest, symptom: first.claim };
 }
 
 /** The deliveries that certainly brought the value to a node, from a client or a peer, in order. */
@@ -81,18 +84,6 @@ function listReceipts({ flow, spread, request }: MissingValue, node: string): re
     .map((message) => ({ message, position: flow.journal.arrivalPosition(message) }))
     .filter(({ position }) => Number.isFinite(position))
     .sort((a, b) => a.position - b.position);
-}
-
-function describeDrop(missing: MissingValue, node: string): Claim {
-  const { value } = missing;
-  const lastReadWith = findLastReadWith(missing, node);
-  if (lastReadWith !== undefined)
-    return { kind: "value-read-then-lost", node, value, at: lastReadWith.completion.time };
-
-  const carrier = listReceipts(missing, node)[0]?.message;
-  const from = carrier === undefined || isClient(carrier.src) ? null : carrier.src;
-  const messages = carrier === undefined ? [] : [carrier.id];
-  return { kind: "value-not-in-next-read", node, from, value, messages };
 }
 
 /** A kill explains the drop if the node lacked the value only afterwards, and was never sent it again. */
@@ -142,7 +133,7 @@ function isAcceptedElsewhere(missing: MissingValue, node: string): boolean {
  */
 function mayBeWaitingForLeader(missing: MissingValue, node: string): boolean {
   if (node !== missing.origin || findLastReadWith(missing, node) !== undefined) return false;
-  return listFailedLinks(missing.flow.run, missing.spread).length > 0;
+  return missing.losses.some(({ fate }) => fate.kind === "lost");
 }
 
 /** Recognises nodes that store nothing at all. */

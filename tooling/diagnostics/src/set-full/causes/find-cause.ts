@@ -1,11 +1,9 @@
 /**
- * Finds out why a node's last read lacks a value. A value gets from one node to another in three steps: it is
- * sent, it is delivered, and it is stored. The recognisers check these backwards, from the read to the
- * client.
- *
- * To add a cause, write a recogniser in this folder and list it below. See "Explain a new mistake" in
- * CONTRIBUTING.md.
+ * Finds out why a node's last read lacks a value. `MissingValue.losses` says where the value was lost, and the
+ * recognisers add why: backwards from the read to the client, since a node that drops a value also fails to
+ * pass it on.
  */
+import { explainLoss } from "../../causes/lost-write.ts";
 import type { MissingValue } from "../missing-value.ts";
 import { explainDroppedByNode } from "./dropped-by-node.ts";
 import { explainIgnoredPeers } from "./ignored-peers.ts";
@@ -21,7 +19,7 @@ type Recogniser = (missing: MissingValue) => MissingValueCause | undefined;
 /**
  * The first recogniser that returns a cause wins, so a specific one precedes the general one that would also
  * match: a nested list is a value that a node dropped, and an input-driven timer a value that was never sent.
- * `explainIgnoredPeers` is last, because it uses no evidence from the messages between nodes.
+ * `explainIgnoredPeers` comes late, because it uses no evidence from the messages between nodes.
  */
 const RECOGNISERS: readonly Recogniser[] = [
   explainNestedList,
@@ -30,6 +28,7 @@ const RECOGNISERS: readonly Recogniser[] = [
   explainInputDrivenTimer,
   explainNeverSent,
   explainIgnoredPeers,
+  explainLateMessage,
 ];
 
 export function findCause(missing: MissingValue): MissingValueCause {
@@ -40,6 +39,14 @@ export function findCause(missing: MissingValue): MissingValueCause {
   // The steps still show which messages contain the number.
   const site = { kind: "unknown", from: missing.origin, to: missing.lackingNodes[0] } as const;
   return addMisdirectedCopies(missing, { site, claims: [] });
+}
+
+function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {
+  const loss = losses.find(({ fate }) => fate.kind === "late");
+  if (loss?.fate.kind !== "late") return undefined;
+  const { carrier } = loss.fate;
+  const site = { kind: "network", from: carrier.src, to: carrier.dest } as const;
+  return { ...explainLoss(loss), site, rootCause: carrier };
 }
 
 /** Wrong destinations show as any kind of drop. They explain one for which nothing else gave a reason. */

@@ -5,14 +5,13 @@
  *     n0 → n1   gossip      values [5]
  *     n2 → c2   read_ok     messages []     (neither n0 nor n1 sent 5 to n2)
  *
- * This claims that a message does not exist, so all messages to the nodes concerned must be understood: a
- * value could otherwise travel in a form that is not visible. The cause is the first of these that applies:
+ * The cause is the first of these that applies:
  *
  * 1. A node sent other values to a lacking node, and left this one out (omitted-on-link.ts).
  * 2. The nodes never talk to each other.
- * 3. The value got to some nodes, but no further.
- * 4. The value never left the node that got it from the client.
+ * 3. The nodes that had the value sent no values at all to the lacking ones.
  */
+
 import { bodyField, typeOf } from "@gossip-glomers/checkers";
 import { isExactList, isExactRecord } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
@@ -24,25 +23,22 @@ import { firstWords } from "../../wording/excerpts.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { listHolders, type MissingValue } from "../missing-value.ts";
 import { explainMisdirectedCopies } from "./misdirected-copies.ts";
-import type { CauseWithoutSite, MissingValueCause } from "./missing-value-cause.ts";
+import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainOmittedOnLink } from "./omitted-on-link.ts";
 
 /** The quotation shares the story's word limit with the cause before it. */
 const MAX_QUOTED_LOG_WORDS = 9;
 
 export function explainNeverSent(missing: MissingValue): MissingValueCause | undefined {
-  const { flow, spread, origin, lackingNodes } = missing;
-  const wasSent = spread.messages.some(({ dest }) => lackingNodes.includes(dest));
-  if (wasSent) return undefined;
-  const areAllCarriersKnown = spread.listsAllCarriersTo([...listHolders(missing), ...lackingNodes]);
-  if (!areAllCarriersKnown) return undefined;
+  const { origin, lackingNodes, losses } = missing;
+  const neverSent = losses.filter(({ fate }) => fate.kind === "never-sent");
+  const [loss] = neverSent;
+  if (loss === undefined || neverSent.length < lackingNodes.length) return undefined;
 
   const omission = explainOmittedOnLink(missing);
   if (omission !== undefined) return omission;
 
-  const doNodesTalk = [...flow.run.messages.values()].some(isBetweenNodes);
-  const silence = doNodesTalk ? explainSilence(missing) : explainIsolation(missing);
-  if (silence === undefined) return undefined;
+  const silence = explainIsolation(missing) ?? explainSilence(missing, loss.claim);
   return { site: { kind: "sender", from: origin, to: lackingNodes[0] }, ...silence };
 }
 
@@ -72,23 +68,15 @@ function describeNeighbours({ flow, origin }: MissingValue): Claim | undefined {
 }
 
 /** Nodes do talk, but none that had the value sent any values to the lacking nodes afterwards. */
-function explainSilence(missing: MissingValue): CauseWithoutSite {
-  const { flow, spread, value, origin, lackingNodes } = missing;
-  const hasLeftOrigin = spread.messages.some(({ src }) => src === origin);
-  if (!hasLeftOrigin) {
-    const unsent = cause({ kind: "value-sent-to-no-node", node: origin, value });
-    return addLoggedError(missing, unsent) ?? unsent;
-  }
-
-  const holders = listHolders(missing);
-  const claim: Claim = { kind: "value-not-sent-by-holders", holders, lackingNodes, value };
-  const misdirection = explainMisdirectedCopies(missing, holders);
-  if (misdirection !== undefined) return { ...misdirection, claims: [claim, ...misdirection.claims] };
+function explainSilence(missing: MissingValue, neverSent: Claim): Cause {
+  const { flow, spread } = missing;
+  const misdirection = explainMisdirectedCopies(missing, listHolders(missing));
+  if (misdirection !== undefined) return { ...misdirection, claims: [neverSent, ...misdirection.claims] };
 
   // If values travel only in replies, it is for the lacking nodes to ask, and not for the holders to send.
   const isPushed = spread.messages.some((message) => flow.journal.requestOf(message) === undefined);
-  const partlySent = cause(claim, isPushed ? phrase("advice-send-to-all-neighbours") : undefined);
-  return addLoggedError(missing, partlySent) ?? partlySent;
+  const silence = cause(neverSent, isPushed ? phrase("advice-send-to-all-neighbours") : undefined);
+  return addLoggedError(missing, silence) ?? silence;
 }
 
 /**

@@ -5,9 +5,8 @@
  * sentences, and lists the messages that each claim cites. See ../proofs.ts for how the proofs are run.
  */
 import type { CauseClaims } from "../../../src/linearizability/claims.ts";
-import type { ClaimOf } from "../../../src/wording/claim.ts";
 import type { ProofsOf } from "../proof.ts";
-import { mayHaveExecuted, wasDropped } from "../raw-operations.ts";
+import { mayHaveExecuted } from "../raw-operations.ts";
 import {
   containsNumber,
   isClient,
@@ -16,8 +15,6 @@ import {
   NEVER,
   type RawMessage,
   type RawTrace,
-  wasDelivered,
-  wasSentBefore,
 } from "../raw-trace.ts";
 import { citedCalls, getCall, hasEffect, type RawCall } from "./raw-registers.ts";
 
@@ -45,21 +42,6 @@ function isPeerOf(node: string, address: string): boolean {
   return !isClient(address) && address !== node;
 }
 
-/** The claims about a *carrier*: the message between nodes that had the update. */
-type CarrierClaim = ClaimOf<"register-update-late" | "register-update-lost">;
-
-function readCarrierClaim(raw: RawTrace, claim: CarrierClaim) {
-  return raw.cited(claim, "updateRequest", "staleRequest", "carrier");
-}
-
-/** Whether the carrier went from `from` to the node of the stale operation, after the update. */
-function citesCarrier(raw: RawTrace, claim: CarrierClaim): boolean {
-  const { updateRequest, staleRequest, carrier } = readCarrierClaim(raw, claim);
-  if (!isOnLink(carrier, claim.from, claim.to) || carrier.body.type !== claim.type) return false;
-  const followsUpdate = carrier.sendPosition > getCall(raw, updateRequest).request.arrivalPosition;
-  return followsUpdate && mayHaveExecuted(raw, getCall(raw, staleRequest), claim.to);
-}
-
 export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
   "register-no-round-trip": (claim, raw) => {
     const { call } = citedCalls(raw, claim, "call");
@@ -83,33 +65,6 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
       if (next === undefined || next.sendPosition > end) return false;
       return !makesRoundTrip(raw, claim.node, arrivalPosition, next.sendPosition);
     });
-  },
-
-  "register-update-not-sent": (claim, raw) => {
-    const { update, stale } = citedCalls(raw, claim, "update", "stale");
-    const isUpdateQuoted = update.key === claim.key && update.written === claim.value;
-    const areNodesRight = mayHaveExecuted(raw, update, claim.from) && mayHaveExecuted(raw, stale, claim.to);
-    if (!isUpdateQuoted || !areNodesRight) return false;
-    // If key and value are equal, one occurrence of the number would be taken for both.
-    if (claim.key === claim.value) return true;
-
-    const isInBetween = ({ sendPosition }: RawMessage) =>
-      wasSentBefore(update.reply, sendPosition) && sendPosition < stale.request.arrivalPosition;
-    const sentInBetween = raw
-      .to(claim.to)
-      .filter((message) => message.src === claim.from && isInBetween(message));
-    return !sentInBetween.some((message) => mentionsUpdate(message, update));
-  },
-
-  "register-update-late": (claim, raw) => {
-    const { staleRequest, carrier } = readCarrierClaim(raw, claim);
-    const arrivedLate = wasDelivered(carrier) && carrier.arrivalPosition > staleRequest.arrivalPosition;
-    return citesCarrier(raw, claim) && arrivedLate;
-  },
-
-  "register-update-lost": (claim, raw) => {
-    const { carrier } = readCarrierClaim(raw, claim);
-    return citesCarrier(raw, claim) && wasDropped(raw, carrier);
   },
 
   "register-cas-created-key": (claim, raw) => {

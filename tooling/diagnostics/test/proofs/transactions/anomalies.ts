@@ -11,12 +11,10 @@ import { mayHaveExecuted } from "../raw-operations.ts";
 import { isClient, type RawTrace, toJson } from "../raw-trace.ts";
 import {
   citedTransactions,
-  everReceived,
   getTransaction,
   isSameResult,
   listElements,
   listReads,
-  listTransactions,
   listWriters,
   listWrites,
   missesWriteOf,
@@ -198,16 +196,6 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
     const isSecondQuoted =
       second.request.dest === claim.otherNode && returns(second, claim.key, claim.otherResult);
     return isFirstQuoted && isSecondQuoted && !isSameResult(claim.result, claim.otherResult);
-  },
-
-  "txn-write-never-received": (claim, raw) => {
-    const { node, origin, key, value } = claim;
-    const { writer } = citedTransactions(raw, claim, "writer");
-    const wasConfirmed = writer.request.dest === origin && writer.end.type === "ok";
-    if (!wasConfirmed || !writes(writer, key, value) || !raw.nodes.includes(node)) return false;
-    // A read of the value would show that it arrived in a form that the decoder does not know.
-    const wasRead = listTransactions(raw).some((txn) => txn.request.dest === node && sees(txn, key, value));
-    return !wasRead && !everReceived(raw, node, key, value);
   },
 
   "txn-never-replicated": (_, raw) => raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),

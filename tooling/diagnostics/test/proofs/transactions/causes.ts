@@ -6,7 +6,7 @@
  */
 import type { CauseClaims } from "../../../src/transactions/claims.ts";
 import type { ProofsOf } from "../proof.ts";
-import { mayHaveExecuted, readNewValue, wasDropped } from "../raw-operations.ts";
+import { mayHaveExecuted, readNewValue } from "../raw-operations.ts";
 import {
   type Body,
   containsNumber,
@@ -17,23 +17,17 @@ import {
   type RawTrace,
   readOriginalBody,
   toJson,
-  wasDelivered,
   wasSentBefore,
 } from "../raw-trace.ts";
 import { pair } from "../transaction-messages.ts";
 import {
   citedTransactions,
-  everReceived,
-  getTransaction,
-  hasWrite,
   listElements,
   listReads,
   listTransactions,
   listWriters,
   listWrites,
-  misses,
   type RawRead,
-  type RawTransaction,
   sees,
   writes,
 } from "./raw-transactions.ts";
@@ -75,17 +69,6 @@ function stores(update: RawMessage, { key, value }: Write): boolean {
 
 function isAccepted(raw: RawTrace, update: RawMessage): boolean {
   return /^(write|cas)_ok$/.test(raw.replyTo(update)?.body.type);
-}
-
-/** Whether the time begins with a fault's end or a lost message, ends within the run, and has no loss. */
-function isQuietPeriod({ events }: RawTrace, start: number, end: number): boolean {
-  const beginsWithDisturbance = events.some((event) => {
-    if (event.kind === "drop") return event.at === start;
-    return event.kind === "op" && event.op.process === "nemesis" && event.op.time === start;
-  });
-  const endsWithinRun = start < end && events.some(({ at }) => at >= end);
-  const hasLoss = events.some(({ kind, at }) => kind === "drop" && start < at && at < end);
-  return beginsWithDisturbance && endsWithinRun && !hasLoss;
 }
 
 function listAllReads(raw: RawTrace): readonly RawRead[] {
@@ -145,41 +128,6 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     return request.dest === claim.node && claim.quietTime > 0 && isExact && !isDisturbed;
   },
 
-  "txn-write-lost": (claim, raw) => {
-    const { message } = raw.cited(claim, "message");
-    return isOnLink(message, claim.node, claim.to) && carries(message, claim) && wasDropped(raw, message);
-  },
-
-  "txn-write-not-resent": (claim, raw) => {
-    const { key, value, since, quietTime } = claim;
-    const { request, lost } = raw.cited(claim, "request", "lost");
-    const writer = getTransaction(raw, request);
-    if (!writes(writer, key, value) || !isQuietPeriod(raw, since, since + quietTime)) return false;
-
-    const wasResent = raw
-      .to(lost.dest)
-      .some((message) => hasWrite(message, key, value) && raw.timeAt(message.sendPosition) > since);
-    if (wasResent) return false;
-
-    const isOlder = (txn: RawTransaction) =>
-      txn.request.dest === request.dest && txn.completed < writer.invoked;
-    const otherValues = listTransactions(raw)
-      .filter((txn) => !isOlder(txn))
-      .flatMap(({ requested }) => listWrites(requested, key));
-    const reachedBoth = (other: string) =>
-      everReceived(raw, request.dest, key, other) && everReceived(raw, lost.dest, key, other);
-    return !otherValues.some(reachedBoth);
-  },
-
-  "txn-write-arrived-late": (claim, raw) => {
-    const { readRequest, carrier } = raw.cited(claim, "readRequest", "carrier");
-    if (readRequest.dest !== claim.node || carrier.src !== claim.sender) return false;
-    if (listWriters(raw, claim.key, claim.value).length === 0) return false;
-    if (!isFirstDelivery(raw, carrier, claim.node, claim)) return false;
-    const arrivedAfterRead = readRequest.arrivalPosition < carrier.arrivalPosition;
-    return arrivedAfterRead && raw.timeAt(carrier.arrivalPosition) === claim.at;
-  },
-
   "txn-writes-arrived-separately": (claim, raw) => {
     const { readRequest, early, late } = raw.cited(claim, "readRequest", "early", "late");
     const seen = { key: claim.seenKey, value: claim.seenValue };
@@ -205,15 +153,6 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     const wasOvertaken =
       older.sendPosition < newer.sendPosition && newer.arrivalPosition < older.arrivalPosition;
     return carryTheValues && wasOvertaken;
-  },
-
-  "txn-write-received-but-missed": (claim, raw) => {
-    const { readRequest, carrier } = raw.cited(claim, "readRequest", "carrier");
-    const reader = getTransaction(raw, readRequest);
-    if (carrier.dest !== claim.node || !carries(carrier, claim)) return false;
-    if (!wasDelivered(carrier) || raw.timeAt(carrier.arrivalPosition) !== claim.at) return false;
-    if (wasSentBefore(reader.reply, carrier.arrivalPosition)) return false;
-    return mayHaveExecuted(raw, reader, claim.node) && misses(reader, claim.key, claim.value);
   },
 
   "txn-confirmed-without-cas": (claim, raw) => {

@@ -1,0 +1,105 @@
+/** States the fate of a write that a read lacks. evidence/write-fate.ts decides it. */
+
+import { type Run, typeOf } from "@gossip-glomers/checkers";
+import { type DropReason, isClient, type SendEvent } from "@gossip-glomers/history";
+import type { Handling } from "../evidence/handling.ts";
+import { Journal } from "../evidence/journal.ts";
+import { ValueFlow } from "../evidence/value-flow.ts";
+import {
+  type Carriers,
+  classifyWrite,
+  type Fate,
+  isUnreadable,
+  type TrackedWrite,
+} from "../evidence/write-fate.ts";
+import type { WrittenValue } from "../evidence/written-values.ts";
+import type { Cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { type Advice, phrase } from "../wording/phrase.ts";
+import type { WriteName } from "./lost-write-claims.ts";
+
+interface NamedWrite extends TrackedWrite {
+  readonly name: WriteName;
+}
+
+/** The read that lacks the write. */
+export type Reading = Pick<Handling, "node" | "request" | "handlerReplyPosition">;
+
+export interface LostWrite {
+  readonly fate: Fate;
+  readonly carriers: Carriers;
+  readonly claim: Claim;
+}
+
+/** What a workload suggests for each fate. */
+export type AdviceByFate = { readonly [Kind in Fate["kind"]]?: Advice | undefined };
+
+/** Returns undefined if the trace does not show where the write was lost. */
+export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
+  const { node, request, handlerReplyPosition: end } = reading;
+  // Another node replied, and no forward shows when the read reached it.
+  if (request.dest !== node) return undefined;
+  const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
+  return fate && { fate, carriers: write.carriers, claim: describeFate(run, write, reading, fate) };
+}
+
+/**
+ * Like `locateLoss`, for a value that is written only once to its key, so that value-flow.ts can follow it.
+ *
+ * @param request brought the write to the node that executed it
+ */
+export function locateLossOfValue(
+  run: Run,
+  written: WrittenValue,
+  request: SendEvent,
+  reading: Reading,
+): LostWrite | undefined {
+  const { value, key } = written;
+  const name = { value: String(value), ...(key === undefined ? {} : { key }) };
+  const carriers = ValueFlow.of(run).findCarriersTo(reading.node, written);
+  return locateLoss(run, { name, request, carriers }, reading);
+}
+
+/** If the messages cannot be read, the cause says so instead of giving advice. */
+export function explainLoss({ fate, carriers, claim }: LostWrite, adviceByFate: AdviceByFate = {}): Cause {
+  const isAboutCarrier = fate.kind === "lost" || fate.kind === "late";
+  const isGuess = isAboutCarrier && isUnreadable(carriers);
+  return {
+    claims: [claim],
+    advice: isGuess ? phrase("payload-unreadable") : adviceByFate[fate.kind],
+    isInternal: !isAboutCarrier,
+  };
+}
+
+function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate): Claim {
+  const { name, request, carriers } = write;
+  const ends = { ...name, origin: request.dest, to: reading.node };
+  const requests = [reading.request.id, request.id];
+  if (fate.kind === "never-sent") return { kind: "write-never-sent", ...ends, messages: requests };
+
+  const { carrier } = fate;
+  const messages = [...requests, carrier.id];
+  switch (fate.kind) {
+    case "received": {
+      const from = isClient(carrier.src) ? null : carrier.src;
+      return { kind: "write-ignored", ...name, from, to: reading.node, messages };
+    }
+    case "late":
+      return { kind: "write-late", ...ends, from: carrier.src, type: typeOf(carrier), messages };
+    case "lost": {
+      const { attempts, isFinal } = fate;
+      const loss = { from: carrier.src, reason: findCommonDropReason(run, attempts) };
+      if (!carriers.isCertain || isUnreadable(carriers)) {
+        return { kind: "write-possibly-lost", ...ends, ...loss, type: typeOf(carrier), messages };
+      }
+      const attemptCount = attempts.length;
+      return { kind: "write-lost", ...name, to: reading.node, ...loss, attemptCount, isFinal, messages };
+    }
+  }
+}
+
+/** Returns null if the network dropped the messages for different reasons. */
+function findCommonDropReason(run: Run, messages: readonly SendEvent[]): DropReason | null {
+  const [reason = null, ...otherReasons] = messages.map(({ id }) => run.drops.get(id)?.reason ?? null);
+  return otherReasons.every((other) => other === reason) ? reason : null;
+}

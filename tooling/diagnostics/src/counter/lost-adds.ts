@@ -1,0 +1,102 @@
+/**
+ * Finds an add that never reached the node whose total lacks it.
+ *
+ * Sums repeat, so no add can be recognised in a message. There are two other ways to say which messages carry
+ * it, and causes/lost-write.ts says what became of them:
+ *
+ * - If the numbers that a node sent in some field add up to its own adds, it sends each delta once. An add is
+ *   then in the next such message.
+ * - Otherwise any message may carry the add if it follows the add in Lamport's happened-before order.
+ */
+import { groupBy, type Run } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
+import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts";
+import { Journal, type TracePosition } from "../evidence/journal.ts";
+import type { Carriers } from "../evidence/write-fate.ts";
+import type { Cause } from "../finding/cause.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import { type Add, isAcknowledged, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
+import { listPeerFields, listPeerMessages, type PeerField, readPeerField } from "./peer-fields.ts";
+import { measureShortfall, type WrongRead } from "./wrong-read.ts";
+
+interface SentDelta {
+  readonly message: SendEvent;
+  readonly delta: number;
+}
+
+/** Returns undefined unless the deltas that were lost on their way to the reader are all that it lacks. */
+export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined {
+  const shortfall = measureShortfall(run, read);
+  for (const field of listPeerFields(run)) {
+    const lost = listSentDeltas(run, field, read.node).filter(
+      ({ message }) => !run.deliveries.has(message.id),
+    );
+    const message = lost.find(({ delta }) => delta !== 0)?.message;
+    if (message === undefined || sumDeltas(lost) !== shortfall) continue;
+
+    const add = findLastAdd(run, message.src, Journal.of(run).sendPosition(message));
+    const carriers = { messages: [message], isCertain: false, isComplete: true };
+    const loss = add && locateLossOfAdd(run, add, carriers, read);
+    if (loss?.fate.kind !== "lost") continue;
+    const sum: Claim = { kind: "deltas-lost", ...field, to: read.node, sum: shortfall };
+    return { claims: [sum, loss.claim], advice: phrase("advice-resend-and-count-once") };
+  }
+  return undefined;
+}
+
+/** Lists the numbers in a field, from those senders for which they add up to their own adds. */
+function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly SentDelta[] {
+  const sent: SentDelta[] = [];
+  for (const message of listPeerMessages(run)) {
+    const delta = message.dest === receiver ? readPeerField(field, message) : undefined;
+    if (typeof delta === "number") sent.push({ message, delta });
+  }
+  return [...groupBy(sent, ({ message }) => message.src)]
+    .filter(([sender, deltas]) => sumDeltas(deltas) === sumDeltas(listAddsAt(run, sender)))
+    .flatMap(([, deltas]) => deltas);
+}
+
+/** Finds an add from which no chain of messages leads to the read, whatever those messages contain. */
+export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefined {
+  for (const node of listCounterNodes(run)) {
+    // A chain of messages that starts after a node's last add starts after its earlier adds, too.
+    const add = node === read.node ? undefined : findLastAdd(run, node, read.handlerReplyPosition);
+    if (add === undefined) continue;
+    const carriers = { messages: listCausalSuccessors(run, add), isCertain: false, isComplete: true };
+    const loss = locateLossOfAdd(run, add, carriers, read);
+    if (loss === undefined) continue;
+    const advice = phrase("advice-send-every-add-to-all", { wasMessageLost: loss.fate.kind === "lost" });
+    return explainLoss(loss, { "never-sent": advice, lost: advice, late: advice });
+  }
+  return undefined;
+}
+
+/** An add that was not acknowledged need not count, so its absence explains nothing. */
+function findLastAdd(run: Run, node: string, before: TracePosition): Add | undefined {
+  return listAddsAt(run, node).findLast(
+    (add) => add.arrival < before && add.delta !== 0 && isAcknowledged(add),
+  );
+}
+
+/** The messages that nodes sent once they could have known of the add. */
+function listCausalSuccessors(run: Run, add: Add): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  const earliestKnowledge = new Map([[add.node, add.arrival]]);
+  const getKnowledge = (node: string) => earliestKnowledge.get(node) ?? Number.POSITIVE_INFINITY;
+  const successors: SendEvent[] = [];
+  for (const message of listPeerMessages(run)) {
+    if (journal.sendPosition(message) < getKnowledge(message.src)) continue;
+    successors.push(message);
+    earliestKnowledge.set(
+      message.dest,
+      Math.min(getKnowledge(message.dest), journal.arrivalPosition(message)),
+    );
+  }
+  return successors;
+}
+
+function locateLossOfAdd(run: Run, add: Add, carriers: Carriers, read: WrongRead): LostWrite | undefined {
+  const name = { value: String(add.delta), isDelta: true };
+  return locateLoss(run, { name, request: add.request, carriers }, read);
+}
