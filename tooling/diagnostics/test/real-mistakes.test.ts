@@ -79,3 +79,16 @@ test("an acknowledgement with the same numbers is not taken for the forwarded re
   const steps = run.diagnose((history) => checkLinearizableByKey(history))[0]?.story.steps ?? [];
   expect(steps.findLast(({ phrase }) => phrase.id === "step-forwards")?.message).toBe(forward);
 });
+
+test.each([
+  [false, ["lost-element"]],
+  [true, []],
+])(
+  "a value that a read lacks is lost only if the run reached its end (cut short: %s)",
+  (isCutShort, kinds) => {
+    const run = new RunBuilder();
+    run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+    run.reply(run.call("n1", { type: "read" }), { type: "read_ok", messages: [] }, { type: "ok", value: [] });
+    expect(run.diagnose(checkSetFull, { isCutShort }).map(({ kind }) => kind)).toEqual(kinds);
+  },
+);

@@ -184,8 +184,11 @@ export class RunBuilder {
   }
 
   /** `latenessMs` is how far a busy machine made the run fall behind its schedule. */
-  diagnose(checker: Checker, { latenessMs = 0, maelstromCompat = false } = {}): readonly Finding[] {
-    const options = { availability: null, maelstromCompat, lateness: latenessMs * NS_PER_MS };
+  diagnose(
+    checker: Checker,
+    { latenessMs = 0, maelstromCompat = false, isCutShort = false } = {},
+  ): readonly Finding[] {
+    const options = { availability: null, maelstromCompat, lateness: latenessMs * NS_PER_MS, isCutShort };
     const { findings } = judgeAndDiagnose(runOfEvents(this.events), checker, options);
     expect([...verifyClaimsOf(findings, this.events), ...findOverlongStories(findings)]).toEqual([]);
     return findings;

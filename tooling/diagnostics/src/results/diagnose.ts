@@ -4,6 +4,7 @@
  * In results.edn they stand apart under `:findings`, after Maelstrom's own parts. If there are none, the
  * field is absent, and the file is exactly as Maelstrom would write it.
  */
+
 import {
   type CheckOptions,
   lazily,
@@ -23,6 +24,7 @@ import { explainReplies } from "../replies/findings.ts";
 import { explainOutage } from "../stats/outage.ts";
 import { explainRejectedTypes } from "../stats/rejected-type.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
+import { needsEndOfRun } from "../triage/absences.ts";
 import { explainStorm } from "../triage/explain-storm.ts";
 import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainRepeatedErrors } from "../triage/repeated-error.ts";
@@ -40,8 +42,13 @@ export interface Results {
   readonly datum: DatumRecord;
 }
 
+interface DiagnoseOptions extends CheckOptions {
+  /** Whether the run was stopped before its end. */
+  readonly isCutShort?: boolean;
+}
+
 /** Explains a verdict. It never changes the verdict's validity. */
-export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): Results {
+export function diagnose(run: Run, verdict: RunVerdict, options: DiagnoseOptions): Results {
   const getFindings = lazily(() => listFindings(run, verdict, options));
   return {
     valid: verdict.valid,
@@ -52,7 +59,7 @@ export function diagnose(run: Run, verdict: RunVerdict, options: CheckOptions): 
   };
 }
 
-function listFindings(run: Run, verdict: RunVerdict, options: CheckOptions): readonly Finding[] {
+function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): readonly Finding[] {
   const explanations: (() => readonly Finding[])[] = [
     () => explainVerdict(run, verdict.nodeFaults),
     // These look at the trace alone, whatever the checkers have found.
@@ -70,7 +77,8 @@ function listFindings(run: Run, verdict: RunVerdict, options: CheckOptions): rea
   if (verdict.disagreement !== null) {
     findings.push(...explainDisagreement(run, verdict.disagreement, options.maelstromCompat));
   }
-  return triage(run, findings).map((finding) => {
+  const proven = options.isCutShort ? findings.filter((finding) => !needsEndOfRun(finding)) : findings;
+  return triage(run, proven).map((finding) => {
     // A crash, a storm or another answer to one of triage's questions is a cause already.
     const needsCause = questionAnsweredBy(finding) === null;
     return needsCause ? addPreemption(run, finding) : finding;

@@ -38,6 +38,15 @@ function mayAllTotalsLackAdds(run: Run, { story }: Finding): boolean {
   });
 }
 
+/**
+ * Whether the rest of a run could have disproved the finding: an update may still arrive, and a read may still
+ * succeed. A wrong total comes from a final read, so that run did reach its end.
+ */
+export function needsEndOfRun(finding: Finding): boolean {
+  const { absence } = getTraits(finding);
+  return (absence === "update" || absence === "read") && !hasKind(finding, "wrong-total");
+}
+
 export function isNothingChecked(finding: Finding): boolean {
   return getTraits(finding).absence === "read";
 }

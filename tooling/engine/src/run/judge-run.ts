@@ -4,7 +4,8 @@ import { diagnose, type Results } from "@gossip-glomers/diagnostics";
 import type { TestOptions } from "../options/read-options.ts";
 import type { Workload } from "../workloads/workload.ts";
 
-type WorkloadJudgeOptions = JudgeOptions & Pick<TestOptions, "consistencyModels">;
+type WorkloadJudgeOptions = JudgeOptions &
+  Pick<TestOptions, "consistencyModels"> & { readonly isCutShort?: boolean };
 
 /**
  * The findings are computed only when they are read.

@@ -76,7 +76,8 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
   const machineLoad = config.machineLoad?.() ?? null;
   // A node is not to blame for the time by which a busy machine delayed its messages.
   const lateness = milliseconds(machineLoad?.latestMs ?? 0);
-  const verdict = judgeRun(run, getWorkload(config), { ...options, lateness, monitor });
+  const isCutShort = signal?.aborted === true;
+  const verdict = judgeRun(run, getWorkload(config), { ...options, lateness, monitor, isCutShort });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
   return {
     header: buildTraceHeader(options, seed),

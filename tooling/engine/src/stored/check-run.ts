@@ -141,8 +141,8 @@ export function checkRun(
     const position = run.history.findIndex(({ index }) => index === analysis.error.operation.index);
     throw operationError(directory, position, "value", analysis.error, files);
   }
-  const judged = diagnose(run, verdict, options);
   const unfinished = detectUnfinished(stored, crash);
+  const judged = diagnose(run, verdict, { ...options, isCutShort: unfinished?.crashed === false });
   const recheck = (history: StoredRun["history"]): Validity =>
     judgeWithWorkload(runOfHistory(history), workload, options).valid;
   const mayStartElsewhere = isBareHistory && !config.maelstromCompat && judged.valid === false;

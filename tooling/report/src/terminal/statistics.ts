@@ -46,12 +46,18 @@ export function renderStatistics(
     // Not "Latency": the challenges use that word for the time until a value has reached every node.
     Answers: latencies === null ? [] : describeLatencies(latencies, fail > 0),
     Messages: messages,
-    Values: describeStatistics(results, SET_STATISTICS),
+    Values: mayStillArrive(results) ? [] : describeStatistics(results, SET_STATISTICS),
     Lag: describeStatistics(results, KAFKA_STATISTICS),
   };
   return Object.entries(topics)
     .filter(([, parts]) => parts.length > 0)
     .map(([label, parts]) => renderField(label, parts.join(", "), columns));
+}
+
+/** Lost values make a run invalid, unless it was cut short. Then they are not known to be lost. */
+function mayStillArrive(results: DatumRecord): boolean {
+  const lostCount = lookupNumber(results, ["workload", "lost-count"]) ?? 0;
+  return lostCount > 0 && results["valid?"] !== false;
 }
 
 /** Empty if every operation was `ok`, because the run's summary already says so. */
