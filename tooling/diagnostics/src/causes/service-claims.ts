@@ -1,5 +1,7 @@
 /** The claims about nodes that keep their state in a service. Their proofs are in test/proofs/service.ts. */
+
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { firstWords } from "../wording/excerpts.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatTime, formatTimeBefore } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
@@ -50,6 +52,8 @@ export const SERVICE_CLAIMS = {
     const held = formatBodyValue(p.lost, p.read);
     return `${p.node} ${read}, and later stored ${stored}. By then, ${p.service} held ${held} from ${p.by}.`;
   },
+  "overwrote-with-relayed-value": (p: Update & Overwrite & { from: string; type: string }): string =>
+    `${p.node} got ${formatBodyValue(p.value)} in ${p.from}'s "${firstWords(p.type, 2)}", and stored it. By then, ${p.service} held ${formatBodyValue(p.lost)} from ${p.by}.`,
   "overwrote-after-restart": (p: Update & Overwrite & { at: Nanoseconds }): string =>
     `${p.node} was killed at ${formatTime(p.at)}. After its restart it wrote ${formatOverwrite(p)} at ${p.service}.`,
   "writes-reordered": (p: Update & Overwrite): string => {

@@ -10,9 +10,10 @@
  *
  * So the recognisers compare an update with the node's last read and with the key's previous update.
  */
-import { bodyField, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
 import type { SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import { isFromPeer, Journal } from "../evidence/journal.ts";
+import { mentions } from "../evidence/message-body.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { allFaultSteps } from "../steps/fault-steps.ts";
@@ -81,6 +82,26 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
   const staleRead = explainStaleServiceRead(lastRead);
   if (staleRead === undefined) return cause(claim, phrase("advice-adds-to-last-read"));
   return { claims: [...staleRead.claims, claim], advice: phrase("advice-cas-would-notice") };
+}
+
+/**
+ * Traces the value of an overwrite to the peer's message on whose arrival the node stored it. The node's own
+ * last read then belongs to another request.
+ */
+export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | undefined {
+  const { node, value, request, previousUpdate: overwritten } = update;
+  const journal = Journal.of(run);
+  const input = journal.deliveriesBetween(node, 0, journal.sendPosition(request)).at(-1)?.message;
+  if (overwritten === undefined || input === undefined || typeof value !== "number") return undefined;
+  if (!isFromPeer(input) || !mentions(input, value)) return undefined;
+  const claim: Claim = {
+    kind: "overwrote-with-relayed-value",
+    ...getOverwriteParams(update, overwritten),
+    from: input.src,
+    type: typeOf(input),
+    messages: [overwritten.request.id, input.id, request.id],
+  };
+  return cause(claim, phrase("advice-relayed-value-is-old"));
 }
 
 /**

@@ -16,6 +16,7 @@ export const CAUSE_WORDING = {
   "advice-finish-one-change-first": "Finish one change before the next begins.",
   "advice-read-first-and-cas": "Read first, and use a cas.",
   "advice-adds-to-last-read": "Does it add to what it read last?",
+  "advice-relayed-value-is-old": "A value in a message may be out of date. A cas would have noticed.",
   "advice-cas-would-notice": "A cas would have noticed.",
   "advice-retry-instead-of-failing":
     "That is normal under contention: read again and retry, instead of passing the error on.",

@@ -308,3 +308,21 @@ test.each([
   const because = run.diagnose(checkCounter)[0]?.story.because;
   expect(because?.includes('n0 sent "fetch" to n1, but answered before it had a reply.')).toBe(mustWait);
 });
+
+test("blames the write that lowered a sum, and not an earlier one that changed nothing", () => {
+  const run = new CounterRun();
+  const write = (node: string, value: number) =>
+    run.callService(node, { type: "write", value }, { type: "write_ok" });
+  const share = () => {
+    run.send("n0", "n1", { type: "share", value: 3 });
+    write("n1", 3);
+  };
+  run.add("n0", 3, () => write("n0", 3));
+  share();
+  run.add("n0", 4, () => write("n0", 7));
+  share();
+  run.readStore("n0", 3);
+  expect(run.explainFinalRead("n0", 3)).toMatch(
+    /^n1 got 3 in n0's "share", and stored it\. By then, lin-kv held 7 from n0\./,
+  );
+});

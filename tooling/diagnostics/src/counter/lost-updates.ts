@@ -10,7 +10,11 @@
  * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
  */
 import type { Run } from "@gossip-glomers/checkers";
-import { explainOverwrite, explainOverwriteAfterRestart } from "../causes/service-updates.ts";
+import {
+  explainOverwrite,
+  explainOverwriteAfterRestart,
+  explainRelayedOverwrite,
+} from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
@@ -20,8 +24,11 @@ import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-num
 export function explainLostUpdate(run: Run): Cause | undefined {
   const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
   const uninformedWrites = updates.filter(isUninformedWrite);
-  const overOtherNode = uninformedWrites.find(({ node, previousUpdate }) => previousUpdate?.node !== node);
-  if (overOtherNode !== undefined) return explainOverwrite(overOtherNode);
+  const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
+  const harmful =
+    overOtherNode.find((write) => lowersGrowingSum(run, write)) ??
+    overOtherNode.find((write) => changesNumber(write) || addsToOutdatedRead(run, write));
+  if (harmful !== undefined) return explainRelayedOverwrite(run, harmful) ?? explainOverwrite(harmful);
 
   // A node that remembers its sum repairs a loss with its next write, so the last update of a key matters
   // most.
@@ -39,6 +46,11 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 function isUninformedWrite({ type, previousUpdate, lastRead }: ServiceCall): boolean {
   if (type !== "write" || previousUpdate === undefined) return false;
   return getStoredNumber(previousUpdate) !== getStoredNumber(lastRead);
+}
+
+/** A write of the number that is there already loses nothing, unless it was meant to store an add. */
+function changesNumber(write: ServiceCall): boolean {
+  return getStoredNumber(write) !== getStoredNumber(write.previousUpdate);
 }
 
 /** @param lastUpdates for each key, the update that the service executed last */

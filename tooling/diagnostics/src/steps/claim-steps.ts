@@ -23,7 +23,10 @@ export function claimSteps(run: Run, claims: readonly Claim[]): readonly Step[] 
 
 /** An overwrite is described by its effect, because the body of the write does not show what was lost. */
 function citedStep(run: Run, claim: Claim, message: SendEvent): Step {
-  const isOverwrite = claim.kind === "overwrote-value" || claim.kind === "overwrote-newer-value";
+  const isOverwrite =
+    claim.kind === "overwrote-value" ||
+    claim.kind === "overwrote-newer-value" ||
+    claim.kind === "overwrote-with-relayed-value";
   if (isOverwrite && message.id === claim.messages?.at(-1)) {
     const { node, by, value, lost } = claim;
     return messageStep(run, message, { phrase: phrase("step-overwrites", { node, by, value, lost }) });

@@ -5,7 +5,7 @@ import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { BodyValue } from "../../src/wording/phrase.ts";
 import { wasKilledAt } from "./kills.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
-import { isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
+import { containsNumber, hasType, isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
 const KEY_DOES_NOT_EXIST = 20;
 
@@ -31,6 +31,14 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
       .some(({ body }) => equalsParam(body.value, claim.read));
     const hasChanged = claim.read.json !== claim.lost.json;
     return hadReadOlderValue && hasChanged && overwritten.sendPosition < update.sendPosition;
+  },
+
+  "overwrote-with-relayed-value": (claim, raw) => {
+    const { input, update } = raw.cited(claim, "overwritten", "input", "update");
+    const isQuoted = isOnLink(input, claim.from, claim.node) && hasType(input, claim.type);
+    const hadValue =
+      containsNumber(input.body, claim.value.json) && input.arrivalPosition < update.sendPosition;
+    return isQuoted && hadValue && describesUpdates(claim, findPreviousUpdate(raw, update), update);
   },
 
   "overwrote-after-restart": (claim, raw) => {
