@@ -1,5 +1,12 @@
 /** Miniatures of mistakes that were once explained wrongly. */
-import { checkCounter, checkLinearizableByKey, checkSetFull } from "@gossip-glomers/checkers";
+
+import {
+  checkCounter,
+  checkLinearizableByKey,
+  checkListAppend,
+  checkSetFull,
+} from "@gossip-glomers/checkers";
+import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "./run-builder.ts";
 
@@ -92,3 +99,17 @@ test.each([
     expect(run.diagnose(checkSetFull, { isCutShort }).map(({ kind }) => kind)).toEqual(kinds);
   },
 );
+
+test("a read that comes back as an append is blamed on the node, not on the clients", () => {
+  const run = new RunBuilder();
+  for (const _ of [1, 2]) {
+    const call = run.call("n0", { type: "txn", txn: [["r", 9, null]] }, [[keyword("r"), 9, null]]);
+    const outcome = { type: "ok", value: [[keyword("append"), 9, null]] } as const;
+    run.reply(call, { type: "txn_ok", txn: [["append", 9, null]] }, outcome);
+  }
+  const [finding] = run.diagnose((history, options) =>
+    checkListAppend(history, { ...options, consistencyModels: ["serializable"] }),
+  );
+  expect(finding?.story.headline).toBe('n0 answered ["r", 9, null] with ["append", 9, null].');
+  expect(finding?.story.steps.map(({ role }) => role)).toEqual(["request", "answer"]);
+});

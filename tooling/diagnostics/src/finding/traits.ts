@@ -159,7 +159,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "no-version-order": PLAIN,
   "reordered-appends": PLAIN,
   "stale-read": PLAIN,
-  "changed-answer": PLAIN,
+  "changed-answer": BAD_OUTPUT,
   "diverged-replicas": PLAIN,
   "misused-state": PLAIN,
   "not-replicated": PLAIN,

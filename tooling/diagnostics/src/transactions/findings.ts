@@ -66,7 +66,7 @@ export function explainTransactions(
     ...explainUncheckedModels(run, analysis.uncheckedModels),
     ...explainUndecidedModels(run, analysis.undecided),
     ...explainReportedAnomalies(context, analysis, valid),
-    ...(valid === true ? findWarnings(context, analysis) : findUnwrittenValues(context)),
+    ...(valid === false ? findUnwrittenValues(context) : findWarnings(context, analysis)),
   ];
 }
 

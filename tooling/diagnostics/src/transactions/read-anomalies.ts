@@ -285,13 +285,14 @@ export function findFutureRead(context: TransactionContext, txn: Transaction): A
   return undefined;
 }
 
-/** Finds a write that the reply changed, or a step that it left out. */
+/** Finds a step that the reply changed or left out. */
 export function findAlteredReply(context: TransactionContext, txn: Transaction): Anomaly | undefined {
   if (txn.status !== "ok" || txn.steps === txn.requestedSteps) return undefined;
   for (const [index, requested] of txn.requestedSteps.entries()) {
     const returned = txn.steps[index];
     // A reply fills in the values of reads, so only writes must come back unchanged.
-    const isIntact = returned !== undefined && (!isWrite(requested) || isSameWrite(requested, returned));
+    const isIntact =
+      returned !== undefined && (isWrite(requested) ? isSameWrite(requested, returned) : !isWrite(returned));
     if (isIntact) continue;
     return {
       phenomenon: null,
