@@ -113,3 +113,17 @@ test("a read that comes back as an append is blamed on the node, not on the clie
   expect(finding?.story.headline).toBe('n0 answered ["r", 9, null] with ["append", 9, null].');
   expect(finding?.story.steps.map(({ role }) => role)).toEqual(["request", "answer"]);
 });
+
+test("a handler that never replies is not blamed on a busy machine", () => {
+  const run = new RunBuilder();
+  for (const delta of [1, 2]) {
+    const read = run.call("n0", { type: "read" });
+    run.reply(run.callAdd("n0", delta), { type: "add_ok" });
+    run.timeOut(read);
+  }
+  run.reply(run.callAdd("n0", 3), { type: "add_ok" });
+  const findings = run.diagnose(checkCounter, { latenessMs: 4_000 });
+  expect(findings.map(({ story }) => story.headline)).toEqual([
+    "No read was ever answered, though every add was.",
+  ]);
+});

@@ -89,6 +89,12 @@ describe("ignores", () => {
     ).toEqual([]);
   });
 
+  test("a leader's reply to a forwarded request that the follower has answered too", () => {
+    expect(
+      findIds(["c1", "n0", echo(1)], ["c2", "n1", echo(1)], ["n1", "c2", echoOk(1)], ["n0", "c2", echoOk(1)]),
+    ).toEqual([]);
+  });
+
   test("a reply to a node that sent a request with the same msg_id", () => {
     expect(findIds(["c1", "n0", echo(1)], ["n1", "n0", echo(1)], ["n0", "n1", echoOk(1)])).toEqual([]);
   });

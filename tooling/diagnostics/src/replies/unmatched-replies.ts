@@ -123,8 +123,11 @@ function hasWrongReceiver(
   if (bodyField(message, "in_reply_to") !== msgId || !hasReplyType(message, request)) return false;
   if (echoesAnotherRequest(message, request)) return false;
   // This search comes last. In a message storm it would otherwise take minutes.
-  const isExpectedByReceiver = index.isFirst(message) && hadReceiverAsked(run, message, msgId);
-  return !isExpectedByReceiver;
+  const askedNodes = listAskedNodes(run, message, msgId);
+  // A leader replies to the clients of its followers, and does so again if a request is forwarded again.
+  const isForOtherNode = askedNodes.some((node) => node !== message.src);
+  const isExpectedByReceiver = askedNodes.length > 0 && index.isFirst(message);
+  return !isForOtherNode && !isExpectedByReceiver;
 }
 
 function hasReplyType(message: SendEvent, request: SendEvent): boolean {
@@ -137,11 +140,13 @@ function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
   return echo !== null && printExactJson(echo) !== printExactJson(bodyField(request, "echo") ?? null);
 }
 
-/** Whether the receiver of a reply had sent a request with that msg_id, to any node. */
-function hadReceiverAsked(run: Run, reply: SendEvent, msgId: number): boolean {
-  const request = Journal.of(run)
-    .sentBy(reply.dest)
-    .findLast((message) => message.id < reply.id && bodyField(message, "msg_id") === msgId);
+/** The nodes to which the receiver of a reply had sent a request with that msg_id. */
+function listAskedNodes(run: Run, reply: SendEvent, msgId: number): readonly string[] {
   // A reply may have a msg_id too, but asks for nothing.
-  return request !== undefined && typeOf(request) !== typeOf(reply);
+  const isRequest = (message: SendEvent) =>
+    bodyField(message, "msg_id") === msgId && typeOf(message) !== typeOf(reply);
+  return Journal.of(run)
+    .sentBy(reply.dest)
+    .filter((message) => message.id < reply.id && isRequest(message))
+    .map(({ dest }) => dest);
 }

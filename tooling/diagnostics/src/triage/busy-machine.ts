@@ -18,6 +18,7 @@ import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { type PhraseId, phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
+import { isTypeNeverAnswered } from "./unanswered-types.ts";
 
 /** After a shorter stall the node still had most of the wait, far more than a reply takes. */
 const MIN_STALL_FRACTION = 0.5;
@@ -31,6 +32,7 @@ const NODE_MISTAKES: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "silent-since-duplicate",
   "still-logged",
   "type-never-answered",
+  "replied-only-to-init",
   "reply-unrequested",
   "read-missing-key-repeatedly",
   "cas-retried-without-read",
@@ -83,8 +85,10 @@ function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolea
   const wait = op.time - findInvocation(run, op).time;
   if (!mayBeDueToStall(wait, lateness)) return false;
 
-  // A request that was dropped, or whose node had exited, times out on an idle machine too.
+  // A request without a working handler, a dropped one, and one to a node that has exited time out on an idle machine too.
   const { node, request } = run.operationEvents.get(op.index) ?? {};
+  const message = request === undefined ? undefined : run.messages.get(request);
+  if (message !== undefined && isTypeNeverAnswered(run, message)) return false;
   const wasDropped = request !== undefined && run.drops.has(request);
   const exits = run.faults.filter((event) => event.node === node && event.fault.fault === "exited");
   return !wasDropped && exits.every(({ at }) => at > op.time);

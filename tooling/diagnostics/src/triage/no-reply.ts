@@ -42,7 +42,7 @@ import {
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findRetryLoop } from "./retry-loop.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
-import { findTypePattern } from "./unanswered-types.ts";
+import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
 
 /** After a stall of the machine this long, a single missing reply proves nothing. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
@@ -56,9 +56,13 @@ const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 /** @param lateness the longest delay of the workbench's own timers */
 export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): readonly Finding[] {
   const end = run.events.at(-1)?.at ?? 0;
-  const silences = findSilences(run).filter(({ first }) => !mayBeDueToStall(end - first.at, lateness));
-  const allSkipped = lateness < MAX_HARMLESS_STALL_NS ? findSkippedRequests(run) : [];
-  const skipped = allSkipped.filter(({ at, until }) => !mayBeDueToStall(until - at, lateness));
+  const silences = findSilences(run).filter(
+    ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
+  );
+  const skipped = findSkippedRequests(run).filter(({ request, at, until }) => {
+    const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
+    return !mayHaveStalled || isTypeNeverAnswered(run, request);
+  });
   const nodeOf = ({ node }: ClientRequest) => node;
   return [
     ...silences.flatMap((silence) =>

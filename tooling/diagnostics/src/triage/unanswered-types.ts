@@ -7,7 +7,9 @@
  * All nodes run the same program, so no node may have answered that type. Something else must have been
  * answered, which shows that the nodes can reply at all.
  */
+
 import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
+import type { SendEvent } from "@gossip-glomers/history";
 import { isClient } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import type { Claim } from "../wording/claim.ts";
@@ -31,14 +33,21 @@ export function findTypePattern(run: Run, { node, request }: ClientRequest): Typ
   return findOnlyUnansweredType(run, type, tally) ?? findOnlyInitAnswered(run, node, type);
 }
 
-/** Recognises that the requests of one type timed out, while all other types were answered. */
+/** A busy machine delays replies, whatever their type. It does not withhold all replies of one type. */
+export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
+  const type = typeOf(request);
+  const tally = tallyRequests(run).get(type);
+  return tally?.answered === 0 && findOnlyUnansweredType(run, type, tally) !== null;
+}
+
+/** Recognises that the requests of one type timed out, while all of another type were answered. */
 function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePattern | null {
   if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
   const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
-  const areOthersAnswered = otherTypes.every(([, { timedOut, answered }]) => answered > 0 && timedOut === 0);
   // The headline names one type that does work, for contrast.
-  const [answeredType] = otherTypes.at(-1) ?? [];
-  if (answeredType === undefined || !areOthersAnswered) return null;
+  const [answeredType] =
+    otherTypes.findLast(([, { timedOut, answered }]) => answered > 0 && timedOut === 0) ?? [];
+  if (answeredType === undefined) return null;
   return {
     headline: { kind: "type-never-answered", request: type, answered: answeredType },
     evidence: { claims: [], advice: phrase("advice-handler-replies", { name: type }) },
