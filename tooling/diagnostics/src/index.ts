@@ -16,6 +16,7 @@ export {
 } from "./performance/propagation.ts";
 export { renderPropagation } from "./performance/render-propagation.ts";
 export { explainUnmatchedReplies } from "./replies/explain-unmatched-replies.ts";
+export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";

@@ -33,6 +33,7 @@ import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim, ClaimOf } from "../wording/claim.ts";
 import { truncateLine } from "../wording/excerpts.ts";
+import type { PhraseOf } from "../wording/phrase.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { CallOutcome } from "./claims.ts";
 
@@ -139,6 +140,17 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
     .filter(({ at, dest }) => at <= until && dest !== request.dest)
     .find((message) => isUnansweredAt(run, message, until));
   return call === undefined ? null : describeUnansweredCall(run, call);
+}
+
+/** Says for which peer or service a node still waits in its handler of `init`, if for any. */
+export function findCallBlockingInit(run: Run, node: string): PhraseOf<"call-unanswered"> | null {
+  const init = Journal.of(run)
+    .deliveriesTo(node)
+    .find(({ message }) => typeOf(message) === "init");
+  const [claim] = (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.claims ?? [];
+  if (claim === undefined) return null;
+  const { kind: id, messages: _, ...params } = claim;
+  return { id, params };
 }
 
 function describeUnansweredCall(run: Run, call: SendEvent): UnansweredCall {

@@ -71,3 +71,26 @@ test("names the author's frame of a crash at startup, and does not blame the mac
   );
   expect(mayBeSlowStart(error, run)).toBe(false);
 });
+
+test("names the deadlock of the peer for which a node waits, in place of general advice", () => {
+  const lock = (line: number) => {
+    const source = { file: "main.go", line, text: "mu.Lock()" };
+    return { age: 0, goroutine: 8, isRead: false, message: 1, mutex: "mu", source };
+  };
+  const waits = [{ blocker: lock(29), waiter: lock(16), isQueued: false }];
+  const run = runOfEvents([
+    ...initRequest,
+    { kind: "send", at: 0, id: 1, src: "n0", dest: "n1", body: { type: "join", msg_id: 1 } },
+    { kind: "recv", at: 0, id: 1 },
+    { kind: "fault", at: 0, node: "n1", fault: { fault: "deadlock", cause: "cycle", waits } },
+  ]);
+  const options = { isInitTimeout: true, fallbackAdvice: "Reply to it." };
+  const timeout = new SetupError("n0", "did not reply to init within 10 s", [], options);
+  expect(explainCrash(timeout, run).split("\n").slice(1)).toEqual([
+    'n0 had first sent "join" to n1, which did not answer in time.',
+    expect.stringMatching(
+      /^Deadlock in n1: main.go:16 waits for mu, which its goroutine locked at main.go:29/,
+    ),
+    "It wrote nothing to stderr.",
+  ]);
+});

@@ -1,6 +1,13 @@
 /** Explains why a test could not be run to its end. */
 import { checkNodeFaults, type Run } from "@gossip-glomers/checkers";
-import { explainUnmatchedReplies, explainVerdict, removeColours, render } from "@gossip-glomers/diagnostics";
+import {
+  explainUnmatchedReplies,
+  explainVerdict,
+  type Finding,
+  findCallBlockingInit,
+  removeColours,
+  render,
+} from "@gossip-glomers/diagnostics";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnTypeScript } from "./typescript-advice.ts";
 
@@ -27,7 +34,9 @@ export function explainCrash(thrown: unknown, run: Run): string {
     thrown.isTimeout && ownUnmatched !== undefined
       ? [ownUnmatched.summary]
       : [firstLine, ...unmatchedReplies];
-  const faults = describeFaults(run, thrown.node);
+  const blockingCall = thrown.isInitTimeout ? findCallBlockingInit(run, thrown.node) : null;
+  if (blockingCall !== null) lines.push(render(blockingCall));
+  const faults = describeFaults(run, thrown.node, blockingCall?.params.callee);
   const stderr = readStderrTail(run, thrown.node);
   const typeScriptAdvice = adviseOnTypeScript([...faults, ...stderr].join("\n"));
   if (typeScriptAdvice !== null) lines.push(typeScriptAdvice);
@@ -38,7 +47,8 @@ export function explainCrash(thrown: unknown, run: Run): string {
   if (exitCause !== null) lines.push(exitCause);
   lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "It wrote to stderr, last:");
   lines.push(...stderr.map((line) => `  ${line}`));
-  const isAdviceNeedless = exitCause !== null && thrown.fallbackAdvice !== null;
+  const hasCause = exitCause !== null || blockingCall !== null || hasDeadlock(run);
+  const isAdviceNeedless = hasCause && thrown.fallbackAdvice !== null;
   return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
 }
 
@@ -46,7 +56,9 @@ export function explainCrash(thrown: unknown, run: Run): string {
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
   const hasFault = run.faults.some(({ node, fault }) => node === thrown.node && fault.fault !== "late-reply");
-  return !hasFault && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
+  return (
+    !hasFault && !hasDeadlock(run) && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0
+  );
 }
 
 function wasSilentAtInit({ node, isInitTimeout, hasUnfinishedLine }: SetupError, run: Run): boolean {
@@ -66,11 +78,22 @@ function describeExitCause(run: Run, node: string): string | null {
   return headline.id === "exited-without-handler" ? render(headline) : null;
 }
 
-/** Describes a node's protocol violations. Its exit is omitted, since the error already reports that. */
-function describeFaults(run: Run, node: string): readonly string[] {
+/**
+ * Describes the faults of a node and of the peer that it waits for, and any deadlock, since a node may wait
+ * for one through others. The node's own exit is omitted, because the error already reports that.
+ */
+function describeFaults(run: Run, node: string, awaitedPeer: string | undefined): readonly string[] {
+  const isRelevant = (finding: Finding) => {
+    if (finding.node === node) return finding.kind !== "exited";
+    return finding.kind === "deadlock" || (awaitedPeer !== undefined && finding.node === awaitedPeer);
+  };
   return explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }))
-    .filter((finding) => finding.node === node && finding.kind !== "exited")
+    .filter(isRelevant)
     .map(({ summary }) => summary);
+}
+
+function hasDeadlock(run: Run): boolean {
+  return run.faults.some(({ fault }) => fault.fault === "deadlock");
 }
 
 function readStderrTail(run: Run, node: string): readonly string[] {
