@@ -1,8 +1,18 @@
 /** Explains why a history of transactions, or a consistency model, was not checked or not decided. */
-import { formatValue, type Run, type UncheckableReason, type UndecidedModel } from "@gossip-glomers/checkers";
+import {
+  formatValue,
+  isSameDatum,
+  type Run,
+  type UncheckableReason,
+  type UndecidedModel,
+} from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
+import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import { findInvocation } from "../evidence/operations.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
@@ -45,9 +55,12 @@ function describeUndecided(cause: UndecidedModel["cause"]): Phrase[] {
 /** Explains a history that breaks one of Elle's assumptions, so that its analysis stops. */
 export function explainUncheckable(run: Run, reason: UncheckableReason): readonly Finding[] {
   const last = reason.operations.at(-1);
+  const altered = findUnrequestedWrite(run, reason);
   return buildFindings(run, reason.kind, "error", [
     {
       ...describeUncheckable(run, reason),
+      steps:
+        altered === undefined ? [] : [requestStep(run, altered), replyStep(run, altered, { isWrong: true })],
       operations: reason.operations.map(({ index }) => index),
       ...(last === undefined ? {} : { at: last.time }),
     },
@@ -76,6 +89,7 @@ export function describeUncheckable(
     return { headline: phrase("mixed-keys", { node }), because: [phrase("advice-keep-key-types", examples)] };
   }
   const entry = { key: formatValue(reason.key), value: formatValue(reason.value) };
+  const altered = findUnrequestedWrite(run, reason);
   switch (reason.kind) {
     case "phantom-element":
       return {
@@ -85,6 +99,10 @@ export function describeUncheckable(
     case "duplicate-append":
       return { headline: phrase("duplicate-append", entry), because: [phrase("duplicate-stops-check")] };
     case "duplicate-write":
+      if (altered !== undefined) {
+        const headline = phrase("reply-invents-write", { node: nameHandler(run, altered), ...entry });
+        return { headline, because: [phrase("advice-repeat-every-step")] };
+      }
       return { headline: phrase("duplicate-write", entry), because: [phrase("duplicate-stops-check")] };
     case "read-is-no-list":
       return {
@@ -92,4 +110,14 @@ export function describeUncheckable(
         because: [phrase("advice-read-returns-list")],
       };
   }
+}
+
+/** Elle believes a reply even about writes, so a node can make a write appear twice. Finds that reply. */
+function findUnrequestedWrite(run: Run, reason: UncheckableReason): Operation | undefined {
+  if (reason.kind !== "duplicate-write") return undefined;
+  const isRequested = (completion: Operation) =>
+    valuesWrittenBy(findInvocation(run, completion)).some(
+      ([value, key]) => key === String(reason.key) && isSameDatum(value, reason.value),
+    );
+  return reason.operations.find((completion) => !isRequested(completion));
 }

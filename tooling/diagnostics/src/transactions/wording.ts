@@ -184,6 +184,8 @@ export const TRANSACTION_WORDING = {
     `Clients appended ${p.value} to key ${p.key} twice.`,
   "duplicate-write": (p: { key: string; value: string }): string =>
     `Clients wrote ${p.value} to key ${p.key} twice.`,
+  "reply-invents-write": (p: { node: string; key: string; value: string }): string =>
+    `${p.node} answered with a write of ${p.value} to key ${p.key}, which the request lacks.`,
   "duplicate-stops-check": "A value identifies its writer only if it is unique, so nothing was checked.",
   "read-is-not-a-list": (p: { node: string; key: string; value: string }): string =>
     `${p.node} answered a read of key ${p.key} with ${p.value}, which is not a list.`,

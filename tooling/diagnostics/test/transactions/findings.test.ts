@@ -1,10 +1,12 @@
 /** Anomalies get the names that Adya and Jepsen give them. */
+
 import { runOfHistory } from "@gossip-glomers/checkers";
 import { concurrent, fail, info, ok, serial } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Phenomenon } from "../../src/transactions/phenomena.ts";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
+import { TxnRunBuilder } from "./txn-run-builder.ts";
 
 function explainLists(history: readonly Operation[], model = "serializable") {
   return checkListAppend(runOfHistory(history), { consistencyModels: [model] }).findings;
@@ -93,4 +95,12 @@ test("a failed transaction that timed out is shown as unanswered, not as aborted
   const steps = explainLists(history)[0]?.story.steps ?? [];
   const silences = steps.filter(({ role }) => role === "silence");
   expect(silences.map(({ phrase }) => phrase.id)).toEqual(["step-no-reply"]);
+});
+
+test("a read that comes back as a write is blamed on the node, not on the clients", () => {
+  const run = new TxnRunBuilder();
+  run.execute("n0", ["w", 7, 1]);
+  run.commit(run.begin("n0", ["r", 7, null]), ["w", 7, 1]);
+  run.execute("n0", ["r", 7, 1]);
+  expect(run.diagnoseUnder("serializable")[0]?.story.headline).toMatch(/^n0 answered /);
 });

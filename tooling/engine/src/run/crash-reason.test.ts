@@ -84,9 +84,7 @@ test("names the deadlock of the peer for which a node waits, in place of general
     { kind: "recv", at: 0, id: 1 },
     { kind: "fault", at: 0, node: "n1", fault: { fault: "deadlock", cause: "cycle", waits } },
   ]);
-  const options = { isInitTimeout: true, fallbackAdvice: "Reply to it." };
-  const timeout = new SetupError("n0", "did not reply to init within 10 s", [], options);
-  expect(explainCrash(timeout, run).split("\n").slice(1)).toEqual([
+  expect(explainCrash(error, run).split("\n").slice(1)).toEqual([
     'n0 had first sent "join" to n1, which did not answer in time.',
     expect.stringMatching(
       /^Deadlock in n1: main.go:16 waits for mu, which its goroutine locked at main.go:29/,

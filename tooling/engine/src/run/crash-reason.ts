@@ -47,8 +47,9 @@ export function explainCrash(thrown: unknown, run: Run): string {
   if (exitCause !== null) lines.push(exitCause);
   lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "It wrote to stderr, last:");
   lines.push(...stderr.map((line) => `  ${line}`));
-  const hasCause = exitCause !== null || blockingCall !== null || hasDeadlock(run);
-  const isAdviceNeedless = hasCause && thrown.fallbackAdvice !== null;
+  // The hints are guesses about a node that is silent for no known reason.
+  if (hasDeadlock(run)) return lines.join("\n");
+  const isAdviceNeedless = exitCause !== null && thrown.fallbackAdvice !== null;
   return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
 }
 
