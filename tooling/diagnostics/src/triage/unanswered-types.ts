@@ -33,11 +33,17 @@ export function findTypePattern(run: Run, { node, request }: ClientRequest): Typ
   return findOnlyUnansweredType(run, type, tally) ?? findOnlyInitAnswered(run, node, type);
 }
 
-/** A busy machine delays replies, whatever their type. It does not withhold all replies of one type. */
+/**
+ * Whether no request of this type got a reply, although its node went on to answer others. A busy machine
+ * delays replies whatever their type, so it cannot cause that.
+ */
 export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
   const type = typeOf(request);
   const tally = tallyRequests(run).get(type);
-  return tally?.answered === 0 && findOnlyUnansweredType(run, type, tally) !== null;
+  if (tally?.answered !== 0 || findOnlyUnansweredType(run, type, tally) === null) return false;
+  const requests = clientRequests(run).filter(({ node }) => node === request.dest);
+  const first = requests.findIndex((other) => typeOf(other.request) === type);
+  return requests.slice(first).some(({ reply }) => reply !== undefined);
 }
 
 /** Recognises that the requests of one type timed out, while all of another type were answered. */
