@@ -28,6 +28,14 @@ test.each([
   },
 );
 
+test.each([400, 2_000])("at a latency of %d ms, all gossip still goes through the hub", async (latency) => {
+  await simulate(server, { workload: "broadcast", nodes: 5, latency, rate: 50, seeds: 1 }, ({ messages }) => {
+    const isBetweenFollowers = (addresses: readonly string[]): boolean =>
+      addresses.every((id) => /^n[1-4]$/.test(id));
+    expect(messages.filter(({ src, dest }) => isBetweenFollowers([src, dest]))).toEqual([]);
+  });
+});
+
 test("nodes that are cut off from the hub exchange values again within four seconds", async () => {
   const script = ["1-15s cut n0 n1", "2s n4 broadcast 7", "6s n2 read", "6s n3 read", "6s n0 read"];
   const options = { workload: "broadcast", nodes: 5, latency: 100, seeds: 5, script } as const;

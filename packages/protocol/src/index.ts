@@ -29,7 +29,7 @@ export type { InitHook } from "./node/initialisation.ts";
 export { Node, type NodeOptions } from "./node/node.ts";
 export type { RpcOptions } from "./node/pending-rpcs.ts";
 export type { NodeSetup } from "./node/setup.ts";
-export type { EveryOptions, Task } from "./node/timers.ts";
+export type { EveryOptions, SleepOptions, Task } from "./node/timers.ts";
 export { whenAborted } from "./node/when-aborted.ts";
 export type {
   BooleanOption,
@@ -42,4 +42,5 @@ export type {
   ValuesOf,
 } from "./options.ts";
 export { completeOptions } from "./options.ts";
+export { RttEstimator, type RttEstimatorOptions } from "./rtt-estimator.ts";
 export type { LogLevel, Runtime, Timer } from "./runtime.ts";

@@ -24,10 +24,10 @@ export interface LogCluster {
   recordGossip(ms: number): Promise<string[]>;
 }
 
-/** Messages take 10 ms. */
 export async function createLogCluster(
   nodeCount: number,
   options: ReplicatedLogOptions,
+  latencyMs = 10,
 ): Promise<LogCluster> {
   const logs = new Map<string, Omit<LogNode, "testNode">>();
   let isDropped = (_: SentMessage): boolean => false;
@@ -43,7 +43,7 @@ export async function createLogCluster(
 
   const { nodes, world } = await cluster(setup, {
     nodes: nodeCount,
-    latencyMs: 10,
+    latencyMs,
     loses: (message) => isDropped(message),
   });
   const testNodes = new Map(nodes.map((testNode) => [testNode.id, testNode]));

@@ -7,11 +7,12 @@ import { Peer } from "./peer.ts";
 const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
 
 /** Creates node n2 of four, which has just sent its hub n0 the entries up to timestamp 5. */
-async function sendToHub() {
+async function sendToHub(rttSamplesMs: readonly number[] = [20]) {
   const { node, world } = await probe(() => {}, { id: "n2", nodeIds: ["n0", "n1", "n2", "n3"] });
   const failover = new HubFailover(node, OPTIONS.batchDelayMs);
-  const hub = new Peer("n0", OPTIONS.intervalMs);
-  hub.recordSent(true, world.now);
+  const hub = new Peer("n0", OPTIONS.intervalMs, world.now);
+  for (const sample of rttSamplesMs) hub.rtt.addSample(sample);
+  hub.recordSent({ n2: 5 }, true, world.now);
   failover.expectAck(hub, { n2: 5 }, world.now, () => {});
   return { failover, hub, world };
 }
@@ -19,22 +20,49 @@ async function sendToHub() {
 test("a node keeps a hub that acknowledges in time", async () => {
   const { failover, hub, world } = await sendToHub();
   await world.advance(999);
-  hub.recordReceived({ n2: 5 }, false);
+  hub.recordReceived({ n2: 5 }, false, world.now);
   await world.advance(5_000);
   expect(failover.hubId).toBe("n0");
 });
 
-test("a node becomes a hub after a second without an acknowledgement", async () => {
-  const { failover, world } = await sendToHub();
-  await world.advance(999);
+test.each([
+  { link: "fast", rttSamplesMs: [20], timeoutMs: 1_000 },
+  { link: "slow", rttSamplesMs: [1_000], timeoutMs: 3_000 + OPTIONS.batchDelayMs },
+  { link: "unmeasured", rttSamplesMs: [], timeoutMs: 2_500 },
+])("on a $link link, a node becomes a hub after $timeoutMs ms", async ({ rttSamplesMs, timeoutMs }) => {
+  const { failover, world } = await sendToHub(rttSamplesMs);
+  await world.advance(timeoutMs - 1);
   expect(failover.isHub).toBe(false);
   await world.advance(1);
   expect(failover.isHub).toBe(true);
 });
 
+test("after a takeover, a node gives the same hub twice as long", async () => {
+  const { failover, hub, world } = await sendToHub();
+  await world.advance(1_000);
+  failover.recordReceived("n0");
+  failover.expectAck(hub, { n2: 6 }, world.now, () => {});
+  await world.advance(2_000);
+  expect(failover.isHub).toBe(false);
+  await world.advance(OPTIONS.batchDelayMs);
+  expect(failover.isHub).toBe(true);
+});
+
+test.each([400, 1_000, 2_000])(
+  "a latency of %d ms is not mistaken for a failure of the hub",
+  async (latencyMs) => {
+    const { node, recordGossip } = await createLogCluster(3, OPTIONS, latencyMs);
+    for (const id of ["n0", "n1", "n2"]) node(id).log.append(1);
+    // This includes several heartbeats, which the hub must acknowledge although they bring nothing new.
+    const routes = await recordGossip(60_000);
+    expect(routes.filter((route) => !route.includes("n0"))).toEqual([]);
+    expect(node("n2").values).toEqual([1, 1, 1]);
+  },
+);
+
 test("a node gives up a hub that sends messages but does not receive them", async () => {
   const { failover, hub, world } = await sendToHub();
-  hub.recordReceived({ n2: 2 }, true);
+  hub.recordReceived({ n2: 2 }, true, world.now);
   await world.advance(1_000);
   expect(failover.isHub).toBe(true);
 });
@@ -43,20 +71,21 @@ test("a node follows a sender only if it outranks the current hub", async () => 
   const { failover, world } = await sendToHub();
   await world.advance(1_000);
   const hubIds = ["n3", "n1", "n0", "n1"].map((senderId) => {
-    failover.recordReceived(senderId, world.now);
+    failover.recordReceived(senderId);
     return failover.hubId;
   });
   expect(hubIds).toEqual(["n2", "n1", "n0", "n0"]);
 });
 
 test("a heartbeat is due after ten seconds of silence, or after one during a failover", async () => {
-  const { failover, world } = await sendToHub();
-  expect(failover.isHeartbeatDue(9_999)).toBe(false);
-  expect(failover.isHeartbeatDue(10_000)).toBe(true);
+  const { failover, hub, world } = await sendToHub();
+  expect(failover.isHeartbeatDue(hub, 9_999)).toBe(false);
+  expect(failover.isHeartbeatDue(hub, 10_000)).toBe(true);
   await world.advance(1_000);
-  failover.recordReceived("n1", 1_000);
-  expect(failover.isHeartbeatDue(1_999)).toBe(false);
-  expect(failover.isHeartbeatDue(2_000)).toBe(true);
+  failover.recordReceived("n1");
+  const substitute = new Peer("n1", OPTIONS.intervalMs, 1_000);
+  expect(failover.isHeartbeatDue(substitute, 1_999)).toBe(false);
+  expect(failover.isHeartbeatDue(substitute, 2_000)).toBe(true);
 });
 
 test("nodes cut off from the first node settle on another hub, and return after the partition", async () => {

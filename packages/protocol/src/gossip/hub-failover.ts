@@ -14,6 +14,9 @@
  *
  * Invariant: a node's hub is itself or a node that outranks it, so following hubs never leads in a cycle.
  *
+ * "In time" follows the measured round trip to the hub, and doubles after a takeover. A false suspicion is
+ * therefore not repeated, which is what makes a timeout an eventually accurate failure detector.
+ *
  * There may be several hubs at a time, and that is safe. A hub only relays entries and decides nothing, so a
  * false suspicion costs messages, never data. This is why no terms, votes or quorums are needed.
  */
@@ -21,12 +24,20 @@ import type { Node } from "../node/node.ts";
 import type { Peer } from "./peer.ts";
 import { isBehind, type VersionVector } from "./version-vector.ts";
 
-/** A node whose hub has not acknowledged a push within this time becomes a hub itself. */
+/** On a fast network, this leaves time to resend a lost push, and for a busy hub to get its turn. */
 const MIN_HUB_TIMEOUT_MS = 1_000;
 
 /**
- * After this long without a message, a node sends a heartbeat. Otherwise a node with nothing to send would
- * never notice that it is cut off from its hub.
+ * Replaces `MIN_HUB_TIMEOUT_MS` until the first round trip to the first node has been measured. Without it, a
+ * new cluster on a slow network would begin with every node taking over, at a cost of n² messages. It is also
+ * how long a cluster that starts in a partition waits for its second hub.
+ */
+const STARTUP_HUB_TIMEOUT_MS = 2_500;
+
+/**
+ * After this long without a message from a peer, a node sends it a heartbeat. Otherwise, with nothing to
+ * send, a follower would never notice that it is cut off, nor a hub that a follower has restarted and is
+ * empty.
  */
 const HEARTBEAT_AFTER_MS = 10_000;
 
@@ -39,15 +50,15 @@ const FAILOVER_HEARTBEAT_AFTER_MS = 1_000;
 
 export class HubFailover {
   readonly #node: Node;
-  readonly #hubTimeoutMs: number;
+  readonly #batchDelayMs: number;
   #hubId: string;
-  /** When we last received a message from our hub or, if we are a hub, from any peer. */
-  #lastContactAt = 0;
+  /** Counts the changes of `#hubId`. A timeout that began before the latest change is void. */
+  #changeCount = 0;
 
   /** @param batchDelayMs how long a healthy hub holds back its acknowledgements */
   constructor(node: Node, batchDelayMs: number) {
     this.#node = node;
-    this.#hubTimeoutMs = Math.max(MIN_HUB_TIMEOUT_MS, 2 * batchDelayMs);
+    this.#batchDelayMs = batchDelayMs;
     this.#hubId = node.nodeIds[0] ?? node.id;
   }
 
@@ -66,44 +77,57 @@ export class HubFailover {
     return nodeIds.indexOf(id) < nodeIds.indexOf(peerId);
   }
 
-  /** Starts counting the time until the first heartbeat. */
-  start(now: number): void {
-    this.#lastContactAt = now;
-  }
-
   /** Applies rule 2 to the sender of a message. */
-  recordReceived(senderId: string, now: number): void {
+  recordReceived(senderId: string): void {
     const { nodeIds } = this.#node;
     const outranksHub = nodeIds.indexOf(senderId) < nodeIds.indexOf(this.#hubId);
-    if (outranksHub) this.#hubId = senderId;
-    if (this.isHub || senderId === this.#hubId) this.#lastContactAt = now;
+    if (outranksHub) this.#follow(senderId);
   }
 
-  /** Whether this node should gossip even if it has nothing new, to find out who is still reachable. */
-  isHeartbeatDue(now: number): boolean {
+  /** Whether to push to a peer even if it seems to have everything, to find out whether that is still so. */
+  isHeartbeatDue(peer: Peer, now: number): boolean {
     const hasFailedOver = this.#hubId !== this.#node.nodeIds[0];
-    return now - this.#lastContactAt >= (hasFailedOver ? FAILOVER_HEARTBEAT_AFTER_MS : HEARTBEAT_AFTER_MS);
+    return now - peer.lastReceivedAt >= (hasFailedOver ? FAILOVER_HEARTBEAT_AFTER_MS : HEARTBEAT_AFTER_MS);
   }
 
   /** Applies rule 1 to a message just sent: takes over unless `hub` acknowledges `sentVersion` in time. */
   expectAck(hub: Peer, sentVersion: VersionVector, sentAt: number, onTakeOver: () => void): void {
-    this.#afterTimeout(() => {
-      if (hub.id !== this.#hubId) return;
+    const changeCount = this.#changeCount;
+    this.#afterTimeout(hub, 0, (waitedMs) => {
+      if (changeCount !== this.#changeCount) return;
       // Any message is not enough. In a one-way partition, we hear the hub but it does not hear us.
-      const isAcked = hub.hasRepliedSince(sentAt) && !isBehind(hub.reportedVersion, sentVersion);
+      const isAcked = hub.lastReceivedAt >= sentAt && !isBehind(hub.reportedVersion, sentVersion);
       if (isAcked) return;
-      this.#hubId = this.#node.id;
+      hub.rtt.backOff(waitedMs);
+      this.#follow(this.#node.id);
       onTakeOver();
     });
   }
 
+  #getMinTimeoutMs(hub: Peer): number {
+    const isStartup = hub.id === this.#node.nodeIds[0] && !hub.rtt.hasSample;
+    if (!isStartup) return MIN_HUB_TIMEOUT_MS;
+    // The hub's first message has come one way. Its acknowledgement has to go both ways.
+    return hub.hasBeenHeard ? 2 * STARTUP_HUB_TIMEOUT_MS : STARTUP_HUB_TIMEOUT_MS;
+  }
+
+  #follow(hubId: string): void {
+    this.#hubId = hubId;
+    this.#changeCount += 1;
+  }
+
   /**
-   * Waits in two halves. If this process is paused during the first, a single timer would fire as soon as it
-   * resumes, and blame the hub for an acknowledgement that has arrived but has not been read yet.
+   * Waits in at least two steps. If this process is paused during the first, a single timer would fire as
+   * soon as it resumes, and blame the hub for an acknowledgement that has arrived but has not been read yet.
+   * Each step computes the timeout anew, because the first sample of a slow link may have arrived meanwhile.
    */
-  #afterTimeout(callback: () => void): void {
-    this.#node.after(this.#hubTimeoutMs / 2, () => {
-      this.#node.after(this.#hubTimeoutMs / 2, callback);
-    });
+  #afterTimeout(hub: Peer, waitedMs: number, callback: (waitedMs: number) => void): void {
+    const timeoutMs = Math.max(this.#getMinTimeoutMs(hub), hub.rtt.timeoutMs + this.#batchDelayMs);
+    if (waitedMs >= timeoutMs) {
+      callback(waitedMs);
+      return;
+    }
+    const stepEndMs = Math.min(waitedMs + timeoutMs / 2, timeoutMs);
+    this.#node.after(stepEndMs - waitedMs, () => this.#afterTimeout(hub, stepEndMs, callback));
   }
 }

@@ -1,41 +1,73 @@
 import { expect, test } from "vitest";
-import { Peer } from "./peer.ts";
+import { Peer, type Timestamps } from "./peer.ts";
 
 const ROUND_INTERVAL_MS = 500;
 
-test("a silent peer gets a message every 150 ms, and every second once it is presumed unreachable", () => {
-  const peer = new Peer("n1", ROUND_INTERVAL_MS);
-  peer.recordSent(true, 0);
-  expect(peer.isBackingOff(149)).toBe(true);
-  expect(peer.isBackingOff(150)).toBe(false);
-  peer.recordSent(true, 1_400);
+function createPeer(): Peer {
+  return new Peer("n1", ROUND_INTERVAL_MS, 0);
+}
+
+function receive(peer: Peer, timestamps: Timestamps, now: number): void {
+  peer.recordReceived({}, false, now);
+  peer.readTimestamps(timestamps);
+}
+
+test("a peer that is silent for a round and a second gets only one push per second", () => {
+  const peer = createPeer();
+  peer.recordSent({ n0: 1 }, true, 0);
+  expect(peer.isBackingOff(1)).toBe(false);
+  peer.recordSent({ n0: 2 }, true, 1_400);
   expect(peer.isBackingOff(2_399)).toBe(true);
   expect(peer.isBackingOff(2_400)).toBe(false);
 });
 
-test("any message from the peer ends the back-off", () => {
-  const peer = new Peer("n1", ROUND_INTERVAL_MS);
-  peer.recordSent(true, 0);
-  expect(peer.hasRepliedSince(0)).toBe(false);
-  peer.recordReceived({}, false);
-  expect(peer.hasRepliedSince(0)).toBe(true);
+test("any message from the peer ends the backoff", () => {
+  const peer = createPeer();
+  peer.presumeUnreachable();
+  peer.recordSent({}, true, 0);
+  expect(peer.isBackingOff(1)).toBe(true);
+  peer.recordReceived({}, false, 1);
   expect(peer.isBackingOff(1)).toBe(false);
 });
 
+test("a push is repeated only after its timeout, but new entries do not wait", () => {
+  const peer = createPeer();
+  peer.rtt.addSample(1_000);
+  peer.recordSent({ n0: 1 }, true, 0);
+  expect(peer.isPushInFlight({ n0: 1 }, 2_999)).toBe(true);
+  expect(peer.isPushInFlight({ n0: 1 }, 3_000)).toBe(false);
+  expect(peer.isPushInFlight({ n0: 2 }, 1)).toBe(false);
+});
+
+test("a round trip excludes the time that the peer held the message, whatever its clock shows", () => {
+  const hub = createPeer();
+  const follower = createPeer();
+  receive(follower, hub.takeTimestamps(100), 70_200);
+  receive(hub, follower.takeTimestamps(70_500), 600);
+  expect(hub.rtt.timeoutMs).toBe(3 * 200);
+  expect(follower.takeTimestamps(70_600)).toEqual({ sentAt: 70_600 });
+});
+
+test("an echo of a previous incarnation's clock is not a sample", () => {
+  const peer = createPeer();
+  receive(peer, { sentAt: 0, echo: 60_000 }, 50);
+  expect(peer.rtt.hasSample).toBe(false);
+});
+
 test("an acknowledgement is owed until the next message to the peer", () => {
-  const peer = new Peer("n1", ROUND_INTERVAL_MS);
-  peer.recordReceived({}, true);
-  peer.recordReceived({}, false);
+  const peer = createPeer();
+  peer.recordReceived({}, true, 0);
+  peer.recordReceived({}, false, 0);
   expect(peer.isOwedAck).toBe(true);
-  peer.recordSent(false, 0);
+  peer.recordSent({}, false, 0);
   expect(peer.isOwedAck).toBe(false);
 });
 
 test("a presumed version does not count as reported, and the peer's next message corrects it", () => {
-  const peer = new Peer("n1", ROUND_INTERVAL_MS);
+  const peer = createPeer();
   peer.presumeVersion({ n0: 9 });
   expect(peer.presumedVersion).toEqual({ n0: 9 });
   expect(peer.reportedVersion).toEqual({});
-  peer.recordReceived({ n0: 3 }, false);
+  peer.recordReceived({ n0: 3 }, false, 0);
   expect(peer.presumedVersion).toEqual({ n0: 3 });
 });

@@ -1,39 +1,61 @@
 /**
- * Tracks one peer's progress: the version vector that it has reported, and the acknowledgements outstanding
- * in each direction.
+ * Tracks one peer: the version vector that it has reported, the acknowledgements outstanding in each
+ * direction, and the round-trip time to it.
  *
  * There is no separate acknowledgement message. Every gossip message carries its sender's version vector,
  * which acknowledges all the entries that it covers, like a cumulative ACK in TCP.
+ *
+ * Such an acknowledgement does not say which message it answers, and it may have waited for a round. So round
+ * trips are measured with timestamps, as in TCP (RFC 7323). Each message has the time of its sending. The
+ * next message in the other direction echoes that time, plus however long the peer has held it:
+ *
+ *     n1 sends at 100        { sentAt: 100 }
+ *     n0 holds it for 300    { echo: 400 }
+ *     n1 receives at 600     the round trip is 600 − 400 = 200
+ *
+ * A node only ever subtracts readings of its own clock, so the clocks need not agree.
  */
+import { RttEstimator, type RttEstimatorOptions } from "../rtt-estimator.ts";
 import { isBehind, type VersionVector } from "./version-vector.ts";
 
-/** Backoff: the minimum time between pushes to a silent peer. Acks and pushes to the hub are exempt. */
-const RESEND_INTERVAL_MS = 150;
-
-/** A peer is presumed unreachable once its acknowledgement is this much later than the next round. */
-const UNREACHABLE_AFTER_MS = 1_000;
+/** Backoff stops early, because its ceiling is also how long the end of a partition can go unnoticed. */
+const TIMEOUTS: RttEstimatorOptions = { initialMs: 1_000, minMs: 200, maxBackoffMs: 2_000 };
 
 /**
- * The same for a peer that is presumed unreachable. Most of these pushes are lost, and each one is larger
- * than the last, because it contains everything that the peer is missing.
+ * The minimum time between pushes to a peer that is presumed unreachable. Most of them are lost, and each one
+ * is larger than the last, because it contains everything that the peer is missing.
  */
-const PROBE_INTERVAL_MS = 1_000;
+const MIN_PROBE_INTERVAL_MS = 1_000;
+
+/** The fields of a gossip message that measure round trips. Their names are the wire format. */
+export interface Timestamps {
+  /** By the sender's monotonic clock. */
+  readonly sentAt: number;
+  /** By the receiver's monotonic clock. Absent if the sender has received nothing since its last message. */
+  readonly echo?: number;
+}
 
 export class Peer {
   readonly id: string;
+  readonly rtt: RttEstimator = new RttEstimator(TIMEOUTS);
   readonly #roundIntervalMs: number;
   #reportedVersion: VersionVector = {};
   #presumedVersion: VersionVector = {};
+  #lastReceivedAt: number;
+  /** The `sentAt` of the peer's latest message, until we have echoed it. */
+  #timestampToEcho: number | undefined;
   /** Their direction: the peer has pushed, and we have not sent it anything since. */
   #isOwedAck = false;
-  /** Our direction: when we last asked the peer for an acknowledgement. */
-  #lastRequestAt = Number.NEGATIVE_INFINITY;
-  /** Our direction: when we sent the oldest push that is still unacknowledged, if there is one. */
+  /** Our direction: our version vector at our latest push, and when that was. */
+  #pushedVersion: VersionVector = {};
+  #lastPushAt = Number.NEGATIVE_INFINITY;
+  /** Our direction: when we sent the oldest push since the peer's latest message, if there is one. */
   #unackedSince: number | undefined;
 
-  constructor(id: string, roundIntervalMs: number) {
+  constructor(id: string, roundIntervalMs: number, now: number) {
     this.id = id;
     this.#roundIntervalMs = roundIntervalMs;
+    this.#lastReceivedAt = now;
   }
 
   /** The version vector in the peer's latest message. */
@@ -52,24 +74,57 @@ export class Peer {
     return this.#presumedVersion;
   }
 
+  /** When the peer's latest message arrived. Before the first one, it is when this node was initialised. */
+  get lastReceivedAt(): number {
+    return this.#lastReceivedAt;
+  }
+
+  /** Whether any message has arrived. Every vector names at least its sender. */
+  get hasBeenHeard(): boolean {
+    return Object.keys(this.#reportedVersion).length > 0;
+  }
+
   /** Whether we owe the peer an acknowledgement. */
   get isOwedAck(): boolean {
     return this.#isOwedAck;
   }
 
-  recordReceived(version: VersionVector, wantsAck: boolean): void {
+  recordReceived(version: VersionVector, wantsAck: boolean, now: number): void {
     // Replace the vector, rather than taking the maximum: it goes back when the peer restarts.
     this.#reportedVersion = version;
     this.#presumedVersion = version;
+    this.#lastReceivedAt = now;
     this.#unackedSince = undefined;
     if (wantsAck) this.#isOwedAck = true;
   }
 
-  recordSent(wantsAck: boolean, now: number): void {
+  recordSent(version: VersionVector, wantsAck: boolean, now: number): void {
     this.#isOwedAck = false;
     if (!wantsAck) return;
-    this.#lastRequestAt = now;
+    this.#pushedVersion = version;
+    this.#lastPushAt = now;
     this.#unackedSince ??= now;
+  }
+
+  /** Samples the round trip from a message that has just been passed to `recordReceived`. */
+  readTimestamps({ sentAt, echo }: Timestamps): void {
+    this.#timestampToEcho = sentAt;
+    if (echo === undefined) return;
+    const rttMs = this.#lastReceivedAt - echo;
+    // An echo from the future is meant for our previous incarnation, whose clock started earlier.
+    if (rttMs >= 0) this.rtt.addSample(rttMs);
+  }
+
+  /**
+   * Returns the timestamps for a message that is sent now. Echoing once keeps a delay from counting twice.
+   */
+  takeTimestamps(now: number): Timestamps {
+    const sentAt = Math.floor(now);
+    const received = this.#timestampToEcho;
+    this.#timestampToEcho = undefined;
+    if (received === undefined) return { sentAt };
+    const heldMs = now - this.#lastReceivedAt;
+    return { sentAt, echo: Math.floor(received + heldMs) };
   }
 
   /** Guesses that the peer has reached `version`, until its next message says otherwise. */
@@ -77,16 +132,23 @@ export class Peer {
     if (isBehind(this.#presumedVersion, version)) this.#presumedVersion = version;
   }
 
-  /** Whether the peer has sent anything since we asked it for an acknowledgement at `requestedAt`. */
-  hasRepliedSince(requestedAt: number): boolean {
-    return this.#unackedSince === undefined || this.#unackedSince > requestedAt;
+  /** Limits pushes to the rate of probes, until the peer's next message. */
+  presumeUnreachable(): void {
+    this.#unackedSince = Number.NEGATIVE_INFINITY;
   }
 
-  /** Whether to hold back a push because the peer has not acknowledged a recent one. */
+  /** Whether a push of `version` would only repeat the previous one, which has not timed out yet. */
+  isPushInFlight(version: VersionVector, now: number): boolean {
+    const hasNews = isBehind(this.#pushedVersion, version);
+    return !hasNews && now - this.#lastPushAt < this.rtt.timeoutMs;
+  }
+
+  /** Whether to hold back a push, because the peer is presumed unreachable and was probed recently. */
   isBackingOff(now: number): boolean {
     if (this.#unackedSince === undefined) return false;
+    const probeIntervalMs = Math.max(MIN_PROBE_INTERVAL_MS, this.rtt.timeoutMs);
     // A reachable peer acknowledges in its next round at the latest.
-    const isUnreachable = now - this.#unackedSince > this.#roundIntervalMs + UNREACHABLE_AFTER_MS;
-    return now - this.#lastRequestAt < (isUnreachable ? PROBE_INTERVAL_MS : RESEND_INTERVAL_MS);
+    const isUnreachable = now - this.#unackedSince > this.#roundIntervalMs + probeIntervalMs;
+    return isUnreachable && now - this.#lastPushAt < probeIntervalMs;
   }
 }

@@ -81,6 +81,21 @@ test("a restarted node recovers all entries, including its own", async () => {
   expect(node("n1").values).toEqual([7]);
 });
 
+test("a restarted node catches up without a request, while the hub hears from the other nodes", async () => {
+  const { node, advance, restart } = await createLogCluster(3, OPTIONS);
+  node("n0").log.append(7);
+  await advance(2_000);
+  await restart("n1");
+  // Out of step with n1, these messages would keep resetting a heartbeat timer that all peers shared.
+  const heartbeat = node("n2").testNode.sent.findLast(({ body }) => body.type === "gossip");
+  if (heartbeat === undefined) throw new Error("n2 has not gossiped");
+  for (let count = 0; count < 4; count += 1) {
+    await advance(3_000);
+    node("n0").testNode.deliver("n2", heartbeat.body);
+  }
+  expect(node("n1").values).toEqual([7]);
+});
+
 test("rounds continue and timestamps rise after the wall clock jumps back", async () => {
   const { node, advance } = await createLogCluster(3, { intervalMs: 100 });
   const firstTimestamp = node("n1").log.append(1);

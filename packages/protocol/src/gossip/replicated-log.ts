@@ -11,7 +11,7 @@
  * 1. `clock.ts`           timestamps that respect causality
  * 2. `version-vector.ts`  a summary of what a replica holds
  * 3. `anti-entropy.ts`    computing and merging the difference between two replicas
- * 4. `peer.ts`            acknowledgements and resending
+ * 4. `peer.ts`            acknowledgements, resending and round-trip times
  * 5. `hub-failover.ts`    replacing a hub that is unreachable
  * 6. `watermark.ts`       the prefix of the log that is final, for logs with offsets
  * 7. `modes.ts`           how a node resumes writing after a restart, with and without offsets
@@ -35,8 +35,11 @@
  * | follower | any other peer | only with `fullMesh`, and not in backoff      | an ack, if owed      |
  * | hub      | every peer     | not in backoff                                | an ack, if owed      |
  *
- * One ack does not wait for a flush. In a partial partition, a node that cannot reach the hub may follow a
- * follower, which therefore acknowledges the pushes of lower-ranked nodes immediately.
+ * A push without anything new is a retransmission, and waits until the previous push has timed out.
+ *
+ * An ack does not wait for the next round if its receiver may have started the hub's timeout. That is the
+ * case when a hub gets a push that causes no flush, such as a heartbeat. It is also the case in a partial
+ * partition, where a node that cannot reach the hub may follow a follower.
  */
 import { message } from "../definition.ts";
 import type { Json } from "../message.ts";
@@ -44,7 +47,7 @@ import type { Node } from "../node/node.ts";
 import type { Delta, Replica, StateMachine } from "./anti-entropy.ts";
 import { HubFailover } from "./hub-failover.ts";
 import { createOffsetMode, createWallClockMode } from "./modes.ts";
-import { Peer } from "./peer.ts";
+import { Peer, type Timestamps } from "./peer.ts";
 import { isBehind } from "./version-vector.ts";
 import type { Watermark } from "./watermark.ts";
 
@@ -69,7 +72,7 @@ export interface ReplicatedLogOptions {
   readonly fullMesh?: boolean | undefined;
 }
 
-interface Gossip<T> extends Delta<T> {
+interface Gossip<T> extends Delta<T>, Timestamps {
   /** The name of `wantsAck` on the wire. It is true in a push. If acks set it, the exchange would not end. */
   readonly wantsAnswer: boolean;
 }
@@ -105,10 +108,10 @@ export class ReplicatedLog<T extends Json> {
     this.#options = options;
     this.#batchDelayMs = options.batchDelayMs ?? options.intervalMs * DEFAULT_BATCH_DELAY_IN_ROUNDS;
     const createMode = options.useOffsets ? createOffsetMode : createWallClockMode;
+    this.#peers = node.peers.map((id) => new Peer(id, options.intervalMs, node.runtime.now()));
     const { replica, watermark } = createMode(node, stateMachine);
     this.#replica = replica;
     this.#watermark = watermark;
-    this.#peers = node.peers.map((id) => new Peer(id, options.intervalMs));
     this.#failover = new HubFailover(node, this.#batchDelayMs);
     node.on(this.#gossip, (gossip, { src }) => this.#receive(src, gossip));
   }
@@ -151,9 +154,8 @@ export class ReplicatedLog<T extends Json> {
   }
 
   async #startOnce(): Promise<void> {
-    this.#failover.start(this.#node.runtime.now());
     this.#scheduleNextRound();
-    await this.#watermark?.recover();
+    await this.#watermark?.recover(this.#peers);
   }
 
   #receive(senderId: string, gossip: Gossip<T>): void {
@@ -161,18 +163,25 @@ export class ReplicatedLog<T extends Json> {
     if (sender === undefined) return;
     void this.start();
     const { known: senderVersion, wantsAnswer: wantsAck } = gossip;
-    sender.recordReceived(senderVersion, wantsAck);
     const now = this.#node.runtime.now();
-    this.#failover.recordReceived(senderId, now);
+    sender.recordReceived(senderVersion, wantsAck, now);
+    sender.readTimestamps(gossip);
+    this.#failover.recordReceived(senderId);
     const hasAdvanced = this.#replica.merge(gossip);
     if (hasAdvanced) this.#watermark?.advance();
-    if (this.#failover.isHub) {
-      if (hasAdvanced) this.#scheduleFlush();
-    } else if (wantsAck && this.#failover.mayBeHubOf(senderId) && this.#options.fullMesh !== true) {
-      // Our next round may come after the sender's timeout. It would then take over, hear from us, follow us
-      // again, and so on for as long as the partition lasts.
-      this.#sendDelta(sender, { wantsAck: false }, now);
-    }
+    if (hasAdvanced && this.#failover.isHub) this.#scheduleFlush();
+    if (wantsAck && this.#isAckUrgent(sender)) this.#sendDelta(sender, { wantsAck: false }, now);
+  }
+
+  /**
+   * Our next round may come after the timeout of a peer that follows us. It would then take over, hear from
+   * us, follow us again, and so on.
+   */
+  #isAckUrgent(peer: Peer): boolean {
+    if (!this.#failover.mayBeHubOf(peer.id)) return false;
+    if (this.#failover.isHub) return !this.#isFlushScheduled;
+    // In a full mesh, every peer pushes to us, whichever node it follows.
+    return this.#options.fullMesh !== true;
   }
 
   #scheduleNextRound(): void {
@@ -200,10 +209,9 @@ export class ReplicatedLog<T extends Json> {
   #flush(): void {
     const { version } = this.#replica;
     const now = this.#node.runtime.now();
-    const isHeartbeatDue = this.#failover.isHeartbeatDue(now);
     for (const peer of this.#peers) {
-      const needsPush = isHeartbeatDue || isBehind(peer.presumedVersion, version);
-      if (needsPush && this.#mayPushTo(peer, now)) {
+      const needsPush = this.#failover.isHeartbeatDue(peer, now) || isBehind(peer.presumedVersion, version);
+      if (needsPush && this.#mayPushTo(peer, now) && !peer.isPushInFlight(version, now)) {
         this.#sendDelta(peer, { wantsAck: true }, now);
         const isOurHub = peer.id === this.#failover.hubId;
         if (isOurHub) this.#failover.expectAck(peer, version, now, () => this.#takeOverFrom(peer));
@@ -222,15 +230,20 @@ export class ReplicatedLog<T extends Json> {
 
   #sendDelta(peer: Peer, { wantsAck }: { readonly wantsAck: boolean }, now: number): void {
     const delta = this.#replica.computeDelta(peer.presumedVersion);
-    this.#node.send(peer.id, this.#gossip, { ...delta, wantsAnswer: wantsAck });
-    peer.recordSent(wantsAck, now);
+    this.#node.send(peer.id, this.#gossip, { ...delta, ...peer.takeTimestamps(now), wantsAnswer: wantsAck });
+    peer.recordSent(delta.known, wantsAck, now);
   }
 
   #takeOverFrom(formerHub: Peer): void {
-    // A follower rarely hears from the other followers, so their vectors here are stale. Presume that they
-    // have what the hub had. Sending the whole log to everyone could keep nodes so busy that they miss their
-    // own timeouts and become hubs too.
-    for (const peer of this.#peers) peer.presumeVersion(formerHub.presumedVersion);
+    for (const peer of this.#peers) {
+      // A follower rarely hears from the other followers, so their vectors here are stale. Presume that they
+      // have what the hub had. Sending the whole log to everyone could keep nodes so busy that they miss
+      // their own timeouts and become hubs too.
+      peer.presumeVersion(formerHub.presumedVersion);
+      // All followers tend to take over at once. If each pushed every batch to every peer until the best of
+      // them is known, a failover would cost n² messages several times over.
+      peer.presumeUnreachable();
+    }
     this.#flush();
   }
 }

@@ -58,6 +58,41 @@ test("a node that cannot reach a peer during recovery names it in a warning, and
   expect(warnings.map(({ line }) => line)).toEqual([expect.stringContaining("Could not catch up with n2.")]);
 });
 
+test.each([500, 1_000, 2_000])(
+  "at a latency of %d ms, recovery ends and entries are acknowledged",
+  async (latencyMs) => {
+    const options = { intervalMs: 100, useOffsets: true, fullMesh: true };
+    const { node, advance } = await createLogCluster(2, options, latencyMs);
+    void node("n1").log.start();
+    await advance(2 * latencyMs + 1);
+    const offset = node("n1").log.append(7);
+    await advance(2 * latencyMs + 300);
+    expect(node("n1").log.countAcks(offset)).toBe(1);
+  },
+);
+
+test("a restarted node does not reuse an offset, although its first request times out", async () => {
+  const { node, advance, restart } = await createLogCluster(2, { intervalMs: 100, useOffsets: true }, 1_000);
+  void node("n1").log.start();
+  await advance(3_000);
+  const oldOffset = node("n1").log.append(1);
+  await advance(5_000);
+  await restart("n1");
+  const { log } = node("n1");
+  const appended = log.start().then(() => log.append(2));
+  await advance(3_000);
+  expect(await appended).toBeGreaterThan(oldOffset);
+});
+
+test("recovery does not keep a request waiting once the node's input has ended", async () => {
+  const { node, advance, restart } = await startCluster();
+  await restart("n1");
+  const started = node("n1").log.start();
+  node("n1").testNode.node.endInput();
+  await advance(0);
+  await expect(started).resolves.toBeUndefined();
+});
+
 test("after a failed recovery, a peer's memory of the old offsets is not an acknowledgement", async () => {
   const options = { intervalMs: 100, useOffsets: true, fullMesh: true };
   const { node, advance, restart, isolate, heal } = await createLogCluster(3, options);
@@ -69,7 +104,7 @@ test("after a failed recovery, a peer's memory of the old offsets is not an ackn
   await restart("n1");
   isolate("n1");
   void node("n1").log.start();
-  await advance(1_500);
+  await advance(3_500);
   const reusedOffset = node("n1").log.append(4);
   heal();
   await advance(3_000);

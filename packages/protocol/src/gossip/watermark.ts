@@ -15,13 +15,16 @@
  *
  * A skip is a promise, and it must survive a restart. Nodes have no disk, so a starting node recovers its own
  * version from its peers before it writes or skips. Recovery misses an offset, and the invariant can break,
- * in two cases: a peer that knows the offset does not reply, or gossip from before the crash is still in
- * flight. The node may then issue that offset again, and replicas keep whichever entry they received first.
+ * in two cases: a peer that knows the offset does not reply in time, or gossip from before the crash is
+ * still in flight. The node may then issue that offset again, and replicas keep the entry that came first.
  */
 import { message } from "../definition.ts";
+import { isRpcError } from "../error/rpc-error.ts";
 import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
+import type { Timer } from "../runtime.ts";
 import type { Delta, Replica } from "./anti-entropy.ts";
+import type { Peer } from "./peer.ts";
 import { isBehind, type VersionVector } from "./version-vector.ts";
 
 /** Asks a peer for a delta. The field name is the wire format. */
@@ -30,15 +33,24 @@ interface CatchUpRequest {
   readonly known: VersionVector;
 }
 
-/** The pause before asking a peer again that did not reply during recovery. */
-const CATCH_UP_RETRY_MS = 1_000;
+/**
+ * How long a starting node waits for silent peers. No estimate can help here, since a node that has never had
+ * a reply cannot tell a slow link from a cut one. The limit is the patience of the client whose request
+ * started the log, which is 5 s, less some time to serve it.
+ */
+const RECOVERY_TIME_LIMIT_MS = 3_000;
+
+/**
+ * A request for a delta stays open this long, although it is repeated sooner. A late reply is as good as any.
+ */
+const LATE_REPLY_WINDOW_MS = 30_000;
 
 /** Requires every replica to write under its node's ID, also after a restart. */
 export class Watermark<T extends Json> {
   readonly #catchUp = message<CatchUpRequest, Delta<T>>("catch_up");
   readonly #node: Node;
   readonly #replica: Replica<T>;
-  /** Set once each peer has either replied to recovery or timed out. */
+  /** Set once all peers have replied to recovery, or its time is up. */
   #maySkip = false;
   /** Our own version when the last peer had replied to recovery, or Infinity until then. */
   #recoveredUpTo = Number.POSITIVE_INFINITY;
@@ -57,13 +69,21 @@ export class Watermark<T extends Json> {
   /**
    * Learns from all peers which timestamps this node used or skipped before it restarted, if it did.
    *
-   * It resolves after one attempt, and keeps asking silent peers in the background. A first start looks the
-   * same as a restart, so waiting for them would make a new cluster unavailable during a partition.
+   * At its time limit it resolves anyway, and keeps asking silent peers in the background. A first start
+   * looks the same as a restart, so waiting for them would make a new cluster unavailable during a partition.
    */
-  async recover(): Promise<void> {
-    const silentPeers = await this.#recoverFrom(this.#node.peers);
-    if (silentPeers.length > 0) {
-      const names = silentPeers.join(", ");
+  async recover(peers: readonly Peer[]): Promise<void> {
+    const silentPeers = new Set(peers);
+    await new Promise<void>((resolve) => {
+      const timeLimit = this.#node.after(RECOVERY_TIME_LIMIT_MS, resolve);
+      const finish = (): void => {
+        timeLimit.cancel();
+        resolve();
+      };
+      this.#catchUpWithAll(silentPeers).then(finish, finish);
+    });
+    if (silentPeers.size > 0) {
+      const names = [...silentPeers].map(({ id }) => id).join(", ");
       this.#node.log.warn(`Could not catch up with ${names}. If this node restarted, it may reuse offsets.`);
     }
     this.#maySkip = true;
@@ -83,27 +103,60 @@ export class Watermark<T extends Json> {
     if (this.#maySkip) this.#replica.skipUnusedTimestamps();
   }
 
-  /** Catches up with the given peers. Resolves to those that did not reply, and retries them later. */
-  async #recoverFrom(peerIds: readonly string[]): Promise<string[]> {
-    const succeeded = await Promise.all(peerIds.map((peerId) => this.#catchUpWith(peerId)));
-    const silentPeers = peerIds.filter((_, index) => !succeeded[index]);
-    if (silentPeers.length === 0) {
-      this.#recoveredUpTo = this.#replica.version[this.#replica.writer] ?? 0;
-    } else {
-      this.#node.after(CATCH_UP_RETRY_MS, () => void this.#recoverFrom(silentPeers));
-    }
-    return silentPeers;
+  /** Removes each peer from the set once we have all that it has. Rejects only if this node shuts down. */
+  async #catchUpWithAll(silentPeers: Set<Peer>): Promise<void> {
+    const catchUps = [...silentPeers].map(async (peer) => {
+      await this.#catchUpWith(peer);
+      silentPeers.delete(peer);
+    });
+    await Promise.all(catchUps);
+    this.#recoveredUpTo = this.#replica.version[this.#replica.writer] ?? 0;
   }
 
-  /** Pulls deltas from a peer until we have all that it has. Resolves to false if a request fails. */
-  async #catchUpWith(peerId: string): Promise<boolean> {
+  async #catchUpWith(peer: Peer): Promise<void> {
     for (;;) {
-      const request = { known: this.#replica.version };
-      const delta = await this.#node.rpc(peerId, this.#catchUp, request).catch(() => undefined);
-      if (delta === undefined) return false;
+      const delta = await this.#pullDelta(peer);
       this.#replica.merge(delta);
       this.advance();
-      if (!isBehind(this.#replica.version, delta.known)) return true;
+      if (!isBehind(this.#replica.version, delta.known)) return;
     }
   }
+
+  /** Asks a peer for a delta, again after each timeout, and resolves to the first reply to any request. */
+  async #pullDelta(peer: Peer): Promise<Delta<T>> {
+    const { runtime } = this.#node;
+    const requests = new AbortController();
+    let retry: Timer | undefined;
+    try {
+      return await new Promise<Delta<T>>((resolve, reject) => {
+        const sendRequest = (): void => {
+          const sentAt = runtime.now();
+          const { timeoutMs } = peer.rtt;
+          retry = this.#node.after(timeoutMs, () => {
+            peer.rtt.backOff(timeoutMs);
+            sendRequest();
+          });
+          const options = { timeoutMs: LATE_REPLY_WINDOW_MS, signal: requests.signal };
+          this.#node.rpc(peer.id, this.#catchUp, { known: this.#replica.version }, options).then(
+            (delta) => {
+              peer.rtt.addSample(runtime.now() - sentAt);
+              resolve(delta);
+            },
+            (error) => {
+              if (isNodeClosed(error)) reject(error);
+            },
+          );
+        };
+        sendRequest();
+      });
+    } finally {
+      retry?.cancel();
+      requests.abort();
+    }
+  }
+}
+
+/** Whether a request failed because this node has stopped or its input has ended, so no reply can arrive. */
+function isNodeClosed(error: unknown): boolean {
+  return isRpcError(error) && error.noReply !== undefined && error.noReply.reason !== "timeout";
 }
