@@ -9,7 +9,6 @@ import { isRpcError, RpcError } from "../error/rpc-error.ts";
 import { describeError, toText } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Body } from "../message.ts";
-import type { Runtime } from "../runtime.ts";
 import { hasClientTimedOut } from "./client-timeout.ts";
 import type { RequestContext } from "./handler.ts";
 import { extractPayload, findRequestViolation, getMsgId, type Incoming, isRequest } from "./incoming.ts";
@@ -25,6 +24,8 @@ export interface ReceivedRequest {
   readonly message: Incoming;
   /** The arrival time, by `Runtime.now`. */
   readonly receivedAt: number;
+  /** For how long before that the network's queue may have been blocked. See `queueing.ts`. */
+  readonly blockedMs: number;
 }
 
 interface Route {
@@ -36,10 +37,11 @@ export interface DispatcherCallbacks {
   sendReply(request: Incoming, body: Body): void;
   /** Called after a handler has succeeded and its reply, if any, has been sent. */
   onHandled(definition: AnyDefinition): void;
+  /** Returns the longest time that may have passed since the request was sent. */
+  estimateAgeMs(request: ReceivedRequest): number;
 }
 
 export class Dispatcher {
-  readonly #runtime: Runtime;
   readonly #log: Logger;
   readonly #callbacks: DispatcherCallbacks;
   // A Map, because a plain object would appear to have a route for the type `constructor`.
@@ -49,8 +51,7 @@ export class Dispatcher {
   /** Resolvers of the promises that `settled` returned. */
   readonly #idleWaiters: (() => void)[] = [];
 
-  constructor(runtime: Runtime, log: Logger, callbacks: DispatcherCallbacks) {
-    this.#runtime = runtime;
+  constructor(log: Logger, callbacks: DispatcherCallbacks) {
     this.#log = log;
     this.#callbacks = callbacks;
   }
@@ -171,8 +172,9 @@ export class Dispatcher {
     this.#callbacks.onHandled(definition);
   }
 
-  #sendUnlessLate({ message, receivedAt }: ReceivedRequest, body: Body): void {
-    const ageMs = this.#runtime.now() - receivedAt;
+  #sendUnlessLate(received: ReceivedRequest, body: Body): void {
+    const { message } = received;
+    const ageMs = this.#callbacks.estimateAgeMs(received);
     if (!hasClientTimedOut(message.src, message.body.type, ageMs)) {
       this.#callbacks.sendReply(message, body);
       return;

@@ -12,9 +12,19 @@ export interface RequestContext {
   readonly message: Message;
 }
 
-/** The reply's payload. A handler may return nothing if the reply has no required fields (`broadcast_ok`). */
-// biome-ignore lint/suspicious/noConfusingVoidType: a handler without `return` has the type void.
-export type HandlerResult<Reply> = Record<never, never> extends Reply ? Reply | void : Reply;
+/**
+ * What a one-line handler returns by accident: `set.add(x)`, `map.set(k, v)`, `list.push(x)` or
+ * `set.delete(x)`. Other objects are left out, so that a field which the reply must not have is still a
+ * compile error.
+ */
+type IncidentalResult = ReadonlySet<unknown> | ReadonlyMap<unknown, unknown> | number | boolean;
+
+/**
+ * The reply's payload. A handler need not return one if the reply has no required fields (`broadcast_ok`).
+ */
+export type HandlerResult<Reply> =
+  // biome-ignore lint/suspicious/noConfusingVoidType: a handler without `return` has the type void.
+  Record<never, never> extends Reply ? Reply | IncidentalResult | void : Reply;
 
 /**
  * Handles one type of request, and returns the payload of the reply or a promise of it.

@@ -17,7 +17,8 @@ import { findEnvelopeViolation, getInReplyTo, isIncoming } from "./incoming.ts";
 import { type InitHook, Initialisation } from "./initialisation.ts";
 import { assertDestination, buildRequestBody } from "./outgoing.ts";
 import { PendingRpcs, type RpcOptions } from "./pending-rpcs.ts";
-import { type EveryOptions, type Task, Timers } from "./timers.ts";
+import { QueueingBound } from "./queueing.ts";
+import { type EveryOptions, type SleepOptions, type Task, Timers } from "./timers.ts";
 
 /**
  * Bounds the memory of a node that is never initialised. The limit allows for 1,000 requests per second
@@ -37,6 +38,7 @@ export class Node {
   readonly #dispatcher: Dispatcher;
   readonly #pendingRpcs: PendingRpcs;
   readonly #timers: Timers;
+  readonly #queueing = new QueueingBound();
   /**
    * Requests that arrived before `init_ok`, oldest first; undefined once they have been dispatched. Nodes are
    * initialised one by one, so a peer may send to this node before it knows its own ID.
@@ -48,10 +50,10 @@ export class Node {
   constructor(runtime: Runtime, options: NodeOptions = {}) {
     this.runtime = runtime;
     this.log = createLogger(options.logLevel ?? "info", (level, line) => runtime.log(level, line));
-    this.#pendingRpcs = new PendingRpcs(runtime);
+    this.#pendingRpcs = new PendingRpcs(runtime, (rttMs) => this.#queueing.recordRoundTrip(rttMs));
     this.#timers = new Timers(runtime, this.log);
     this.#initialisation = new Initialisation(this.log);
-    this.#dispatcher = new Dispatcher(runtime, this.log, {
+    this.#dispatcher = new Dispatcher(this.log, {
       sendReply: (request, body) => {
         // Before init, the request's destination is the only name that the node has.
         const src = this.#initialisation.hasIdentity ? this.id : request.dest;
@@ -60,6 +62,8 @@ export class Node {
       onHandled: (definition) => {
         if (definition === init.init) this.#startServing();
       },
+      estimateAgeMs: ({ receivedAt, blockedMs }) =>
+        runtime.now() - receivedAt + this.#queueing.limitToLatency(blockedMs),
     });
     this.on(init.init, (request) => this.#initialisation.handleInit(request));
   }
@@ -165,6 +169,11 @@ export class Node {
     return this.#timers.every(ms, task, options);
   }
 
+  /** Resolves after `ms` milliseconds. Like any timer, it never fires once the node has stopped. */
+  sleep(ms: number, options?: SleepOptions): Promise<void> {
+    return this.#timers.sleep(ms, options);
+  }
+
   /**
    * Processes a parsed message from the network. Accepts any value, and never throws.
    * @param receivedAt The arrival time, by `runtime.now()`. The client's timeout is measured from it.
@@ -176,9 +185,10 @@ export class Node {
       this.log.warn(`Ignored a malformed message: ${violation?.path || "it"} ${violation?.message}.`);
       return;
     }
+    const blockedMs = this.#queueing.recordArrival(message.src, receivedAt);
     const inReplyTo = getInReplyTo(message.body);
     if (inReplyTo === undefined) {
-      this.#receiveRequest({ message, receivedAt });
+      this.#receiveRequest({ message, receivedAt, blockedMs });
       return;
     }
     const wasPending = this.#pendingRpcs.handleReply(inReplyTo, message.body);

@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { message } from "../definition.ts";
 import { isInvalidArgumentError } from "../error/invalid-argument.ts";
+import { gSet } from "../generated/contracts.ts";
 import { probe } from "../testing/probe.ts";
+import type { Handler } from "./handler.ts";
 
 const gossip = message<object, object>("gossip");
 
@@ -52,7 +54,11 @@ describe("a payload", () => {
 
 describe("a reply", () => {
   test.each<[string, unknown, RegExp]>([
-    ["a list", [1, 2], /^a handler must return an object or nothing, not a list$/],
+    [
+      "a list",
+      [1, 2],
+      /^a handler must return an object or nothing, not a list; .* put the handler's body in braces$/,
+    ],
     [
       "another type",
       { type: "add_ok" },
@@ -63,6 +69,30 @@ describe("a reply", () => {
     expect(await node.request("c1", { type: "gossip" })).toMatchObject({
       code: 13,
       text: expect.stringMatching(text),
+    });
+  });
+
+  test("without fields ignores what a one-line handler returns", async () => {
+    const set = new Set<unknown>();
+    const list: unknown[] = [];
+    const handlers: readonly Handler<typeof gSet.add>[] = [
+      ({ element }) => set.add(element),
+      ({ element }) => list.push(element),
+      async ({ element }) => set.delete(element),
+    ];
+    for (const handler of handlers) {
+      const node = await probe((node) => node.on(gSet.add, handler));
+      const reply = await node.request("c1", { type: "add", element: 7, msg_id: 3 });
+      expect(reply).toEqual({ type: "add_ok", in_reply_to: 3 });
+    }
+  });
+
+  test("with fields is an error that says what to return if the handler returns only the value", async () => {
+    // @ts-expect-error The reply needs `value`.
+    const node = await probe((node) => node.on(gSet.read, () => [7]));
+    expect(await node.request("c1", { type: "read" })).toMatchObject({
+      code: 13,
+      text: expect.stringContaining("return the fields of read_ok"),
     });
   });
 

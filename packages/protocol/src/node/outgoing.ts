@@ -33,18 +33,24 @@ export function buildRequestBody(
 
 /**
  * A `type` in the handler's result is kept, and validated later with the rest of the reply.
- * @throws {TypeError} if the result is neither an object nor undefined.
+ *
+ * `({ element }) => list.push(element)` returns a number without meaning to. Such a result is ignored if the
+ * reply's schema shows that no payload is needed.
+ * @throws {TypeError} if the result is neither an object nor undefined, and the reply may need a payload.
  */
 export function buildReplyBody(
-  { replyType }: Definition<object, object>,
+  { replyType, checkReply }: Definition<object, object>,
   handlerResult: unknown,
   inReplyTo: number,
 ): Body {
-  const payload = handlerResult === undefined ? {} : handlerResult;
-  if (!isPayload(payload)) {
-    throw new TypeError(`a handler must return an object or nothing, not ${describeValue(payload)}`);
-  }
-  return { type: replyType, ...payload, in_reply_to: inReplyTo };
+  if (isPayload(handlerResult)) return { type: replyType, ...handlerResult, in_reply_to: inReplyTo };
+  const emptyReply = { type: replyType, in_reply_to: inReplyTo };
+  if (handlerResult === undefined || checkReply?.(emptyReply) === null) return emptyReply;
+  throw new TypeError(
+    `a handler must return an object or nothing, not ${describeValue(handlerResult)}; ` +
+      `return the fields of ${replyType} as in \`() => ({ value })\`, ` +
+      "or if it has none, put the handler's body in braces",
+  );
 }
 
 /** Catches a common mistake in JavaScript: passing the type, `"gossip"`, instead of its definition. */

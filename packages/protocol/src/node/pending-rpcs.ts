@@ -51,18 +51,21 @@ const CLOSE_EXPLANATIONS: Record<CloseReason, string> = {
 interface PendingRpc {
   readonly definition: Definition<object, object>;
   readonly dest: string;
+  readonly sentAt: number;
   resolve(payload: object): void;
   reject(reason: unknown): void;
 }
 
 export class PendingRpcs {
   readonly #runtime: Runtime;
+  readonly #onRoundTrip: (rttMs: number) => void;
   readonly #byMsgId = new Map<number, PendingRpc>();
   #lastMsgId: number | undefined;
   #closeReason: CloseReason | undefined;
 
-  constructor(runtime: Runtime) {
+  constructor(runtime: Runtime, onRoundTrip: (rttMs: number) => void = () => {}) {
     this.#runtime = runtime;
+    this.#onRoundTrip = onRoundTrip;
   }
 
   get size(): number {
@@ -97,6 +100,7 @@ export class PendingRpcs {
       this.#byMsgId.set(msgId, {
         definition,
         dest,
+        sentAt: this.#runtime.now(),
         resolve(payload) {
           release();
           // `handleReply` has validated the reply against the definition.
@@ -122,6 +126,7 @@ export class PendingRpcs {
   handleReply(msgId: number, body: IncomingBody): boolean {
     const rpc = this.#remove(msgId);
     if (rpc === undefined) return false;
+    this.#onRoundTrip(this.#runtime.now() - rpc.sentAt);
     if (body.type === "error") {
       rpc.reject(RpcError.fromBody(body));
       return true;
@@ -159,7 +164,8 @@ export class PendingRpcs {
 }
 
 function createTimeoutError(requestType: string, dest: string, timeoutMs: number): RpcError {
-  return createNoReplyError({ reason: "timeout", requestType, dest }, `no reply within ${timeoutMs} ms`);
+  const explanation = `no reply within ${Math.round(timeoutMs)} ms`;
+  return createNoReplyError({ reason: "timeout", requestType, dest }, explanation);
 }
 
 function createClosedError(requestType: string, dest: string, reason: CloseReason): RpcError {

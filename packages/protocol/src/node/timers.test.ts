@@ -124,3 +124,21 @@ test("jitter varies the intervals within its bounds", async () => {
     { numRuns: 30 },
   );
 });
+
+test("sleep resolves after its delay", async () => {
+  const { node, world } = await probe(() => {});
+  const wokeAt = node.sleep(250).then(() => world.now);
+  await world.advance(1_000);
+  expect(await wokeAt).toBe(250);
+});
+
+test("an aborted sleep rejects with the signal's reason, and leaves no timer", async () => {
+  const { node, world } = await probe(() => {});
+  const controller = new AbortController();
+  const sleep = node.sleep(250, { signal: controller.signal });
+  controller.abort("enough");
+  await expect(sleep).rejects.toBe("enough");
+  await expect(node.sleep(250, { signal: controller.signal })).rejects.toBe("enough");
+  await world.settle();
+  expect(world.clock.nextDue).toBeUndefined();
+});

@@ -3,9 +3,15 @@ import { describeError } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Runtime, Timer } from "../runtime.ts";
 import { isThenable } from "./thenable.ts";
+import { whenAborted } from "./when-aborted.ts";
 
-/** A timer's callback. It may be asynchronous. Its errors are logged. */
-export type Task = () => void | Promise<void>;
+/** A timer's callback. It may be asynchronous. Its errors are logged, and its result is ignored. */
+export type Task = () => unknown;
+
+export interface SleepOptions {
+  /** Ends the sleep, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
 
 export interface EveryOptions {
   /**
@@ -79,6 +85,21 @@ export class Timers {
     };
   }
 
+  sleep(ms: number, { signal }: SleepOptions = {}): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (signal?.aborted) return reject(signal.reason);
+      const timer = this.after(ms, () => {
+        unsubscribe?.();
+        resolve();
+      });
+      const abort = (): void => {
+        timer.cancel();
+        reject(signal?.reason);
+      };
+      const unsubscribe = signal && whenAborted(signal, abort);
+    });
+  }
+
   stop(): void {
     this.#stopped = true;
     for (const timer of this.#pending) timer.cancel();
@@ -86,7 +107,7 @@ export class Timers {
   }
 
   /** Returns a promise only if the task is asynchronous. That promise never rejects. */
-  #runTask(task: Task): Promise<void> | undefined {
+  #runTask(task: Task): Promise<unknown> | undefined {
     try {
       const result = task();
       if (isThenable(result)) return Promise.resolve(result).catch((error) => this.#logFailure(error));

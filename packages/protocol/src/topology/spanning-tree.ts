@@ -1,7 +1,10 @@
 /** A shortest-path tree: a broadcast along it reaches every node once, in the fewest hops. */
 import { neighbours, type Topology } from "./layout.ts";
 
-/** A tree over the nodes that are reachable from the root. */
+/**
+ * A tree over the nodes that are reachable from the root.
+ * @deprecated See `spanningTree`.
+ */
 export interface SpanningTree {
   readonly root: string;
   /** The nodes of the tree, nearest to the root first. */
@@ -19,6 +22,8 @@ export interface SpanningTree {
  *
  * Ties go to the parent that is discovered first. The result is deterministic, so nodes with the same
  * topology agree on the tree without communicating.
+ *
+ * @deprecated For a tree of all nodes, use `layOut("tree4", nodeIds)`.
  */
 export function spanningTree(topology: Topology, root: string): SpanningTree {
   const depths = new Map([[root, 0]]);

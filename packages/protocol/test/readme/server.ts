@@ -6,7 +6,7 @@ export function serveBroadcast(node: Node): void {
   const seen = new Set<Json>();
   node.serve(broadcast, {
     topology: () => {},
-    broadcast: ({ message }) => void seen.add(message),
+    broadcast: ({ message }) => seen.add(message),
     read: () => ({ messages: [...seen] }),
   });
   node.on(rumour, ({ values }) => {

@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { message } from "../definition.ts";
+import { cluster } from "../testing/index.ts";
+
+const ping = message<object>("ping");
+const work = message<object>("work");
+
+/**
+ * The latency is 1 s and a request takes 4 s, so the reply is late if the request was blocked for all of it.
+ */
+test.each([
+  { arrival: "on its own", pingsAtMs: [0], requestAtMs: 1_100, isAnswered: true },
+  {
+    arrival: "right behind a message that ends a silence",
+    pingsAtMs: [0],
+    requestAtMs: 1_000,
+    isAnswered: false,
+  },
+  {
+    arrival: "right behind one of frequent messages",
+    pingsAtMs: [0, 100],
+    requestAtMs: 1_100,
+    isAnswered: true,
+  },
+])("a slow request that arrives $arrival is answered: $isAnswered", async (scenario) => {
+  const { node, advance } = await cluster(
+    (node) => {
+      node.on(ping, () => {});
+      node.on(work, () => node.sleep(4_000));
+    },
+    { nodes: 2, latencyMs: 1_000 },
+  );
+  const server = node("n0");
+  const peer = node("n1").node;
+  void server.node.rpc("n1", ping, {}, { timeoutMs: 3_000 });
+  await advance(10_000);
+
+  for (const atMs of scenario.pingsAtMs) peer.after(atMs, () => peer.send("n0", ping, {}));
+  await advance(scenario.requestAtMs);
+  server.deliver("c1", { type: "work", msg_id: 1 });
+  await advance(5_000);
+  expect(server.sent.some(({ body }) => body.type === "work_ok")).toBe(scenario.isAnswered);
+});

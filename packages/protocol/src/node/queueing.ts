@@ -1,0 +1,45 @@
+/**
+ * Bounds how long a client's request may have waited before it reached the node.
+ *
+ * Maelstrom delivers a node's messages from one thread, which sleeps through the latency of the message at
+ * the head of the queue (docs/MAELSTROM.md 5). A request that is sent meanwhile waits, while its client's
+ * timeout is already running. This is head-of-line blocking, and at a latency of 1 s it takes up to 1 s of
+ * the client's 5.
+ *
+ * A request that has waited arrives right behind the message that blocked it. The blocking began no earlier
+ * than the previous arrival, and lasted no longer than the network's latency.
+ */
+import { isClient } from "./client-timeout.ts";
+
+/** Messages that arrive at most this far apart may have left the queue together. */
+const BURST_GAP_MS = 5;
+
+export class QueueingBound {
+  #lastArrivalAt = Number.NEGATIVE_INFINITY;
+  /** The silence before the current burst of arrivals, or 0 if it began with a client's message. */
+  #blockedMs = 0;
+  #minRttMs: number | undefined;
+
+  /**
+   * Records the arrival of any message, and returns for how long before it the queue may have been blocked.
+   */
+  recordArrival(src: string, now: number): number {
+    const gapMs = now - this.#lastArrivalAt;
+    this.#lastArrivalAt = now;
+    // A client's message has no latency, so it blocks nothing.
+    if (gapMs > BURST_GAP_MS) this.#blockedMs = isClient(src) ? 0 : gapMs;
+    return this.#blockedMs;
+  }
+
+  /** Only the fastest round trip counts. The others may include time that the receiver took to reply. */
+  recordRoundTrip(rttMs: number): void {
+    this.#minRttMs = Math.min(rttMs, this.#minRttMs ?? rttMs);
+  }
+
+  /**
+   * Limits a result of `recordArrival` to the network's latency, which is taken as 0 until it is measured.
+   */
+  limitToLatency(blockedMs: number): number {
+    return Math.min(blockedMs, (this.#minRttMs ?? 0) / 2);
+  }
+}
