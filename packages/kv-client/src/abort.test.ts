@@ -17,7 +17,7 @@ describe.each([
     const kv = linKv(node, LONG_PAUSES);
     const controller = new AbortController();
     const { signal } = controller;
-    const calls = Promise.allSettled([kv.read("k", { signal }), kv.write("k", 1, { signal })]);
+    const calls = Promise.allSettled([kv.read("k", { signal }), kv.write("k", 1, { signal, retry: true })]);
     expect(await resultAfter(10, calls)).toBe("pending");
     controller.abort("enough");
     expect(await resultAfter(0, calls)).toMatchObject([{ reason: "enough" }, { reason: "enough" }]);
@@ -43,6 +43,7 @@ test("an abort reason that is an RpcError is not mistaken for the service's repl
     (kv, options) => kv.read("k", options),
     (kv, options) => kv.readOr("k", 0, options),
     (kv, options) => kv.write("k", 1, options),
+    (kv, options) => kv.write("k", 1, { ...options, retry: true }),
     (kv, options) => kv.cas("k", 1, 2, { ...options, distinct: true }),
     (kv, options) => kv.createIfAbsent("k", 2, { ...options, distinct: true }),
     (kv, options) => kv.update("k", () => 2, options),

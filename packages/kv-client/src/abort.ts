@@ -1,5 +1,5 @@
 /** Cancellation of an operation by an `AbortSignal`. */
-import { type Node, whenAborted } from "@gossip-glomers/protocol";
+import { whenAborted } from "@gossip-glomers/protocol";
 
 /**
  * Carries a signal's reason up to `Operation.run`, which unwraps it. The reason can be any value, including
@@ -12,20 +12,6 @@ export class Aborted {
   constructor(reason: unknown) {
     this.reason = reason;
   }
-}
-
-/** Resolves after `ms` milliseconds. An abort cancels the timer and rejects with `Aborted`. */
-export function sleep(node: Node, ms: number, signal: AbortSignal | undefined): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timer = node.after(ms, () => {
-      unsubscribe();
-      resolve();
-    });
-    const unsubscribe = onAbort(signal, (reason) => {
-      timer.cancel();
-      reject(new Aborted(reason));
-    });
-  });
 }
 
 /** Calls `listener` on abort, or immediately if that has already happened. Returns how to unsubscribe. */

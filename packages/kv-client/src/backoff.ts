@@ -11,48 +11,25 @@ import type { ClientOptions } from "./options.ts";
 /** Retries stop in the last 1% of an operation's time, but at most this long before its deadline. */
 const MAX_CUTOFF_MS = 40;
 
-/** The schedule of one operation's timeouts and pauses. */
+/** The pauses between one operation's attempts. */
 export class Backoff {
   readonly #runtime: Pick<Runtime, "random">;
   readonly #deadline: Deadline;
   /** Pauses shrink as the deadline nears. Without a cutoff, an operation would end in a burst of retries. */
   readonly #cutoffMs: number;
-  readonly #maxTimeoutMs: number;
   readonly #maxPauseBoundMs: number;
-  #timeoutMs: number;
   #pauseBoundMs: number;
 
-  /** @param estimatedTimeoutMs the timeout that the service's earlier round trips suggest */
   constructor(
     runtime: Pick<Runtime, "random">,
     deadline: Deadline,
-    { attemptMs = 1_000, pauseMs = 50, longestPauseMs = 1_000 }: ClientOptions,
-    estimatedTimeoutMs: number,
+    { pauseMs = 50, longestPauseMs = 1_000 }: ClientOptions,
   ) {
     this.#runtime = runtime;
     this.#deadline = deadline;
     this.#cutoffMs = Math.min(deadline.leftMs / 100, MAX_CUTOFF_MS);
-    this.#maxTimeoutMs = 4 * attemptMs;
     this.#maxPauseBoundMs = longestPauseMs;
-    this.#timeoutMs = Math.min(Math.max(attemptMs, estimatedTimeoutMs), this.#maxTimeoutMs);
     this.#pauseBoundMs = pauseMs;
-  }
-
-  /** How long the next attempt waits for its reply. */
-  get timeoutMs(): number {
-    return Math.min(this.#timeoutMs, this.#deadline.leftMs);
-  }
-
-  /**
-   * How long after a request a late reply is still accepted. The limit keeps an operation without a deadline
-   * from accumulating pending requests.
-   */
-  get lateReplyWindowMs(): number {
-    return Math.min(4 * this.#maxTimeoutMs, this.#deadline.leftMs);
-  }
-
-  doubleTimeout(): void {
-    this.#timeoutMs = Math.min(2 * this.#timeoutMs, this.#maxTimeoutMs);
   }
 
   /** Draws the pause before the next attempt. Returns undefined if there is no time for another attempt. */

@@ -34,22 +34,22 @@ import { isConflict, type Store } from "./store.ts";
 /** Ensures that later reads are not older than this call. Only seq-kv has anything to do. */
 export type ReadBarrier = (operation: Operation) => Promise<void>;
 
-export interface CasRequest {
+export interface CasRequest<Value extends Json> {
   readonly key: Json;
   /** The expected value, or undefined if the key is expected to be missing. */
-  readonly from: Json | undefined;
-  readonly to: Json;
+  readonly from: Value | undefined;
+  readonly to: Value;
   readonly distinct: boolean;
 }
 
-export type CasResult = { readonly kind: "success" } | Conflict;
+export type CasResult<Value> = { readonly kind: "success" } | Conflict<Value>;
 
 /** The key did not hold the expected value. */
-interface Conflict {
+interface Conflict<Value> {
   readonly kind: "conflict";
   readonly error: RpcError;
   /** The result of the verifying read, if there was one. Its `value` is undefined for a missing key. */
-  readonly freshRead?: { readonly value: Json | undefined };
+  readonly freshRead?: { readonly value: Value | undefined };
 }
 
 /** What the reply to a single request says, or its absence. */
@@ -62,12 +62,12 @@ interface FailedAttempt {
 }
 
 /** @throws {RpcError} an indefinite error if the outcome is unknown, or any other error of the service */
-export async function compareAndSet(
-  store: Store,
+export async function compareAndSet<Value extends Json>(
+  store: Store<Value>,
   operation: Operation,
-  request: CasRequest,
+  request: CasRequest<Value>,
   readBarrier: ReadBarrier,
-): Promise<CasResult> {
+): Promise<CasResult<Value>> {
   const attempt = await tryOnce(store, operation, request);
   if (attempt.kind === "applied") return { kind: "success" };
   if (!request.distinct) {
@@ -82,13 +82,13 @@ export async function compareAndSet(
 }
 
 /** Determines the outcome of a `distinct` CAS whose first request was rejected or got no reply. */
-async function resolveByReading(
-  store: Store,
+async function resolveByReading<Value extends Json>(
+  store: Store<Value>,
   operation: Operation,
-  request: CasRequest,
+  request: CasRequest<Value>,
   readBarrier: ReadBarrier,
   firstAttempt: FailedAttempt,
-): Promise<CasResult> {
+): Promise<CasResult<Value>> {
   let attempt: Attempt = firstAttempt;
   let lastIndefiniteError: RpcError | undefined;
   while (attempt.kind !== "applied") {
@@ -117,13 +117,20 @@ async function resolveByReading(
 }
 
 /** Sends one request. Throws only if it failed for good, for a reason other than the value of the key. */
-async function tryOnce(store: Store, operation: Operation, { key, from, to }: CasRequest): Promise<Attempt> {
+async function tryOnce<Value extends Json>(
+  store: Store<Value>,
+  operation: Operation,
+  { key, from, to, distinct }: CasRequest<Value>,
+): Promise<Attempt> {
   try {
     if (from === undefined) {
       // The service creates a missing key whatever `from` is. A random `from` matches no existing value.
-      await store.cas(operation, key, store.node.runtime.random(), to, { create: true });
+      await store.cas(operation, key, store.node.runtime.random(), to, {
+        create: true,
+        canRecover: distinct,
+      });
     } else {
-      await store.cas(operation, key, from, to);
+      await store.cas(operation, key, from, to, { canRecover: distinct });
     }
     return { kind: "applied" };
   } catch (error) {

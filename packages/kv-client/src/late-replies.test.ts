@@ -2,8 +2,7 @@ import { RpcError } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { CRASH, createStore, neverReply, setUp } from "../test/scripted-service.ts";
 import { linKv } from "./lin-kv.ts";
-import { Operation, type Send } from "./operation.ts";
-import { RttEstimator } from "./rtt-estimator.ts";
+import { createRttEstimator, Operation, type Send } from "./operation.ts";
 import { seqKv } from "./seq-kv.ts";
 
 test("a read accepts the reply to its first attempt after it has sent the second", async () => {
@@ -80,12 +79,12 @@ test("with an infinite deadline, pending requests do not accumulate", async () =
   const send: Send<never> = async ({ timeoutMs = 0 }) => {
     pending += 1;
     maxPending = Math.max(maxPending, pending);
-    await new Promise<void>((resolve) => node.after(timeoutMs, resolve));
+    await node.sleep(timeoutMs);
     pending -= 1;
     throw RpcError.timeout("no reply");
   };
   const options = { attemptMs: 10, deadlineMs: Infinity, pauseMs: 0 };
-  const operation = new Operation(node, "read", options, {}, new RttEstimator());
+  const operation = new Operation(node, "read", options, {}, createRttEstimator(options));
   expect(await resultAfter(60_000, operation.retryAcceptingLateReplies(send))).toBe("pending");
   expect(maxPending).toBeLessThanOrEqual(6);
 });

@@ -11,19 +11,19 @@ import { Store } from "./store.ts";
 import { type Change, update } from "./update.ts";
 
 /** A key-value store with an atomic compare-and-set. */
-export interface LinKv extends LwwKv {
+export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
   /**
    * Sets `key` to `to` if it holds `from`.
    *
    * @throws {RpcError} `key-does-not-exist` (20), `precondition-failed` (22), or an indefinite error if the
    * outcome is unknown. The option `distinct` makes the latter rare.
    */
-  cas(key: Json, from: Json, to: Json, options?: CasOptions): Promise<void>;
+  cas(key: Json, from: Value, to: Value, options?: CasOptions): Promise<void>;
   /**
    * Creates `key` with `value` unless it exists, and returns whether this call created it.
    * @throws {RpcError} an indefinite error if the outcome is unknown
    */
-  createIfAbsent(key: Json, value: Json, options?: CasOptions): Promise<boolean>;
+  createIfAbsent(key: Json, value: Value, options?: CasOptions): Promise<boolean>;
   /**
    * Atomically applies `change` to the value at `key`, and returns the new value. `change` receives undefined
    * for a missing key, and is called again after each conflict. If it throws, so does `update`.
@@ -31,17 +31,20 @@ export interface LinKv extends LwwKv {
    * @throws {RpcError} `abort` (14) if time ran out and nothing was changed, or an indefinite error if the
    * outcome is unknown
    */
-  update(key: Json, change: Change, options?: CasOptions): Promise<Json>;
+  update(key: Json, change: Change<Value>, options?: CasOptions): Promise<Value>;
 }
 
 /** Creates a client of `lin-kv`. */
-export function linKv(node: Node, options: ClientOptions = {}): LinKv {
+export function linKv<Value extends Json = Json>(node: Node, options: ClientOptions = {}): LinKv<Value> {
   const noBarrier: ReadBarrier = async () => {};
-  return createAtomicClient(new Store(node, "lin-kv", options), noBarrier);
+  return createAtomicClient(new Store<Value>(node, "lin-kv", options), noBarrier);
 }
 
 /** Creates the methods that the clients of lin-kv and seq-kv share. */
-export function createAtomicClient(store: Store, readBarrier: ReadBarrier): LinKv {
+export function createAtomicClient<Value extends Json>(
+  store: Store<Value>,
+  readBarrier: ReadBarrier,
+): LinKv<Value> {
   return {
     ...createReadWriteMethods(store),
     cas: (key, from, to, call = {}) =>

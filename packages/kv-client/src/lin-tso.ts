@@ -2,9 +2,8 @@
  * The client of `lin-tso`, a linearizable timestamp oracle that counts 0, 1, 2, … (docs/MAELSTROM.md 11.2).
  */
 import { type Node, tso } from "@gossip-glomers/protocol";
-import { Operation, type Send } from "./operation.ts";
+import { createRttEstimator, Operation, type Send } from "./operation.ts";
 import { type CallOptions, type ClientOptions, validateOptions } from "./options.ts";
-import { RttEstimator } from "./rtt-estimator.ts";
 
 export interface LinTso {
   /**
@@ -19,7 +18,7 @@ export interface LinTso {
 /** Creates a client of `lin-tso`. */
 export function linTso(node: Node, options: ClientOptions = {}): LinTso {
   validateOptions("lin-tso", options);
-  const rtt = new RttEstimator();
+  const rtt = createRttEstimator(options);
   const send: Send<{ readonly ts: number }> = (rpcOptions) => node.rpc("lin-tso", tso.ts, {}, rpcOptions);
   return {
     async timestamp(call = {}) {

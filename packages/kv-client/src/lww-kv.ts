@@ -10,27 +10,33 @@ import type { Json, Node } from "@gossip-glomers/protocol";
 import type { CallOptions, ClientOptions, WriteOptions } from "./options.ts";
 import { Store } from "./store.ts";
 
-/** The methods that all three key-value clients have. */
-export interface LwwKv {
+/**
+ * The methods that all three key-value clients have. `Value` is the type of the stored values. It is not
+ * checked at run time, so all clients that write these keys must agree on it.
+ */
+export interface LwwKv<Value extends Json = Json> {
   /**
    * Returns the value at `key`.
    * @throws {RpcError} `key-does-not-exist` (20)
    */
-  read(key: Json, options?: CallOptions): Promise<Json>;
+  read(key: Json, options?: CallOptions): Promise<Value>;
   /** Returns the value at `key`, or `fallback` if the key is missing. */
-  readOr<Fallback>(key: Json, fallback: Fallback, options?: CallOptions): Promise<Json | Fallback>;
-  /** Sets `key` to `value`. The write is retried, and so may be applied twice: see `WriteOptions.retry`. */
-  write(key: Json, value: Json, options?: WriteOptions): Promise<void>;
+  readOr<Fallback>(key: Json, fallback: Fallback, options?: CallOptions): Promise<Value | Fallback>;
+  /**
+   * Sets `key` to `value`. The request is resent only with the option `retry`.
+   * @throws {RpcError} an indefinite error if the outcome is unknown
+   */
+  write(key: Json, value: Value, options?: WriteOptions): Promise<void>;
   /**
    * Sets `key` to `to` if it holds `from`. The request is not retried.
    * @throws {RpcError} `key-does-not-exist` (20) or `precondition-failed` (22)
    */
-  cas(key: Json, from: Json, to: Json, options?: CallOptions): Promise<void>;
+  cas(key: Json, from: Value, to: Value, options?: CallOptions): Promise<void>;
 }
 
 /** Creates a client of `lww-kv`. */
-export function lwwKv(node: Node, options: ClientOptions = {}): LwwKv {
-  const store = new Store(node, "lww-kv", options);
+export function lwwKv<Value extends Json = Json>(node: Node, options: ClientOptions = {}): LwwKv<Value> {
+  const store = new Store<Value>(node, "lww-kv", options);
   return {
     ...createReadWriteMethods(store),
     cas: (key, from, to, call = {}) =>
@@ -39,7 +45,9 @@ export function lwwKv(node: Node, options: ClientOptions = {}): LwwKv {
 }
 
 /** Creates the methods that work alike in all three key-value clients. */
-export function createReadWriteMethods(store: Store): Pick<LwwKv, "read" | "readOr" | "write"> {
+export function createReadWriteMethods<Value extends Json>(
+  store: Store<Value>,
+): Pick<LwwKv<Value>, "read" | "readOr" | "write"> {
   return {
     read: (key, call = {}) => store.run("read", key, call, (operation) => store.read(operation, key)),
     readOr: async (key, fallback, call = {}) => {

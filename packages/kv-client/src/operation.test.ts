@@ -7,8 +7,10 @@ import {
   neverReply,
   setUp,
 } from "../test/scripted-service.ts";
-import { linKv } from "./lin-kv.ts";
+import { type LinKv, linKv } from "./lin-kv.ts";
 import { linTso } from "./lin-tso.ts";
+
+const RETRY = { retry: true };
 
 function intervalsBetween(times: readonly number[]): number[] {
   return times.slice(1).map((time, index) => time - (times[index] ?? 0));
@@ -47,7 +49,9 @@ describe("deadline", () => {
   test("with an infinite deadline, an operation retries until it gets a reply", async () => {
     const store = createStore();
     const { node, resultAfter } = await setUp((request, count) => (count < 20 ? undefined : store(request)));
-    expect(await resultAfter(200_000, linKv(node, { deadlineMs: Infinity }).write("k", 1))).toBeUndefined();
+    expect(
+      await resultAfter(200_000, linKv(node, { deadlineMs: Infinity }).write("k", 1, RETRY)),
+    ).toBeUndefined();
   });
 
   test.each([1e-9, 0.5])("with only %d ms left, an operation fails without sending", async (deadlineMs) => {
@@ -69,16 +73,24 @@ describe("backoff", () => {
 
   test("on a slow link, a write succeeds once its timeout exceeds the round trip", async () => {
     const { node, requests, resultAfter } = await setUp(createStore(), { latencyMs: 400 });
-    expect(await resultAfter(4_000, linKv(node, { attemptMs: 300 }).write("k", 1))).toBeUndefined();
+    expect(await resultAfter(4_000, linKv(node, { attemptMs: 300 }).write("k", 1, RETRY))).toBeUndefined();
     expect(requests).toHaveLength(3);
   });
 
-  test("on a slow link, a cas succeeds because earlier operations have measured the round trip", async () => {
+  test("on a slow link, nothing is resent once an operation has measured the round trip", async () => {
     const { node, requests, resultAfter } = await setUp(createStore(), { latencyMs: 700 });
     const kv = linKv(node);
-    for (let round = 0; round < 4; round += 1) await resultAfter(6_000, kv.write("k", 1));
-    expect(await resultAfter(1_400, kv.cas("k", 1, 2))).toBeUndefined();
-    expect(requests.at(-1)).toMatchObject({ type: "cas" });
+    await resultAfter(1_400, kv.write("k", 1));
+    expect(await resultAfter(1_400, kv.cas("k", 1, 2, { distinct: true }))).toBeUndefined();
+    expect(await resultAfter(1_400, kv.read("k"))).toBe(2);
+    expect(requests.map(({ type }) => type)).toEqual(["write", "cas", "read"]);
+  });
+
+  test("the doubled timeout carries over to the next operation, so that one gets its reply", async () => {
+    const { node, resultAfter } = await setUp(createStore(), { latencyMs: 1_750 });
+    const kv = linKv(node);
+    expect(await resultAfter(4_000, kv.write("k", 1, RETRY))).toMatchObject({ code: 0 });
+    expect(await resultAfter(3_500, kv.write("k", 1, RETRY))).toBeUndefined();
   });
 
   test("pauses are random, below a bound that doubles up to longestPauseMs", async () => {
@@ -138,15 +150,30 @@ describe("retry policy", () => {
     expect(await resultAfter(4_000, linTso(node).timestamp())).toBe(7);
   });
 
-  test("a write with retry: false is sent once", async () => {
-    const { node, requests, resultAfter } = await setUp(neverReply);
-    expect(await resultAfter(10_000, linKv(node).write("k", 1, { retry: false }))).toMatchObject({ code: 0 });
-    expect(requests).toHaveLength(1);
+  describe.each<[string, (kv: LinKv) => Promise<unknown>]>([
+    ["write", (kv) => kv.write("k", 1)],
+    ["cas", (kv) => kv.cas("k", 1, 2)],
+    ["createIfAbsent", (kv) => kv.createIfAbsent("k", 1)],
+  ])("by default, %s", (_method, call) => {
+    test("is sent once, and waits for its whole deadline", async () => {
+      const { node, requests, resultAfter } = await setUp(neverReply);
+      const result = call(linKv(node));
+      expect(await resultAfter(3_999, result)).toBe("pending");
+      expect(await resultAfter(1, result)).toMatchObject({ code: 0 });
+      expect(requests).toHaveLength(1);
+    });
+
+    test("reports its timeout in whole milliseconds", async () => {
+      const { node, resultAfter } = await setUp(neverReply);
+      expect(await resultAfter(2_000, call(linKv(node, { deadlineMs: 1_118.5107 })))).toMatchObject({
+        text: expect.stringMatching(/within 1119 ms$/),
+      });
+    });
   });
 
   test("a write that is rejected after an attempt without a reply has an unknown outcome", async () => {
     const { node, resultAfter } = await setUp(dropReplyThenReject("write", "write"));
-    expect(await resultAfter(10_000, linKv(node).write("k", 1))).toMatchObject({
+    expect(await resultAfter(10_000, linKv(node).write("k", 1, RETRY))).toMatchObject({
       code: 0,
       definite: false,
       text: expect.stringMatching(/^lin-kv: write "k": outcome unknown.*not now/),
@@ -157,7 +184,7 @@ describe("retry policy", () => {
     const { node, world, requests, resultAfter } = await setUp(neverReply);
     const kv = linKv(node);
     const read = kv.read("k");
-    const write = kv.write("k", 1);
+    const write = kv.write("k", 1, RETRY);
     await world.advance(10);
     node[shutDown]();
     const results = await Promise.all([resultAfter(0, read), resultAfter(0, write)]);

@@ -1,19 +1,26 @@
 /**
- * The retry loop: timeouts, exponential backoff and jitter, all within one deadline.
+ * The retry loop: timeouts that follow the round-trip time, backoff and jitter, all within one deadline.
  *
  * An operation is one call of a client's method, and may take several requests. Only indefinite errors, such
  * as timeouts, are retried. A definite error is the service's final reply.
  *
  * Invariant: once an operation has settled, none of its timers, requests or abort listeners is pending.
  */
-import { isRpcError, type Node, RpcError, type RpcOptions } from "@gossip-glomers/protocol";
-import { Aborted, onAbort, sleep } from "./abort.ts";
+import { isRpcError, type Node, RpcError, type RpcOptions, RttEstimator } from "@gossip-glomers/protocol";
+import { Aborted, onAbort } from "./abort.ts";
 import { Backoff } from "./backoff.ts";
 import { Deadline } from "./deadline.ts";
 import { type CallOptions, type ClientOptions, validateOptions } from "./options.ts";
-import type { RttEstimator } from "./rtt-estimator.ts";
 
 const DEFAULT_DEADLINE_MS = 4_000;
+const DEFAULT_ATTEMPT_MS = 1_000;
+const MAX_BACKOFF_IN_ATTEMPTS = 4;
+
+/**
+ * A late reply is accepted for this many of the longest timeouts after its request. The limit keeps an
+ * operation without a deadline from accumulating pending requests.
+ */
+const LATE_REPLY_WINDOW_IN_TIMEOUTS = 4;
 
 /**
  * No request is sent with less time left than this. A shared deadline can be down to a fraction that the
@@ -24,6 +31,16 @@ const MIN_ATTEMPT_MS = 1;
 /** Sends one request with the given timeout and signal. */
 export type Send<Reply> = (options: RpcOptions) => Promise<Reply>;
 
+/** Creates the estimator that all operations of one client share. */
+export function createRttEstimator(client: ClientOptions): RttEstimator {
+  const { attemptMs = DEFAULT_ATTEMPT_MS } = client;
+  return new RttEstimator({ initialMs: attemptMs, minMs: attemptMs, maxBackoffMs: getMaxBackoffMs(client) });
+}
+
+function getMaxBackoffMs({ attemptMs = DEFAULT_ATTEMPT_MS }: ClientOptions): number {
+  return MAX_BACKOFF_IN_ATTEMPTS * attemptMs;
+}
+
 export class Operation {
   /** Names the operation in error messages, such as `seq-kv: read "k"`. */
   readonly label: string;
@@ -33,6 +50,7 @@ export class Operation {
   readonly #deadline: Deadline;
   readonly #backoff: Backoff;
   readonly #rtt: RttEstimator;
+  readonly #lateReplyWindowMs: number;
   /** Set when time has run out, or when the node is shutting down and retries would only delay its exit. */
   #cannotRetry = false;
 
@@ -45,8 +63,10 @@ export class Operation {
     this.#signal = call.signal;
     this.#deadlineMs = deadlineMs;
     this.#deadline = new Deadline(node.runtime, deadlineMs);
-    this.#backoff = new Backoff(node.runtime, this.#deadline, client, rtt.timeoutMs);
+    this.#backoff = new Backoff(node.runtime, this.#deadline, client);
     this.#rtt = rtt;
+    this.#lateReplyWindowMs =
+      LATE_REPLY_WINDOW_IN_TIMEOUTS * Math.max(getMaxBackoffMs(client), rtt.timeoutMs);
   }
 
   /** Runs the operation's steps. If the caller aborts them, rejects with the signal's reason. */
@@ -59,11 +79,20 @@ export class Operation {
   }
 
   /**
-   * Sends a request once.
+   * Sends a request that will not be repeated. Giving up early would gain nothing, so it waits until the
+   * deadline.
    * @throws {RpcError} the service's error, or a timeout
    */
   sendOnce<Reply>(send: Send<Reply>): Promise<Reply> {
-    return this.#request(send, this.#backoff.timeoutMs, this.#signal);
+    return this.#request(send, this.#deadline.leftMs, this.#signal);
+  }
+
+  /**
+   * Sends a request that the caller can repeat, and waits only as long as the round-trip time warrants.
+   * @throws {RpcError} the service's error, or a timeout
+   */
+  sendAttempt<Reply>(send: Send<Reply>): Promise<Reply> {
+    return this.#request(send, this.#rtt.timeoutMs, this.#signal);
   }
 
   /**
@@ -103,10 +132,10 @@ export class Operation {
         };
         const attempt = (): Promise<Reply> => {
           // The request stays open for longer than its attempt, so that a late reply still counts.
-          const reply = this.#request(send, this.#backoff.lateReplyWindowMs, attempts.signal);
+          const reply = this.#request(send, this.#lateReplyWindowMs, attempts.signal);
           reply.then(resolve, rejectIfFinal);
           // The retry loop only paces the requests: it sends the next one after a failure or a timeout.
-          return Promise.race([reply, this.#rejectAfterTimeout(attempts.signal)]);
+          return this.#raceWithTimeout(reply);
         };
         this.retry(attempt, attempts.signal).catch(reject);
       });
@@ -124,16 +153,14 @@ export class Operation {
    */
   async backOff(cause: RpcError, signal: AbortSignal | undefined = this.#signal): Promise<void> {
     if (this.#cannotRetry) throw cause;
-    // A definite error was a timely reply, so it is no reason to wait longer for the next one.
-    if (!cause.definite) this.#backoff.doubleTimeout();
     const pauseMs = this.#backoff.drawPauseMs();
     if (pauseMs === undefined) {
       throw RpcError.timeout(
-        `${this.label}: deadline of ${this.#deadlineMs} ms exceeded, outcome unknown; ` +
+        `${this.label}: deadline of ${Math.round(this.#deadlineMs)} ms exceeded, outcome unknown; ` +
           `last error: ${cause.message}`,
       );
     }
-    await sleep(this.#node, pauseMs, signal);
+    await this.#sleep(pauseMs, signal);
   }
 
   /**
@@ -148,8 +175,8 @@ export class Operation {
     );
   }
 
-  /** Sends one request, samples its round-trip time, and adds the operation's label to its error. */
-  async #request<Reply>(send: Send<Reply>, timeoutMs: number, signal?: AbortSignal): Promise<Reply> {
+  /** Sends one request, informs the estimator of its fate, and adds the operation's label to its error. */
+  async #request<Reply>(send: Send<Reply>, maxWaitMs: number, signal?: AbortSignal): Promise<Reply> {
     if (signal?.aborted) throw new Aborted(signal.reason);
     if (this.#deadline.leftMs < MIN_ATTEMPT_MS) {
       this.#cannotRetry = true;
@@ -157,6 +184,7 @@ export class Operation {
     }
     const { runtime } = this.#node;
     const sentAt = runtime.now();
+    const timeoutMs = Math.min(maxWaitMs, this.#deadline.leftMs);
     try {
       const reply = await send(signal === undefined ? { timeoutMs } : { timeoutMs, signal });
       this.#rtt.addSample(runtime.now() - sentAt);
@@ -164,16 +192,31 @@ export class Operation {
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw new Aborted(error);
       if (!isRpcError(error)) throw error;
-      if (error.definite) this.#rtt.addSample(runtime.now() - sentAt);
+      if (error.noReply === undefined) this.#rtt.addSample(runtime.now() - sentAt);
+      else this.#rtt.backOff(timeoutMs);
       if (isNodeClosed(error)) this.#cannotRetry = true;
       throw new RpcError(error.code, `${this.label}: ${error.text ?? error.codeName}`, error.fields);
     }
   }
 
-  async #rejectAfterTimeout(signal: AbortSignal): Promise<never> {
-    const { timeoutMs } = this.#backoff;
-    await sleep(this.#node, timeoutMs, signal);
-    throw RpcError.timeout(`no reply within ${Math.round(timeoutMs)} ms`);
+  /** Settles like `reply`, or rejects when the attempt's time is up. The request itself stays open. */
+  #raceWithTimeout<Reply>(reply: Promise<Reply>): Promise<Reply> {
+    const timeoutMs = Math.min(this.#rtt.timeoutMs, this.#deadline.leftMs);
+    return new Promise((resolve, reject) => {
+      const timer = this.#node.after(timeoutMs, () => {
+        this.#rtt.backOff(timeoutMs);
+        reject(RpcError.timeout(`no reply within ${Math.round(timeoutMs)} ms`));
+      });
+      void reply.then(resolve, reject).finally(() => timer.cancel());
+    });
+  }
+
+  async #sleep(ms: number, signal: AbortSignal | undefined): Promise<void> {
+    try {
+      await this.#node.sleep(ms, { signal });
+    } catch (reason) {
+      throw new Aborted(reason);
+    }
   }
 }
 

@@ -6,8 +6,9 @@ export interface ClientOptions {
    */
   readonly deadlineMs?: number;
   /**
-   * Timeout of the first attempt. It doubles with each retry, up to four times this value. On a slow link,
-   * later operations start higher within that range, at twice the measured round-trip time. Default: 1000.
+   * The shortest time that a request waits for its reply before it is resent. The timeout rises above this
+   * with the measured round-trip time. After a timeout it doubles, up to four times this value. Default:
+   * 1000.
    */
   readonly attemptMs?: number;
   /** Upper bound of the random pause before the first retry. It doubles with each retry. Default: 50. */
@@ -26,10 +27,10 @@ export interface CallOptions {
 
 export interface WriteOptions extends CallOptions {
   /**
-   * Whether to resend the write after a timeout or another indefinite error. Default: true.
+   * Whether to resend the write after a timeout or another indefinite error. Default: false.
    *
    * A resent write may be applied twice, even after the call has returned, and so undo a newer write by any
-   * client. Pass `false` if the key is written more than once and its latest value matters.
+   * client. That is not linearizable. It is harmless if the key only ever gets this one value.
    */
   readonly retry?: boolean;
 }

@@ -14,7 +14,7 @@
  *
  * `sync` is therefore a read barrier made of a write: a new random number changes every state.
  */
-import { kv, type Node } from "@gossip-glomers/protocol";
+import { type Json, kv, type Node } from "@gossip-glomers/protocol";
 import type { ReadBarrier } from "./compare-and-set.ts";
 import { createAtomicClient, type LinKv } from "./lin-kv.ts";
 import type { CallOptions, ClientOptions } from "./options.ts";
@@ -25,7 +25,7 @@ import { Store } from "./store.ts";
  * `createIfAbsent` or `update` that changes a value always acts on the latest state. One that leaves the
  * value as it is amounts to a read, and may succeed on a stale state.
  */
-export interface SeqKv extends LinKv {
+export interface SeqKv<Value extends Json = Json> extends LinKv<Value> {
   /**
    * Ensures that this node's later reads reflect every write that completed before this call. It costs one
    * write, to the key `sync/<node ID>`.
@@ -36,8 +36,8 @@ export interface SeqKv extends LinKv {
 }
 
 /** Creates a client of `seq-kv`. */
-export function seqKv(node: Node, options: ClientOptions = {}): SeqKv {
-  const store = new Store(node, "seq-kv", options);
+export function seqKv<Value extends Json = Json>(node: Node, options: ClientOptions = {}): SeqKv<Value> {
+  const store = new Store<Value>(node, "seq-kv", options);
   const syncKey = (): string => `sync/${node.id}`;
   const readBarrier: ReadBarrier = async (operation) => {
     // Retries can reuse the number: if it is already stored, an earlier attempt has made the change. The key

@@ -1,24 +1,38 @@
 /** The requests that lin-kv, seq-kv and lww-kv have in common, each with its retry policy. */
-import { isRpcError, type Json, kv, type Node, type RpcError } from "@gossip-glomers/protocol";
+import {
+  isRpcError,
+  type Json,
+  kv,
+  type Node,
+  type RpcError,
+  type RttEstimator,
+} from "@gossip-glomers/protocol";
 import { assertJson } from "./assert-json.ts";
-import { Operation, type Send } from "./operation.ts";
+import { createRttEstimator, Operation, type Send } from "./operation.ts";
 import { type CallOptions, type ClientOptions, validateOptions, type WriteOptions } from "./options.ts";
-import { RttEstimator } from "./rtt-estimator.ts";
 
 export type StoreName = "lin-kv" | "seq-kv" | "lww-kv";
 
-/** One node's connection to one key-value service. */
-export class Store {
+interface CasMode {
+  /** Whether a missing key is created. */
+  readonly create?: boolean;
+  /** Whether the caller can recover from a timeout. If not, the request waits until the deadline. */
+  readonly canRecover?: boolean;
+}
+
+/** One node's connection to one key-value service, whose values the caller declares to be of type `Value`. */
+export class Store<Value extends Json> {
   readonly node: Node;
   readonly name: StoreName;
   readonly #options: ClientOptions;
-  readonly #rtt = new RttEstimator();
+  readonly #rtt: RttEstimator;
 
   constructor(node: Node, name: StoreName, options: ClientOptions) {
     validateOptions(name, options);
     this.node = node;
     this.name = name;
     this.#options = options;
+    this.#rtt = createRttEstimator(options);
   }
 
   /**
@@ -38,15 +52,16 @@ export class Store {
   }
 
   /** @throws {RpcError} `key-does-not-exist`, or a timeout at the deadline */
-  async read(operation: Operation, key: Json): Promise<Json> {
+  async read(operation: Operation, key: Json): Promise<Value> {
     const { value } = await operation.retryAcceptingLateReplies((rpcOptions) =>
       this.node.rpc(this.name, kv.read, { key }, rpcOptions),
     );
-    return value;
+    // The service returns what its clients wrote, and their types are the caller's promise.
+    return value as Value;
   }
 
   /** Returns undefined for a missing key. That is unambiguous, because undefined is not a JSON value. */
-  async readIfPresent(operation: Operation, key: Json): Promise<Json | undefined> {
+  async readIfPresent(operation: Operation, key: Json): Promise<Value | undefined> {
     try {
       return await this.read(operation, key);
     } catch (error) {
@@ -55,7 +70,7 @@ export class Store {
     }
   }
 
-  async write(operation: Operation, key: Json, value: Json, { retry = true }: WriteOptions): Promise<void> {
+  async write(operation: Operation, key: Json, value: Value, { retry = false }: WriteOptions): Promise<void> {
     assertJson(`${operation.label}: the value`, value);
     const send: Send<object> = (rpcOptions) => this.node.rpc(this.name, kv.write, { key, value }, rpcOptions);
     if (!retry) {
@@ -66,7 +81,7 @@ export class Store {
     try {
       await operation.retry(() => {
         attempts += 1;
-        return operation.sendOnce(send);
+        return operation.sendAttempt(send);
       });
     } catch (error) {
       throw attempts > 1 ? operation.toIndefinite(error) : error;
@@ -78,13 +93,14 @@ export class Store {
     operation: Operation,
     key: Json,
     from: Json,
-    to: Json,
-    { create = false }: { readonly create?: boolean } = {},
+    to: Value,
+    { create = false, canRecover = false }: CasMode = {},
   ): Promise<void> {
     assertJson(`${operation.label}: from`, from);
     assertJson(`${operation.label}: to`, to);
     const request = create ? { key, from, to, create_if_not_exists: true } : { key, from, to };
-    await operation.sendOnce((rpcOptions) => this.node.rpc(this.name, kv.cas, request, rpcOptions));
+    const send: Send<object> = (rpcOptions) => this.node.rpc(this.name, kv.cas, request, rpcOptions);
+    await (canRecover ? operation.sendAttempt(send) : operation.sendOnce(send));
   }
 }
 

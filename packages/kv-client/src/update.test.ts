@@ -1,5 +1,5 @@
 import type { Json } from "@gossip-glomers/protocol";
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
 import { CONFLICT, createStore, neverReply, setUp } from "../test/scripted-service.ts";
 import { linKv } from "./lin-kv.ts";
 import { seqKv } from "./seq-kv.ts";
@@ -43,6 +43,17 @@ test("if the change throws, the update rejects with that error and writes nothin
   });
   expect(await resultAfter(10, update)).toBe(error);
   expect(requests).toHaveLength(1);
+});
+
+test("a client with a type of values reads, writes and updates only that type", async () => {
+  const { node, resultAfter } = await setUp(createStore());
+  const kv = linKv<number>(node);
+  const total = kv.update("k", (current = 0) => current + 1);
+  expectTypeOf(total).resolves.toEqualTypeOf<number>();
+  expectTypeOf(kv.read).returns.resolves.toEqualTypeOf<number>();
+  expectTypeOf(kv.write).parameter(1).toEqualTypeOf<number>();
+  expectTypeOf(seqKv<string>(node).cas).parameter(2).toEqualTypeOf<string>();
+  expect(await resultAfter(10, total)).toBe(1);
 });
 
 test("a change may mutate its argument", async () => {

@@ -9,11 +9,11 @@ import { isIndefinite, type Operation } from "./operation.ts";
 import type { Store } from "./store.ts";
 
 /** Computes the next value from the current one, which is undefined for a missing key. May run repeatedly. */
-export type Change = (current: Json | undefined) => Json;
+export type Change<Value extends Json = Json> = (current: Value | undefined) => Value;
 
-interface UpdateRequest {
+interface UpdateRequest<Value extends Json> {
   readonly key: Json;
-  readonly change: Change;
+  readonly change: Change<Value>;
   readonly distinct: boolean;
 }
 
@@ -23,12 +23,12 @@ interface UpdateRequest {
  * @throws {RpcError} `abort`, which is definite, if time runs out while reading or after a conflict; an
  * indefinite error if the outcome of a compare-and-set is unknown
  */
-export async function update(
-  store: Store,
+export async function update<Value extends Json>(
+  store: Store<Value>,
   operation: Operation,
-  { key, change, distinct }: UpdateRequest,
+  { key, change, distinct }: UpdateRequest<Value>,
   readBarrier: ReadBarrier,
-): Promise<Json> {
+): Promise<Value> {
   if (typeof change !== "function") throw new TypeError("the change must be a function of the current value");
   let current = await store.readIfPresent(operation, key).catch(rethrowAsDefinite);
   for (;;) {

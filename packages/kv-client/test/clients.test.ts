@@ -1,6 +1,6 @@
 /** The clients' guarantees, tested against both implementations of the services. */
 import { isRpcError, type Json } from "@gossip-glomers/protocol";
-import { TestRuntime, type WorldOptions } from "@gossip-glomers/protocol/testing";
+import { type SentMessage, TestRuntime, type WorldOptions } from "@gossip-glomers/protocol/testing";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type LinKv, linKv, linTso, lwwKv, type SeqKv, seqKv } from "../src/index.ts";
@@ -90,6 +90,18 @@ describe.each(BACKENDS)("with %s services", (_name, backend) => {
       values.add(await settle(seqKv(node("n1").node).readOr("k", "stale")));
     }
     expect(values).toEqual(new Set([1, "stale"]));
+  });
+
+  test("a slow write cannot undo a later one by being applied twice", async () => {
+    // The write is applied at once, but its reply takes longer than an attempt's timeout.
+    const latencyMs = ({ dest }: SentMessage): number => (dest === "n0" ? 1_500 : 1);
+    const { node, settle, advance } = await setUp(backend, { latencyMs });
+    const slowWrite = linKv(node("n0").node).write("k", "old");
+    await advance(100);
+    const kv = linKv(node("n1").node);
+    await settle(kv.cas("k", "old", "new"));
+    await settle(slowWrite);
+    expect(await settle(kv.read("k"))).toBe("new");
   });
 
   test("timestamps increase across nodes", async () => {
