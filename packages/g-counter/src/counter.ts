@@ -18,7 +18,7 @@
  *     lastWriteStartedAt, which the fetch copies to peerTotalsFreshAt            maxStaleMs later
  */
 import { seqKv } from "@gossip-glomers/kv-client";
-import type { Json, Node } from "@gossip-glomers/protocol";
+import type { Node } from "@gossip-glomers/protocol";
 import { batched } from "./batched.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
@@ -34,7 +34,10 @@ type Entry = { readonly total: number; readonly id: number };
 
 export function createCounter(node: Node, maxStaleMs: number): Counter {
   const { runtime } = node;
-  const kv = seqKv(node);
+  // Requests have a time limit, but the work behind them has none. A first add needs two round trips, and if
+  // it were cut short on a slow link, the node would never learn its entry and every add would be a first
+  // one.
+  const kv = seqKv<Entry>(node, { deadlineMs: Number.POSITIVE_INFINITY });
   /** The last known total of each node, including this one. */
   const totals = new Map<string, number>();
   /** This node's entry in seq-kv. It is unknown at the start, during a write, and after a failed write. */
@@ -52,8 +55,8 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
   async function storeDeltas(deltas: readonly number[]): Promise<void> {
     const key = totalKey(node.id);
     const startedAt = runtime.now();
-    const addDeltas = (entry: Json | undefined): Entry => ({
-      total: getTotal(entry) + sum(deltas),
+    const addDeltas = (entry: Entry | undefined): Entry => ({
+      total: (entry?.total ?? 0) + sum(deltas),
       id: runtime.random(),
     });
 
@@ -61,7 +64,7 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
     const previous = storedEntry;
     storedEntry = undefined;
     if (previous === undefined) {
-      storedEntry = (await kv.update(key, addDeltas, { distinct: true })) as Entry;
+      storedEntry = await kv.update(key, addDeltas, { distinct: true });
     } else {
       // Knowing the entry saves the read with which `update` begins.
       const next = addDeltas(previous);
@@ -94,7 +97,7 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
   async function fetchTotal(peer: string): Promise<void> {
     const entry = await kv.readOr(totalKey(peer), undefined);
     // The G-Counter's merge. Totals only grow, so a lower one comes from a stale read or a late reply.
-    totals.set(peer, Math.max(getTotal(entry), totals.get(peer) ?? 0));
+    totals.set(peer, Math.max(entry?.total ?? 0, totals.get(peer) ?? 0));
   }
 
   async function read(): Promise<number> {
@@ -110,11 +113,6 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
 
 function totalKey(nodeId: string): string {
   return `g-counter/${nodeId}`;
-}
-
-/** A node that has not written yet has no entry. Only this file writes these keys, so the cast is safe. */
-function getTotal(entry: Json | undefined): number {
-  return entry === undefined ? 0 : (entry as Entry).total;
 }
 
 function sum(numbers: readonly number[]): number {

@@ -29,6 +29,11 @@ test("an acknowledged add survives the crash of its node", async () => {
   );
 });
 
+test.each([1, 3])("%d nodes serve adds and reads at a latency of one second", async (nodes) => {
+  const load = { workload: "g-counter", nodes, latency: 1_000, timeLimit: 20, seeds: 2 } as const;
+  await simulate(server, { ...load, options: "--concurrency 1n" });
+});
+
 test("a negative delta is rejected as malformed", async () => {
   const node = await probe(server);
   expect(await node.request("c1", { type: "add", delta: -1 })).toMatchObject({ type: "error", code: 12 });

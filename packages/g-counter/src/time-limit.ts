@@ -1,9 +1,6 @@
 import { type Node, RpcError } from "@gossip-glomers/protocol";
 
-/**
- * Maelstrom's clients time out after 5 s. One call of kv-client ends after 4 s, but a request may wait for an
- * earlier batch and then need several calls, so the request as a whole has a limit too.
- */
+/** Maelstrom's clients time out after 5 s, and need our error before. */
 const REQUEST_TIME_LIMIT_MS = 4_500;
 
 /** Settles like `work`, or rejects at the time limit. The error is indefinite, because the work goes on. */
