@@ -11,6 +11,7 @@
  * Invariant: a poll returns only offsets at or below the watermark, so it never skips a message.
  * `packages/protocol/src/gossip/watermark.ts` explains how the watermark advances.
  */
+import { Deadline } from "@gossip-glomers/kv-client";
 import { BatchBudget, type Json, type KafkaEntry, type Node, RpcError } from "@gossip-glomers/protocol";
 import { ReplicatedLog } from "@gossip-glomers/protocol/gossip";
 import type { Logs } from "./logs.ts";
@@ -19,9 +20,6 @@ import type { KafkaOptions } from "./options.ts";
 /** An entry of the replicated log. */
 type Command =
   readonly [type: "send", key: string, msg: Json] | readonly [type: "commit", key: string, offset: number];
-
-/** How long a write may take, recovery included. Clients give up after 5 s, and need our error before. */
-const WRITE_TIMEOUT_MS = 4_000;
 
 const ACK_CHECK_INTERVAL_MS = 10;
 
@@ -88,15 +86,16 @@ export class GossipLogs implements Logs {
 
   /** Appends a command, waits for the required acknowledgements, and resolves to its timestamp. */
   async #replicate(command: Command): Promise<number> {
-    const deadline = this.#node.runtime.now() + WRITE_TIMEOUT_MS;
+    // Recovery counts towards the deadline, because the client is already waiting.
+    const deadline = new Deadline(this.#node.runtime);
     await this.#replicatedLog.start();
     const timestamp = this.#replicatedLog.append(command);
     while (this.#replicatedLog.countAcks(timestamp) < this.#requiredAcks) {
-      if (this.#node.runtime.now() > deadline) {
+      if (deadline.leftMs === 0) {
         // A timeout is an indefinite error, as it must be: the entry stays in the log and may still spread.
         throw RpcError.timeout(`fewer than ${this.#requiredAcks} other nodes acknowledged the write in time`);
       }
-      await new Promise<void>((resolve) => void this.#node.after(ACK_CHECK_INTERVAL_MS, resolve));
+      await this.#node.sleep(ACK_CHECK_INTERVAL_MS);
     }
     return timestamp;
   }

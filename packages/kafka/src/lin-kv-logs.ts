@@ -7,6 +7,10 @@
  *
  * Invariant: a node tries an offset only when it knows that the previous one is taken. A log therefore has no
  * gaps, and ends at the first missing key.
+ *
+ * A poll that read one slot per round trip could never catch up with several nodes that each fill one. So it
+ * reads a window of slots at once, which doubles until it reaches past the end, like read-ahead in a file
+ * system.
  */
 import { Deadline, type LinKv, linKv } from "@gossip-glomers/kv-client";
 import { isRpcError, type Json, type KafkaEntry, type Node } from "@gossip-glomers/protocol";
@@ -16,6 +20,13 @@ import type { KafkaOptions } from "./options.ts";
 /** The ID is unique to one send. If the reply to its compare-and-set is lost, a read shows whether it won. */
 type Slot = readonly [msg: Json, sendId: string];
 
+/** Consecutive entries of a log. */
+interface Window {
+  readonly entries: readonly KafkaEntry[];
+  /** False if the entries end early: at the end of the log, or at a slot that could not be read in time. */
+  readonly isComplete: boolean;
+}
+
 /** A poll stops reading after this long. A short page in time is better than a full one too late. */
 const POLL_TIME_LIMIT_MS = 1_000;
 
@@ -24,7 +35,8 @@ const END_CACHE_TTL_MS = 20;
 
 export class LinKvLogs implements Logs {
   readonly #node: Node;
-  readonly #kv: LinKv;
+  readonly #slots: LinKv<Slot>;
+  readonly #committedOffsets: LinKv<number>;
   readonly #pollLimit: number;
   /** Keeps send IDs unique across restarts, when `#sendCount` starts again. */
   readonly #incarnation: number;
@@ -35,12 +47,15 @@ export class LinKvLogs implements Logs {
   readonly #knownLengths = new Map<string, number>();
   /** The keys whose end a send has searched for. A known length from a poll may be far below the end. */
   readonly #searchedKeys = new Set<string>();
+  /** How many slots beyond each log's known length a poll reads at once. */
+  readonly #readAheads = new Map<string, number>();
   /** When a poll last reached the end of each log. */
   readonly #endSeenAt = new Map<string, number>();
 
   constructor(node: Node, { pollLimit }: KafkaOptions) {
     this.#node = node;
-    this.#kv = linKv(node);
+    this.#slots = linKv<Slot>(node);
+    this.#committedOffsets = linKv<number>(node);
     this.#pollLimit = pollLimit;
     this.#incarnation = node.runtime.random();
   }
@@ -69,16 +84,17 @@ export class LinKvLogs implements Logs {
     const deadline = new Deadline(runtime);
     const stopAt = runtime.now() + POLL_TIME_LIMIT_MS;
     const page: KafkaEntry[] = [];
-    for (let offset = Math.max(0, fromOffset); page.length < this.#pollLimit; offset += 1) {
-      const now = runtime.now();
-      if (now > stopAt || this.#isPastCachedEnd(key, offset, now)) break;
-      const slot = await this.#readSlot(key, offset, deadline);
-      if (slot === null) {
-        this.#endSeenAt.set(key, now);
-        break;
-      }
-      const [msg] = slot;
-      page.push([offset, msg]);
+    while (page.length < this.#pollLimit && runtime.now() <= stopAt) {
+      const start = Math.max(0, fromOffset) + page.length;
+      if (this.#isPastCachedEnd(key, start, runtime.now())) break;
+      const { entries, isComplete } = await this.#readWindow(
+        key,
+        start,
+        this.#pollLimit - page.length,
+        deadline,
+      );
+      page.push(...entries);
+      if (!isComplete) break;
     }
     return page;
   }
@@ -87,13 +103,42 @@ export class LinKvLogs implements Logs {
     // Two commits can write the same offset, but both conditions of `distinct` hold. The value only rises, so
     // it never returns to an earlier one (no ABA). And a commit that finds its offset stored has succeeded,
     // no matter whose write that was.
-    const raise = (current: Json | undefined): number => Math.max(Number(current ?? -1), offset);
-    await this.#kv.update(formatCommittedKey(key), raise, { distinct: true });
+    const raise = (current: number | undefined): number => Math.max(current ?? -1, offset);
+    const options = { distinct: true, ...new Deadline(this.#node.runtime).asOption() };
+    await this.#committedOffsets.update(formatCommittedKey(key), raise, options);
   }
 
-  async readCommittedOffset(key: string): Promise<number | undefined> {
-    const offset = await this.#kv.readOr(formatCommittedKey(key), null);
-    return offset === null ? undefined : Number(offset);
+  readCommittedOffset(key: string): Promise<number | undefined> {
+    const options = new Deadline(this.#node.runtime).asOption();
+    return this.#committedOffsets.readOr(formatCommittedKey(key), undefined, options);
+  }
+
+  /** Reads the slots from `start` on that are known to be taken, and the read-ahead, all in parallel. */
+  async #readWindow(key: string, start: number, maxSize: number, deadline: Deadline): Promise<Window> {
+    const startedAt = this.#node.runtime.now();
+    const readAhead = this.#readAheads.get(key) ?? 1;
+    const knownCount = Math.max(0, this.#getKnownLength(key) - start);
+    const size = Math.min(knownCount + readAhead, maxSize);
+    const reads = Array.from({ length: size }, (_, index) => this.#readSlot(key, start + index, deadline));
+
+    const entries: KafkaEntry[] = [];
+    for (const read of await Promise.allSettled(reads)) {
+      if (read.status === "rejected") {
+        if (!isRpcError(read.reason)) throw read.reason;
+        // A page may end early. The slots that were read after this one are cached for the next poll.
+        return { entries, isComplete: false };
+      }
+      if (read.value === null) {
+        this.#endSeenAt.set(key, startedAt);
+        this.#readAheads.set(key, Math.ceil(readAhead / 2));
+        return { entries, isComplete: false };
+      }
+      const [msg] = read.value;
+      entries.push([start + entries.length, msg]);
+    }
+    const hasUsedReadAhead = size === knownCount + readAhead;
+    if (hasUsedReadAhead) this.#readAheads.set(key, 2 * readAhead);
+    return { entries, isComplete: true };
   }
 
   /** Resolves to true if the offset now holds `slot`, and to false if another send has taken it. */
@@ -101,7 +146,7 @@ export class LinKvLogs implements Logs {
     try {
       // `distinct` lets the client retry: a slot is written once, and no other send has our ID.
       const options = { distinct: true, ...deadline.asOption() };
-      return await this.#kv.createIfAbsent(formatSlotKey(key, offset), slot, options);
+      return await this.#slots.createIfAbsent(formatSlotKey(key, offset), slot, options);
     } catch (error) {
       if (!isRpcError(error) || error.definite) throw error;
       // If kv-client finds another value after a timeout, it must assume that ours may have been overwritten.
@@ -131,8 +176,7 @@ export class LinKvLogs implements Logs {
   async #readSlot(key: string, offset: number, deadline: Deadline): Promise<Slot | null> {
     const slotKey = formatSlotKey(key, offset);
     const cached = this.#slotCache.get(slotKey);
-    // Only `send` writes these keys, so any value there is a slot.
-    const slot = cached ?? ((await this.#kv.readOr(slotKey, null, deadline.asOption())) as Slot | null);
+    const slot = cached ?? (await this.#slots.readOr(slotKey, null, deadline.asOption()));
     if (slot === null) return null;
     this.#slotCache.set(slotKey, slot);
     this.#markTaken(key, offset);

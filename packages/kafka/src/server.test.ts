@@ -54,6 +54,27 @@ test("gossip with acks: the time spent on recovery counts towards a send's deadl
   expect(reply).toMatchObject({ type: "error", code: 0 });
 });
 
+test.each([500, 1_000])("gossip with acks: sends succeed at a latency of %d ms", async (latency) => {
+  await simulate(createServer({ acks: 1 }), {
+    workload: "kafka",
+    nodes: 2,
+    latency,
+    timeLimit: 20,
+    seeds: 1,
+  });
+});
+
+test("lin-kv: a poll reads a backlog of 60 entries in a few round trips", async () => {
+  let latencyMs = 0;
+  const { node, world } = await cluster(createServer({ strategy: "lin-kv" }), { latencyMs: () => latencyMs });
+  attachServices(world);
+  const msgs = Array.from({ length: 60 }, (_, index) => index);
+  for (const msg of msgs) await node("n0").request("c1", { type: "send", key: "k", msg });
+  latencyMs = 100;
+  const poll = await node("n1").request("c2", { type: "poll", offsets: { k: 0 } });
+  expect(poll.msgs).toEqual({ k: msgs.map((msg) => [msg, msg]) });
+});
+
 test("gossip: a node refuses to start if acks exceeds the number of other nodes", async () => {
   await expect(cluster(createServer({ acks: 3 }), { nodes: 3 })).rejects.toThrow(
     "acks is 3, but must be less than the number of nodes, 3",
