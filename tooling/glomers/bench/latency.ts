@@ -49,15 +49,20 @@ const ROWS: readonly Row[] = [
   { name: "txn", server: txn, load: { workload: "txn-rw-register", nodes: 2, options: TXN_OPTIONS } },
 ];
 
-/** Returns the run's messages per operation, or null unless it is valid. */
-async function measureSeed({ server, load }: Row, latency: number, seed: number): Promise<number | null> {
-  let messagesPerOperation = 0;
-  const record = (run: SimulatedRun): void => {
-    messagesPerOperation = run.messagesPerOperation;
+interface Cost {
+  readonly messagesPerOperation: number;
+  readonly operationCount: number;
+}
+
+/** Returns null unless the run is valid. */
+async function measureSeed({ server, load }: Row, latency: number, seed: number): Promise<Cost | null> {
+  let cost: Cost | null = null;
+  const record = ({ messagesPerOperation, operations }: SimulatedRun): void => {
+    cost = { messagesPerOperation, operationCount: operations.length };
   };
   try {
     await simulate(server, { ...load, latency, rate: 100, timeLimit: 20, seeds: [seed] }, record);
-    return messagesPerOperation;
+    return cost;
   } catch (error) {
     if (!(error instanceof Error && error.name === "SimulationError")) throw error;
     process.stderr.write(
@@ -67,16 +72,17 @@ async function measureSeed({ server, load }: Row, latency: number, seed: number)
   }
 }
 
-/** Returns the most messages per operation of any valid run, and how many runs were valid unless all were. */
+/** Describes the valid run with the most messages per operation, and how many were valid unless all were. */
 async function measureCell(row: Row, latencyMs: number, seedCount: number): Promise<string> {
-  const costs: number[] = [];
+  const costs: Cost[] = [];
   for (let seed = 1; seed <= seedCount; seed += 1) {
     const cost = await measureSeed(row, latencyMs, seed);
     if (cost !== null) costs.push(cost);
   }
-  if (costs.length === 0) return "none valid";
-  const worst = Math.max(...costs).toFixed(2);
-  return costs.length === seedCount ? worst : `${worst} (${costs.length} valid)`;
+  const [worst] = costs.sort((a, b) => b.messagesPerOperation - a.messagesPerOperation);
+  if (worst === undefined) return "none valid";
+  const cell = `${worst.messagesPerOperation.toFixed(2)} (${worst.operationCount.toLocaleString("en")})`;
+  return costs.length === seedCount ? cell : `${cell}, ${costs.length} valid`;
 }
 
 function printRow(cells: readonly string[]): void {

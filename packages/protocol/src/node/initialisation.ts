@@ -9,8 +9,8 @@ import type { InitRequest } from "../generated/payloads.ts";
 import type { Logger } from "../log/logger.ts";
 import { isThenable } from "./thenable.ts";
 
-/** Runs once a node knows its ID, before it sends `init_ok`. A promise is awaited. */
-export type InitHook = () => unknown;
+/** Runs once a node knows its ID, before it sends `init_ok`. */
+export type InitHook = () => void | Promise<void>;
 
 interface Identity {
   readonly id: string;

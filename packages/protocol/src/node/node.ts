@@ -58,6 +58,7 @@ export class Node {
         // Before init, the request's destination is the only name that the node has.
         const src = this.#initialisation.hasIdentity ? this.id : request.dest;
         this.#transmit(src, request.src, body);
+        this.#queueing.recordReply(request.src);
       },
       onHandled: (definition) => {
         if (definition === init.init) this.#startServing();

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { message } from "../definition.ts";
 import { cluster } from "../testing/index.ts";
+import { QueueingBound } from "./queueing.ts";
 
 const ping = message<object>("ping");
 const work = message<object>("work");
@@ -40,4 +41,13 @@ test.each([
   server.deliver("c1", { type: "work", msg_id: 1 });
   await advance(5_000);
   expect(server.sent.some(({ body }) => body.type === "work_ok")).toBe(scenario.isAnswered);
+});
+
+test("a client's request was not blocked by a message that arrived before our last reply to it", () => {
+  const queueing = new QueueingBound();
+  queueing.recordArrival("c1", 0);
+  queueing.recordArrival("lin-kv", 2_000);
+  queueing.recordReply("c1");
+  expect(queueing.recordArrival("c1", 2_001)).toBe(0);
+  expect(queueing.recordArrival("c2", 2_001)).toBe(2_000);
 });

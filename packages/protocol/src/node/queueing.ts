@@ -18,6 +18,8 @@ export class QueueingBound {
   #lastArrivalAt = Number.NEGATIVE_INFINITY;
   /** The silence before the current burst of arrivals, or 0 if it began with a client's message. */
   #blockedMs = 0;
+  /** The clients that got a reply during the burst. They wait for it, so their next request is younger. */
+  readonly #answeredClients = new Set<string>();
   #minRttMs: number | undefined;
 
   /**
@@ -26,9 +28,16 @@ export class QueueingBound {
   recordArrival(src: string, now: number): number {
     const gapMs = now - this.#lastArrivalAt;
     this.#lastArrivalAt = now;
-    // A client's message has no latency, so it blocks nothing.
-    if (gapMs > BURST_GAP_MS) this.#blockedMs = isClient(src) ? 0 : gapMs;
-    return this.#blockedMs;
+    if (gapMs > BURST_GAP_MS) {
+      // A client's message has no latency, so it blocks nothing.
+      this.#blockedMs = isClient(src) ? 0 : gapMs;
+      this.#answeredClients.clear();
+    }
+    return this.#answeredClients.has(src) ? 0 : this.#blockedMs;
+  }
+
+  recordReply(dest: string): void {
+    if (this.#blockedMs > 0) this.#answeredClients.add(dest);
   }
 
   /** Only the fastest round trip counts. The others may include time that the receiver took to reply. */

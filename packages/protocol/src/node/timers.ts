@@ -5,8 +5,8 @@ import type { Runtime, Timer } from "../runtime.ts";
 import { isThenable } from "./thenable.ts";
 import { whenAborted } from "./when-aborted.ts";
 
-/** A timer's callback. It may be asynchronous. Its errors are logged, and its result is ignored. */
-export type Task = () => unknown;
+/** A timer's callback. It may be asynchronous. Its errors are logged. */
+export type Task = () => void | Promise<void>;
 
 export interface SleepOptions {
   /** Ends the sleep, which then rejects with the signal's reason. */
@@ -107,7 +107,7 @@ export class Timers {
   }
 
   /** Returns a promise only if the task is asynchronous. That promise never rejects. */
-  #runTask(task: Task): Promise<unknown> | undefined {
+  #runTask(task: Task): Promise<void> | undefined {
     try {
       const result = task();
       if (isThenable(result)) return Promise.resolve(result).catch((error) => this.#logFailure(error));
