@@ -4,13 +4,12 @@ import { type Cluster, type ClusterOptions, cluster, type World } from "@gossip-
 import {
   attachServices as attachSimulatedServices,
   type Envelope,
-  type LostStates,
   type OutgoingMessage,
   Random,
   SimulatedNetwork,
   VirtualClock,
 } from "@gossip-glomers/simulator";
-import { attachServices } from "../src/testing/index.ts";
+import { attachServices, type LostStates } from "../src/testing/index.ts";
 
 /** Attaches all four services to a world. */
 export type Backend = (world: World, options: { seed: number; lostStates: LostStates }) => void;

@@ -3,12 +3,13 @@
  * with the same random draws they must give the same replies, apart from the text of errors.
  */
 import { cluster, type World } from "@gossip-glomers/protocol/testing";
-import { type LostStates, Random } from "@gossip-glomers/simulator";
+import { Random } from "@gossip-glomers/simulator";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   attachService,
   type Draw,
+  type LostStates,
   linKvInMemory,
   linTsoInMemory,
   lwwKvInMemory,

@@ -35,6 +35,6 @@ export const LOST_STATES = ["clamped", "wrapping"] as const;
 export type LostStates = (typeof LOST_STATES)[number];
 
 /** `stalest` draws no state and evicts none: it always serves the oldest that sequential consistency allows. */
-export const SEQ_KV_POLICIES = [...LOST_STATES, "stalest"] as const;
+export const SEQ_KV_POLICIES = ["clamped", "wrapping", "stalest"] as const;
 
 export type SeqKvPolicy = (typeof SEQ_KV_POLICIES)[number];
