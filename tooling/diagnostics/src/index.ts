@@ -21,7 +21,6 @@ export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export {
-  headlineIncludesCount,
   plainStory,
   type StepRole,
   type Story,

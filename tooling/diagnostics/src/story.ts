@@ -124,8 +124,3 @@ export function plainStory(headline: Phrase, because: readonly Phrase[] = []): S
   const phrases = { headline, because, quotes: [] };
   return { headline: render(headline), because: render(because), steps: [], others: [], count: 1, phrases };
 }
-
-/** Whether the headline already gives the number of cases: "15 more values are missing". */
-export function headlineIncludesCount(headline: Phrase): boolean {
-  return headline.id === "more-values-missing";
-}

@@ -17,7 +17,8 @@ const NS_PER_MS = 1e6;
 const CLIENT_TIMEOUT_MS = 5_000;
 
 type Fault = Extract<TraceEvent, { kind: "fault" }>["fault"];
-type Outcome = Pick<Operation, "type"> & Partial<Pick<Operation, "value" | "error" | "exception" | "final">>;
+type Outcome = Pick<Operation, "type"> &
+  Partial<Pick<Operation, "value" | "error" | "exception" | "final" | "seekToBeginning">>;
 
 type RegisterRequest =
   | { readonly type: "read"; readonly key: number }

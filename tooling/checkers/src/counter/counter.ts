@@ -1,78 +1,160 @@
 /**
- * The checker of g-counter and pn-counter (MAELSTROM.md 10.5).
+ * The two verdicts on g-counter and pn-counter.
  *
- * Each final read must equal the sum of all acknowledged adds and any subset of the indeterminate ones.
- * Earlier reads are not checked, because the counter is only eventually consistent.
+ * Ours follows the definition in reads.ts. Maelstrom's (MAELSTROM.md 10.5) requires only that each final read
+ * is the sum of all acknowledged adds and some of those that ended with `:info`. It ignores earlier reads and
+ * open adds, and is valid if there is no final read.
  */
-import { type Datum, EdnList, type Operation } from "@gossip-glomers/history";
+import { type Datum, type DatumRecord, EdnList, type Operation } from "@gossip-glomers/history";
 import { operationRecord } from "../datum/operation-record.ts";
+import { type Call, completeOpenCalls, isMarkedFinal, pairCalls } from "../run/calls.ts";
+import type { CheckOptions } from "../run/check-options.ts";
 import type { Run } from "../run/run.ts";
-import type { Verdict } from "../verdict.ts";
-import { addOptionalDelta, type IntegerRange, includes } from "./ranges.ts";
-import { deltaOf, totalOf } from "./values.ts";
-
-/**
- * Maelstrom's small deltas never come near this limit. Deltas such as 1, 10, 100, … from another client would
- * double the number of ranges with each indeterminate add.
- */
-const MAX_RANGES = 10_000;
-
-export interface CounterTotals {
-  /** The sum of the acknowledged adds. */
-  readonly acknowledged: number;
-  readonly indeterminate: readonly Operation[];
-  /** The totals that the adds allow, or null if they need more than `MAX_RANGES` ranges. */
-  readonly acceptable: readonly IntegerRange[] | null;
-  readonly finalReads: readonly Operation[];
-  /** The final reads whose values are not acceptable. */
-  readonly wrong: readonly Operation[];
-}
+import { mergeValidity, selectVerdict, type Verdict } from "../verdict.ts";
+import {
+  type BoundedRead,
+  type CounterRead,
+  findImpossibleReads,
+  findStaleReads,
+  type JudgedRead,
+  judgeFinalReads,
+  listPossibleAdds,
+  sumFinalAdds,
+} from "./reads.ts";
+import { isPossibleSum, type Sums } from "./sums.ts";
+import { deltaOf, isInteger, totalOf } from "./values.ts";
 
 export interface CounterAnalysis {
   readonly kind: "counter";
-  readonly totals: CounterTotals;
+  /** The successful reads, in the order of their completions. */
+  readonly reads: readonly CounterRead[];
+  /** The reads that are marked as final, whether or not they succeeded. */
+  readonly finalCalls: readonly Call[];
+  readonly finalReads: readonly JudgedRead[];
+  /** The adds of unknown outcome. */
+  readonly indeterminate: readonly Operation[];
+  /** Earlier reads that no subset of the adds explains. */
+  readonly impossible: readonly BoundedRead[];
+  /** Reads that lack acknowledged adds, in a history that is judged by Jepsen's bounds. */
+  readonly stale: readonly BoundedRead[];
+  /** Whether any read had to count the acknowledged adds. */
+  readonly isChecked: boolean;
+  /** Whether `impossible` and `isChecked` decide the verdict. They do not decide Maelstrom's. */
+  readonly isByDefinition: boolean;
 }
 
 /**
- * @returns Maelstrom's `errors`, `final-reads` and `acceptable`. As in Maelstrom, a history without final
- * reads is valid. The verdict is unknown only if there are too many acceptable totals.
+ * @returns Maelstrom's `errors`, `final-reads` and `acceptable`
  * @throws {MalformedOperationError} if the value of an add or a final read is not an integer
  */
-export function checkCounter(run: Run): Verdict<CounterAnalysis> {
-  const totals = computeTotals(run.history);
-  const { acceptable, finalReads, wrong } = totals;
-  const valid = acceptable === null ? "unknown" : wrong.length === 0;
-  const result = {
-    errors: wrong.length === 0 ? null : new EdnList(wrong.map(operationRecord)),
-    "final-reads": new EdnList(finalReads.map(({ value }) => value)),
-    acceptable: new EdnList((acceptable ?? []).map(({ lowest, highest }): Datum => [lowest, highest])),
-  };
-  return { valid, result, analysis: { kind: "counter", totals } };
+export function checkCounter(
+  run: Run,
+  { maelstromCompat = false, isBareHistory = false }: Partial<CheckOptions> = {},
+): Verdict<CounterAnalysis> {
+  const definition = judgeByDefinition(run.history, isBareHistory);
+  const maelstrom = judgeAsMaelstrom(run.history, definition.analysis);
+  return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
-function computeTotals(history: readonly Operation[]): CounterTotals {
+function judgeByDefinition(history: readonly Operation[], isBareHistory: boolean): Verdict<CounterAnalysis> {
+  const calls = pairCalls(history);
+  const adds = listPossibleAdds(calls);
+  const readCalls = calls.filter(({ invocation }) => invocation.f === "read");
+  const finalCalls = readCalls.filter(isMarkedFinal);
+  const finalReads = judgeFinalReads(adds, listSuccessful(finalCalls));
+  const earlierReads = listSuccessful(readCalls.filter((call) => !isMarkedFinal(call)));
+  const impossible = findImpossibleReads(adds, earlierReads);
+
+  // Jepsen's tests have no final reads. A run of ours or Maelstrom's lacks them only if it was cut short.
+  const boundedReads = isBareHistory && finalCalls.length === 0 ? earlierReads : [];
+  const refuted = new Set(impossible.map(({ read }) => read));
+  const stale = findStaleReads(adds, boundedReads).filter(({ read }) => !refuted.has(read));
+  const isChecked =
+    finalReads.length > 0 || boundedReads.some(({ completion }) => isInteger(completion.value));
+
+  const wrongEarlier = [...impossible, ...stale].map(({ read }) => read);
+  const valid = mergeValidity([
+    wrongEarlier.length === 0,
+    isChecked ? true : "unknown",
+    ...finalReads.map((read) => read.valid),
+  ]);
+  const { indeterminate, sums } = sumCompletedAdds(completeOpenCalls(history));
+  const reads = listSuccessful(readCalls);
+  return {
+    valid,
+    result: buildResult(finalReads, wrongEarlier, sums),
+    analysis: {
+      kind: "counter",
+      reads,
+      finalCalls,
+      finalReads,
+      indeterminate,
+      impossible,
+      stale,
+      isChecked,
+      isByDefinition: true,
+    },
+  };
+}
+
+/** The verdict is unknown if there are too many sums to enumerate. */
+function judgeAsMaelstrom(
+  history: readonly Operation[],
+  byDefinition: CounterAnalysis,
+): Verdict<CounterAnalysis> {
+  const { indeterminate, sums } = sumCompletedAdds(history);
+  const finalReads = history
+    .filter(({ f, type, final }) => f === "read" && type === "ok" && final === true)
+    .map(
+      (read): JudgedRead => ({
+        read,
+        sums,
+        valid: sums.isComplete ? isPossibleSum(sums, totalOf(read)) : "unknown",
+      }),
+    );
+  const isChecked = finalReads.length > 0;
+  return {
+    valid: sums.isComplete ? finalReads.every((read) => read.valid === true) : "unknown",
+    result: buildResult(finalReads, [], sums),
+    analysis: { ...byDefinition, finalReads, indeterminate, stale: [], isChecked, isByDefinition: false },
+  };
+}
+
+/** Returns the reads in the order of their completions. */
+function listSuccessful(calls: readonly Call[]): readonly CounterRead[] {
+  const reads: CounterRead[] = [];
+  for (const { invocation, completion } of calls) {
+    if (completion?.type === "ok") reads.push({ invocation, completion });
+  }
+  return reads.sort((a, b) => a.completion.index - b.completion.index);
+}
+
+/** Computes the totals that the counter can have in the end. */
+function sumCompletedAdds(history: readonly Operation[]): {
+  readonly indeterminate: readonly Operation[];
+  readonly sums: Sums;
+} {
   let acknowledged = 0;
   const indeterminate: Operation[] = [];
-  const finalReads: Operation[] = [];
   for (const operation of history) {
-    const { f, type, final } = operation;
+    const { f, type } = operation;
     if (f === "add" && type === "ok") acknowledged += deltaOf(operation);
     if (f === "add" && type === "info") indeterminate.push(operation);
-    if (f === "read" && type === "ok" && final === true) finalReads.push(operation);
   }
-  const acceptable = acceptableTotals(acknowledged, indeterminate);
-  const wrong = acceptable === null ? [] : finalReads.filter((read) => !includes(acceptable, totalOf(read)));
-  return { acknowledged, indeterminate, acceptable, finalReads, wrong };
+  return { indeterminate, sums: sumFinalAdds(acknowledged, indeterminate.map(deltaOf)) };
 }
 
-function acceptableTotals(
-  acknowledged: number,
-  indeterminate: readonly Operation[],
-): readonly IntegerRange[] | null {
-  let ranges: readonly IntegerRange[] = [{ lowest: acknowledged, highest: acknowledged }];
-  for (const add of indeterminate) {
-    ranges = addOptionalDelta(ranges, deltaOf(add));
-    if (ranges.length > MAX_RANGES) return null;
-  }
-  return ranges;
+function buildResult(
+  finalReads: readonly JudgedRead[],
+  wrongEarlier: readonly Operation[],
+  sums: Sums,
+): DatumRecord {
+  const wrongFinal = finalReads.filter(({ valid }) => valid === false).map(({ read }) => read);
+  const wrong = [...wrongEarlier, ...wrongFinal];
+  const acceptable = sums.isComplete ? sums.ranges : [];
+  return {
+    errors: wrong.length === 0 ? null : new EdnList(wrong.map(operationRecord)),
+    "final-reads": new EdnList(finalReads.map(({ read }) => read.value)),
+    acceptable: new EdnList(acceptable.map(({ lowest, highest }): Datum => [lowest, highest])),
+  };
 }

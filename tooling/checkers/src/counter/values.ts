@@ -1,5 +1,5 @@
 /** Parses the values of a counter's operations. */
-import type { Operation } from "@gossip-glomers/history";
+import type { Datum, Operation } from "@gossip-glomers/history";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 
 export function deltaOf(add: Operation): number {
@@ -11,6 +11,10 @@ export function deltaOf(add: Operation): number {
 /** A broken counter may return a total beyond 2^53, which is wrong but not malformed. */
 export function totalOf(read: Operation): number | bigint {
   const { value } = read;
-  if (typeof value === "bigint" || (typeof value === "number" && Number.isInteger(value))) return value;
+  if (isInteger(value)) return value;
   throw new MalformedOperationError(read, "an integer");
+}
+
+export function isInteger(value: Datum): value is number | bigint {
+  return typeof value === "bigint" || Number.isInteger(value);
 }

@@ -37,10 +37,11 @@ interface MessageIndex {
 }
 
 /**
+ * @param operations replace the run's history
  * @throws {MalformedOperationError} if a send or a poll does not have the shape that messages.ts describes
  */
-export function analyse(run: Run): LogAnalysis {
-  const history = run.history.filter(({ process }) => process !== "nemesis");
+export function analyse(run: Run, operations: readonly Operation[] = run.history): LogAnalysis {
+  const history = operations.filter(({ process }) => process !== "nemesis");
   const completed = history
     .filter(({ type, f }) => type !== "invoke" && isLogFunction(f))
     .map(parseLogOperation);

@@ -2,17 +2,18 @@
 import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import type { LogAnalysis } from "./analysis.ts";
-import type { CasesByType, LogCase } from "./cases.ts";
+import type { LogCase } from "./cases.ts";
 import { isLogFunction } from "./messages.ts";
 import { type Lag, lagRecord } from "./realtime-lag.ts";
 import { type Unseen, unseenRecord } from "./unseen.ts";
 
 /**
- * For these types, Jepsen lists only the smallest cases, or for skips the largest. It lists all of other
+ * For these types, only the smallest cases are listed, or for skips the largest. Jepsen lists all of its other
  * types.
  */
 const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
   [/^(duplicate|inconsistent-offsets)$/, 32],
+  [/^(phantom|unseen-at-end|invented-commit)$/, 8],
   [/^G1c(-process|-realtime)?$|^(int-)?nonmonotonic-(poll|send)$|^(int-)?poll-skip$/, 8],
 ];
 
@@ -22,7 +23,7 @@ const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
  */
 export function kafkaResult(
   analysis: LogAnalysis,
-  anomalies: CasesByType,
+  anomalies: ReadonlyMap<string, readonly LogCase[]>,
   unseen: Unseen | null,
   worstLag: Lag | null,
 ): DatumRecord {

@@ -103,7 +103,12 @@ export function phantomCases({ readersOf, writerOf }: LogAnalysis): LogCase[] {
     const writers = writerOf.get(key);
     for (const [value, [reader]] of readersByValue) {
       if (reader === undefined || writers?.has(value) === true) continue;
-      cases.push({ record: () => ({}), size: 1, key, values: [value], operations: [reader.operation] });
+      const record = () => ({
+        key: datumOf(key),
+        value: datumOf(value),
+        reader: operationRecord(reader.operation),
+      });
+      cases.push({ record, size: 1, key, values: [value], operations: [reader.operation] });
     }
   }
   return cases.sort((a, b) => (a.operations[0]?.index ?? 0) - (b.operations[0]?.index ?? 0));

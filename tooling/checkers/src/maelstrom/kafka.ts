@@ -1,57 +1,97 @@
 /**
- * The two verdicts on kafka (MAELSTROM.md 14). They differ only where Maelstrom's analysis throws: its
- * verdict is then unknown, while ours is invalid if there is an anomaly.
+ * The two verdicts on kafka (MAELSTROM.md 14). Both count the anomalies of Jepsen's checker. Ours also counts
+ * messages that nobody sent, messages that the final polls of some node lack, and offsets that nobody
+ * committed. Maelstrom's is unknown wherever its analysis throws, which decides nothing here.
  */
-import { itemsOf } from "@gossip-glomers/history";
+import { itemsOf, type Operation } from "@gossip-glomers/history";
 import { analyse, type LogAnalysis } from "../kafka/analysis.ts";
 import { findAnomalies } from "../kafka/anomalies.ts";
-import type { CasesByType } from "../kafka/cases.ts";
-import { worstRealtimeLag } from "../kafka/realtime-lag.ts";
+import type { CasesByType, LogCase } from "../kafka/cases.ts";
+import { findInventedCommits, type InventedCommit, inventedCommitCase } from "../kafka/commits.ts";
+import { findUnseenAtEnd } from "../kafka/final-polls.ts";
+import { type Lag, worstRealtimeLag } from "../kafka/realtime-lag.ts";
 import { kafkaResult } from "../kafka/result.ts";
 import { findUnseen, type Unseen } from "../kafka/unseen.ts";
+import { completeOpenCalls } from "../run/calls.ts";
 import type { CheckOptions } from "../run/check-options.ts";
 import type { Run } from "../run/run.ts";
-import { selectVerdict, type Verdict } from "../verdict.ts";
+import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
 import { FAILURE_ERRORS, findMaelstromFailure, type MaelstromFailure } from "./kafka-failures.ts";
 
 export interface KafkaAnalysis {
   readonly kind: "kafka";
   readonly log: LogAnalysis;
-  /** The cases of each type of anomaly that was found, except `unseen`. */
+  /** The cases of each of Jepsen's types of anomaly that was found, except `unseen`. */
   readonly anomalies: CasesByType;
   readonly unseen: Unseen | null;
   /** Whether unseen messages count against the verdict. Early versions of Maelstrom ignored them. */
   readonly isUnseenCounted: boolean;
+  readonly unseenAtEnd: readonly LogCase[];
+  readonly inventedCommits: readonly InventedCommit[];
+  /** Whether `unseenAtEnd` and `inventedCommits` decide the verdict. They do not decide Maelstrom's. */
+  readonly isByDefinition: boolean;
+  readonly worstLag: Lag | null;
   /** Why Maelstrom's own analysis throws on this history, if it does. */
   readonly failure: MaelstromFailure | undefined;
 }
 
 /**
- * Judges the sends and polls of a history.
+ * Judges the sends and polls of a history, and the committed offsets if the run has its messages.
  *
- * @returns the fields of `kafkaResult`, and `error` if Maelstrom's analysis throws
+ * @returns the fields of `kafkaResult`, and in Maelstrom's verdict `error` if its analysis throws
  * @throws {MalformedOperationError} if a send or a poll is malformed
  */
 export function checkKafka(
   run: Run,
   { maelstromCompat = false }: Partial<CheckOptions> = {},
 ): Verdict<KafkaAnalysis> {
-  const log = analyse(run);
-  const anomalies = findAnomalies(log);
+  const asRecorded = analyseHistory(run, run.history);
+  const completed = completeOpenCalls(run.history);
+  const definition = judgeByDefinition(
+    completed === run.history ? asRecorded : analyseHistory(run, completed),
+  );
+  return selectVerdict({ definition, maelstrom: judgeAsMaelstrom(asRecorded) }, maelstromCompat);
+}
+
+function analyseHistory(run: Run, history: readonly Operation[]): KafkaAnalysis {
+  const log = analyse(run, history);
   const unseen = findUnseen(log);
-  const isUnseenCounted = unseen !== null && !isFromEarlyMaelstrom(log);
   const worstLag = worstRealtimeLag(log);
-  const failure = findMaelstromFailure(log, worstLag !== null);
+  return {
+    kind: "kafka",
+    log,
+    anomalies: findAnomalies(log),
+    unseen,
+    isUnseenCounted: unseen !== null && !isFromEarlyMaelstrom(log),
+    unseenAtEnd: findUnseenAtEnd(log),
+    inventedCommits: findInventedCommits(log),
+    isByDefinition: false,
+    worstLag,
+    failure: findMaelstromFailure(log, worstLag !== null),
+  };
+}
 
-  const analysis: KafkaAnalysis = { kind: "kafka", log, anomalies, unseen, isUnseenCounted, failure };
-  const fields = kafkaResult(log, anomalies, isUnseenCounted ? unseen : null, worstLag);
-  const hasAnomalies = anomalies.size > 0 || isUnseenCounted;
-  if (failure === undefined) return { valid: !hasAnomalies, result: fields, analysis };
+function judgeAsMaelstrom(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
+  const { log, anomalies, unseen, isUnseenCounted, worstLag, failure } = analysis;
+  const result = kafkaResult(log, anomalies, isUnseenCounted ? unseen : null, worstLag);
+  if (failure === undefined) return { valid: anomalies.size === 0 && !isUnseenCounted, result, analysis };
+  return { valid: "unknown", result: { error: FAILURE_ERRORS[failure.kind], ...result }, analysis };
+}
 
-  const result = { error: FAILURE_ERRORS[failure.kind], ...fields };
-  const maelstrom: Verdict<KafkaAnalysis> = { valid: "unknown", result, analysis };
-  if (!hasAnomalies) return maelstrom;
-  return selectVerdict({ definition: { valid: false, result, analysis }, maelstrom }, maelstromCompat);
+function judgeByDefinition(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
+  const { log, unseen, isUnseenCounted, unseenAtEnd, inventedCommits, worstLag, failure } = analysis;
+  // Elle rejects a history without dependencies, although nothing in it is wrong.
+  const anomalies = new Map([...analysis.anomalies].filter(([type]) => type !== "empty-transaction-graph"));
+  const all = new Map<string, readonly LogCase[]>(anomalies);
+  if (failure?.kind === "phantom") all.set("phantom", failure.cases);
+  if (unseenAtEnd.length > 0) all.set("unseen-at-end", unseenAtEnd);
+  if (inventedCommits.length > 0) all.set("invented-commit", inventedCommits.map(inventedCommitCase));
+
+  let valid: Validity = all.size === 0 && !isUnseenCounted;
+  const wasAnyMessagePolled = [...log.acknowledgedReads.values()].some((values) => values.size > 0);
+  if (valid && !wasAnyMessagePolled) valid = "unknown";
+  const result = kafkaResult(log, all, isUnseenCounted ? unseen : null, worstLag);
+  return { valid, result, analysis: { ...analysis, anomalies, isByDefinition: true } };
 }
 
 /**

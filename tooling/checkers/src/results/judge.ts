@@ -24,11 +24,6 @@ export interface JudgeOptions extends CheckOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
   /**
-   * The input is only a history, as Elle and Knossos take it. A function that never succeeded is then only a
-   * warning, whereas Maelstrom knows that all its functions should succeed and calls such a run invalid.
-   */
-  readonly isBareHistory?: boolean;
-  /**
    * The run was not made by glomers. Node faults are then only warnings under both kinds of verdict:
    * Maelstrom has already stopped reading the faulty node, and the history shows the consequences.
    */
@@ -59,6 +54,7 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
     ["perf", checkPerf()],
     ["timeline", { valid: true, result: {}, analysis: null }],
     ["exceptions", runChecker(() => checkExceptions(run))],
+    // Maelstrom knows that all its functions should succeed. In a bare history, one that never does is a warning.
     ["stats", isBareHistory ? { ...stats, valid: true } : stats],
     ["availability", runChecker(() => checkAvailability(run, options.availability, options.isAnswer))],
   ]);

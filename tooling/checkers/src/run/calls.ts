@@ -58,3 +58,20 @@ export function pairCalls(history: readonly Operation[]): readonly Call[] {
   );
   return calls;
 }
+
+/**
+ * Completes each open invocation with `:info`: an operation without a completion may have taken effect. The
+ * added entry has the index of its invocation, which is the only entry that a report can point to.
+ *
+ * @returns the same array if no invocation is open
+ */
+export function completeOpenCalls(history: readonly Operation[]): readonly Operation[] {
+  const open = pairCalls(history).filter(({ completion }) => completion === null);
+  if (open.length === 0) return history;
+  return [...history, ...open.map(({ invocation }): Operation => ({ ...invocation, type: "info" }))];
+}
+
+/** Whether a call is marked as one of the reads that end a run. A history may mark either entry. */
+export function isMarkedFinal({ invocation, completion }: Call): boolean {
+  return invocation.final === true || completion?.final === true;
+}

@@ -5,6 +5,8 @@ import type { SearchMonitor } from "../search-budget.ts";
 export interface CheckOptions {
   /** Give Maelstrom's verdict, quirks included, instead of the one that follows from the definition. */
   readonly maelstromCompat: boolean;
+  /** The input is only a history, as Jepsen's checkers take it, and not a run of glomers or Maelstrom. */
+  readonly isBareHistory?: boolean;
   /** The longest delay of the workbench's own timers, if the run was in real time. */
   readonly lateness?: Nanoseconds;
   readonly monitor?: SearchMonitor;

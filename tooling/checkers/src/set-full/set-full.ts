@@ -1,15 +1,21 @@
 /**
- * Jepsen's `set-full`, the checker of broadcast and g-set (MAELSTROM.md 12).
+ * The two verdicts on broadcast and g-set.
  *
- * Every acknowledged element must eventually be in all reads. The time that this takes does not affect the
- * verdict, and is reported as `stable-latencies`. Like Jepsen, the checker ignores values that nobody added
- * and duplicates within a read. Diagnostics warn of both.
+ * Ours is that of convergence.ts. Maelstrom's is Jepsen's `set-full` (MAELSTROM.md 12), which requires an
+ * element only of the read that began last, and ignores values that nobody added. Both results have Jepsen's
+ * fields. The time that an element takes to spread affects neither verdict, and is reported as
+ * `stable-latencies`.
  */
 import { type Datum, type DatumRecord, EdnList, keyword, type Operation } from "@gossip-glomers/history";
+import { identityOf } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import { quantiles } from "../perf/perf.ts";
+import { pairCalls } from "../run/calls.ts";
+import type { CheckOptions } from "../run/check-options.ts";
 import type { Run } from "../run/run.ts";
-import type { Validity, Verdict } from "../verdict.ts";
+import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
+import { type Convergence, checkConvergence } from "./convergence.ts";
+import { findFinalReads } from "./final-reads.ts";
 import {
   buildSetHistory,
   type ElementOutcome,
@@ -24,25 +30,58 @@ const MAX_WORST_STALE = 8;
 export interface SetAnalysis {
   readonly kind: "set-full";
   readonly history: SetHistory;
-  /** One outcome for each element that was added. */
+  /** One outcome for each element that was added, under the selected verdict. */
   readonly outcomes: readonly ElementOutcome[];
+  readonly convergence: Convergence;
+  /** Whether the anomalies in `convergence` decide the verdict. They do not decide Maelstrom's. */
+  readonly isByDefinition: boolean;
 }
 
 /**
- * @returns false if an element is lost, unknown if none is stable, and otherwise true. Latencies are in ms.
+ * @returns Jepsen's fields with latencies in ms, and `unexpected` if reads have values that they cannot have
  * @throws {MalformedOperationError} if a read's value is not a list
  */
-export function checkSetFull(run: Run): Verdict<SetAnalysis> {
-  const history = buildSetHistory(run.history);
+export function checkSetFull(
+  run: Run,
+  { maelstromCompat = false }: Partial<CheckOptions> = {},
+): Verdict<SetAnalysis> {
+  const calls = pairCalls(run.history);
+  const history = buildSetHistory(calls);
+  const convergence = checkConvergence(calls, history.reads, findFinalReads(run.history, calls));
   const outcomes = history.elements.map(classifyElement);
+  const analysis: SetAnalysis = { kind: "set-full", history, outcomes, convergence, isByDefinition: false };
+  const maelstrom = { valid: decideAsJepsen(outcomes), result: buildResult(outcomes), analysis };
+  return selectVerdict({ definition: judgeByDefinition(analysis), maelstrom }, maelstromCompat);
+}
+
+function decideAsJepsen(outcomes: readonly ElementOutcome[]): Validity {
+  if (outcomes.some(({ outcome }) => outcome === "lost")) return false;
+  return outcomes.some(({ outcome }) => outcome === "stable") ? true : "unknown";
+}
+
+function judgeByDefinition(analysis: SetAnalysis): Verdict<SetAnalysis> {
+  const { valid, missing, impossible } = analysis.convergence;
+  const outcomes = analysis.outcomes.map((asJepsen): ElementOutcome => {
+    const absence = missing.get(identityOf(asJepsen.timeline.element));
+    if (absence !== undefined) {
+      const timeline = { ...asJepsen.timeline, ...absence };
+      return { timeline, outcome: "lost", latency: latencyMs(absence.known, timeline.lastPresent) };
+    }
+    // The read that lacks the element is not a final one, so the element may still have been on its way.
+    return asJepsen.outcome === "lost" ? { ...asJepsen, outcome: "never-read", latency: null } : asJepsen;
+  });
+  const unexpected = new EdnList(impossible.map(({ value }) => value));
+  const result = { ...buildResult(outcomes), ...(impossible.length > 0 && { unexpected }) };
+  return { valid, result, analysis: { ...analysis, outcomes, isByDefinition: true } };
+}
+
+function buildResult(outcomes: readonly ElementOutcome[]): DatumRecord {
   const stable = outcomes.filter(({ outcome }) => outcome === "stable");
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
   const neverRead = outcomes.filter(({ outcome }) => outcome === "never-read");
   const stale = stable.filter(({ latency }) => (latency ?? 0) > 0);
 
-  let valid: Validity = lost.length === 0;
-  if (valid && stable.length === 0) valid = "unknown";
-  const result = {
+  return {
     "worst-stale": new EdnList(worstStale(stale).map(staleRecord)),
     "duplicated-count": 0,
     "lost-count": lost.length,
@@ -58,7 +97,6 @@ export function checkSetFull(run: Run): Verdict<SetAnalysis> {
     // Jepsen's test for duplicates looks for a count below one, so it never finds any.
     duplicated: {},
   };
-  return { valid, result, analysis: { kind: "set-full", history, outcomes } };
 }
 
 function classifyElement(timeline: ElementTimeline): ElementOutcome {

@@ -8,7 +8,7 @@
 import { type Datum, EdnList, isVector, type Operation } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import { type Call, pairCalls } from "../run/calls.ts";
+import type { Call } from "../run/calls.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 
 /** A successful read. */
@@ -43,35 +43,28 @@ export interface SetHistory {
   readonly reads: readonly SetRead[];
   /** In the natural order of the elements. */
   readonly elements: readonly ElementTimeline[];
-  /**
-   * Whether a read contains a value twice, a value that had not been added yet, or one whose add failed.
-   * `set-full` ignores these. Diagnostics look for them only if this is true.
-   */
-  readonly hasUnexpectedValues: boolean;
 }
 
 /** The functions that add an element in broadcast and in g-set. */
 const ADD_FUNCTIONS: ReadonlySet<string> = new Set(["broadcast", "add"]);
 
+export function isAdd({ invocation }: Call): boolean {
+  return ADD_FUNCTIONS.has(invocation.f);
+}
+
 /** @throws {MalformedOperationError} if a read's value is not a list */
-export function buildSetHistory(history: readonly Operation[]): SetHistory {
-  const calls = pairCalls(history);
+export function buildSetHistory(calls: readonly Call[]): SetHistory {
   const reads = calls.flatMap((call) => parseRead(call) ?? []);
   const latestFirst = reads.toSorted((a, b) => b.invocation.index - a.invocation.index);
 
   const trackers = new Map<Identity, ElementTracker>();
   for (const call of calls) {
-    const { f, value } = call.invocation;
     // As in Jepsen, adding an element again restarts its timeline.
-    if (ADD_FUNCTIONS.has(f)) trackers.set(identityOf(value), new ElementTracker(call, latestFirst));
+    if (isAdd(call)) trackers.set(identityOf(call.invocation.value), new ElementTracker(call, latestFirst));
   }
 
-  let hasUnexpectedValues = false;
   for (const [rank, read] of latestFirst.entries()) {
-    for (const value of read.values) {
-      const isExpected = trackers.get(identityOf(value))?.markPresent(read, rank) ?? false;
-      if (!isExpected) hasUnexpectedValues = true;
-    }
+    for (const value of read.values) trackers.get(identityOf(value))?.markPresent(read, rank);
   }
 
   const lastCompletions = lastCompletionFromRank(latestFirst);
@@ -79,7 +72,6 @@ export function buildSetHistory(history: readonly Operation[]): SetHistory {
   return {
     reads: reads.sort((a, b) => a.completion.index - b.completion.index),
     elements: elements.sort((a, b) => compareData(a.element, b.element) ?? 0),
-    hasUnexpectedValues,
   };
 }
 
@@ -127,20 +119,15 @@ class ElementTracker {
     this.#known = add.completion?.type === "ok" ? add.completion : null;
   }
 
-  /**
-   * Records that a read contains the element. Calls must come in ascending order of rank.
-   *
-   * @returns false if the read contains it twice, if it had not been added yet, or if its add failed
-   */
-  markPresent(read: SetRead, rank: number): boolean {
-    if (rank < this.#nextRank) return false;
+  /** Records that a read contains the element. Calls must come in ascending order of rank. */
+  markPresent(read: SetRead, rank: number): void {
+    if (rank < this.#nextRank) return;
     while (this.#nextRank < rank && this.#lastAbsent === null) this.#markNextAbsent();
     this.#nextRank = rank + 1;
     const { completion } = read;
-    if (completion.index <= this.#add.invocation.index) return false;
+    if (completion.index <= this.#add.invocation.index) return;
     this.#lastPresent ??= read;
     if (this.#known === null || completion.index < this.#known.index) this.#known = completion;
-    return this.#add.completion?.type !== "fail";
   }
 
   /**

@@ -31,7 +31,7 @@ test("the ranges are the sums of all subsets, sorted, with gaps between them", (
   );
 });
 
-test("a final read is acceptable exactly if some subset of the indeterminate adds explains it", () => {
+test("for Maelstrom, a final read is acceptable exactly if some subset of the indeterminate adds explains it", () => {
   fc.assert(
     fc.property(
       deltas,
@@ -52,7 +52,7 @@ test("a final read is acceptable exactly if some subset of the indeterminate add
           acknowledged.reduce((sum, delta) => sum + delta, 0),
           unknown,
         );
-        expect(checkCounter(runOfHistory(history)).valid).toBe(sums.has(read));
+        expect(checkCounter(runOfHistory(history), { maelstromCompat: true }).valid).toBe(sums.has(read));
       },
     ),
   );
@@ -66,12 +66,15 @@ test("hundreds of indeterminate adds merge into one range", () => {
   expect(acceptable instanceof EdnList && acceptable.items).toStrictEqual([[-1350, 900]]);
 });
 
-test("the verdict is unknown if there are too many acceptable totals", () => {
-  const history = Array.from({ length: 40 }, (_, index): Operation => {
-    return { index, time: index, type: "info", process: index, f: "add", value: 3 ** index };
-  });
-  const verdict = checkCounter(runOfHistory(history.slice(0, 33)));
-  expect(verdict.valid).toBe("unknown");
+test.each([
+  ["below the least sum", -1, false],
+  ["above the greatest sum", 3 ** 20, false],
+  ["among the sums that were enumerated", 4, true],
+  ["any other", 3 ** 19 + 2, "unknown"],
+])("with too many sums to enumerate, a total %s (%d) has the verdict %s", (_, total, expected) => {
+  const adds = Array.from({ length: 20 }, (_, process) => `${process} invoke add ${3 ** process}`);
+  const history = historyOf(`${adds.join("\n")}\n20 invoke read nil\n20 ok read ${total} final`);
+  expect(checkCounter(runOfHistory(history)).valid).toBe(expected);
 });
 
 describe("a run of a counter", () => {

@@ -99,6 +99,33 @@ describe("with one reply changed", () => {
   });
 });
 
+describe("by the definition", () => {
+  const judge = (lines: string) => {
+    const { valid, other } = checkKafka(runOfHistory(historyOf(lines)));
+    return { definition: valid, maelstrom: other?.valid };
+  };
+
+  test("a message that nobody sent is invalid", () => {
+    const phantom = VALID_LOG.replace(LAST_POLL, "[[0 1] [1 2] [2 3] [3 4] [4 5] [5 77]]");
+    expect(judge(phantom)).toEqual({ definition: false, maelstrom: "unknown" });
+  });
+
+  test("a send without a completion may take effect", () => {
+    const open = VALID_LOG.replace('4 info   send [[:send "7" 3]]', "");
+    expect(judge(open)).toEqual({ definition: true, maelstrom: "unknown" });
+  });
+
+  test("a key whose polls are all empty decides nothing", () => {
+    const empty = VALID_LOG.replace(`{"7" ${LAST_POLL}}`, `{"7" ${LAST_POLL}, "8" []}`);
+    expect(judge(empty)).toEqual({ definition: true, maelstrom: "unknown" });
+  });
+
+  test("a history in which no message was sent or polled is unknown", () => {
+    const lines = "0 invoke poll [[:poll]]\n0 ok poll [[:poll {}]]";
+    expect(judge(lines).definition).toBe("unknown");
+  });
+});
+
 /** Maelstrom's operations hold one message; histories of transactions may hold more. */
 describe("several sends and polls in one operation", () => {
   test("two transactions that poll each other's messages form a G1c cycle", () => {

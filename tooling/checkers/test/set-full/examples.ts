@@ -18,9 +18,9 @@ export const VALID_SET = `
  */
 export const SET_EDITS = [
   ["an acknowledged element is missing", "2 ok     read [7 8]", "2 ok     read [8]", false, ["lost-element"]],
-  ["a value that nobody sent", "[7 8]", "[7 8 99]", true, ["value-nobody-sent"]],
+  ["a value that nobody sent", "[7 8]", "[7 8 99]", false, ["value-nobody-sent"]],
   ["a value twice in a read", "[7 8]", "[7 8 7]", true, ["duplicate-in-read"]],
-  ["a value whose add failed", "[7 8]", "[7 8 9]", true, ["failed-but-read"]],
+  ["a value whose add failed", "[7 8]", "[7 8 9]", false, ["failed-but-read"]],
   [
     "reads are empty",
     "0 ok     read [7]\n    2 invoke read nil\n    2 ok     read [7 8]",

@@ -46,11 +46,11 @@ function findReplyPosition(run: Run, completion: Operation): TracePosition {
 export function boundPartialSums(run: Run): { readonly min: number; readonly max: number } {
   let min = 0;
   let max = 0;
-  for (const operation of run.history) {
-    const { f, type } = operation;
-    if (f !== "add" || type === "invoke" || type === "fail") continue;
-    min += Math.min(deltaOf(operation), 0);
-    max += Math.max(deltaOf(operation), 0);
+  for (const { invocation, completion } of pairCalls(run.history)) {
+    if (invocation.f !== "add" || completion?.type === "fail") continue;
+    const delta = deltaOf(completion ?? invocation);
+    min += Math.min(delta, 0);
+    max += Math.max(delta, 0);
   }
   return { min, max };
 }

@@ -17,6 +17,15 @@ interface WrongTotalParams {
   readonly max: number;
 }
 
+interface BoundedTotal {
+  /** Null in a history without a trace. */
+  readonly node: string | null;
+  readonly total: string;
+  /** The least and the greatest total that the read could have returned. */
+  readonly min: number;
+  readonly max: number;
+}
+
 interface AtService {
   readonly node: string;
   readonly service: string;
@@ -27,6 +36,19 @@ export const COUNTER_CLAIMS = {
     const readers = p.nodes.length === 0 ? pluralize(p.readCount, "last read") : listNodes(p.nodes);
     return `${readers} answered ${p.total}, but the adds sum to ${describeRightTotal(p)}.`;
   },
+  "impossible-total": (p: BoundedTotal): string => {
+    const isOutOfBounds = Number(p.total) < p.min || Number(p.total) > p.max;
+    const sums = isOutOfBounds
+      ? `the adds could sum to ${describeBound(p)}`
+      : "no choice of the adds had that sum";
+    return `${p.node ?? "A read"} answered ${p.total} when ${sums}.`;
+  },
+  "stale-total": (p: BoundedTotal): string =>
+    `${p.node ?? "A read"} answered ${p.total} when the acknowledged adds had made it ${describeBound(p)}.`,
+  "total-fell": (p: { node: string; from: string; to: string }): string =>
+    `${p.node} answered ${p.from} and then ${p.to}, although no add is negative.`,
+  "last-read-failed": (p: { node: string }): string =>
+    `The last read of ${p.node} did not succeed, so its final state was not checked.`,
 
   // Which adds are missing
   "total-of-positive-adds": (p: { total: number }): string =>
@@ -52,6 +74,10 @@ export const COUNTER_CLAIMS = {
   "stored-sum-differs": (p: AtService & { addedSum: number; storedSum: number }): string =>
     `${p.node}'s clients added ${p.addedSum}, but its updates of ${p.service} added ${p.storedSum}.`,
 } as const;
+
+function describeBound({ total, min, max }: BoundedTotal): string {
+  return Number(total) > max ? `at most ${max}` : `at least ${min}`;
+}
 
 function describeRightTotal({ total, min, max }: WrongTotalParams): string {
   if (min === max) return `${min}`;

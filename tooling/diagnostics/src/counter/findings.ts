@@ -1,13 +1,21 @@
 /**
  * Explains the runs of the g-counter and pn-counter workloads.
  *
- * A run is invalid if a final read returns a total that the adds cannot make. Unlike the values of a set,
+ * A run is invalid if a read returns a total that the adds cannot make. Unlike the values of a set,
  * sums repeat, so no add can be followed through the messages. The cause is sought by design instead: the
  * nodes keep the counter in a key-value service (stored-counter.ts), or among themselves
  * (replicated-counter.ts).
  */
-import { type CounterTotals, groupBy, includes, type Run, totalOf } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import {
+  abbreviate,
+  type BoundedRead,
+  type CounterAnalysis,
+  groupBy,
+  isPossibleSum,
+  type JudgedRead,
+  type Run,
+  totalOf,
+} from "@gossip-glomers/checkers";
 import { findHandling } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -17,46 +25,90 @@ import type { Finding } from "../finding.ts";
 import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep } from "../steps/steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
+import {
+  boundPartialSums,
+  isAcknowledged,
+  listAdds,
+  listAddsAt,
+  listCounterNodes,
+  sumDeltas,
+} from "./adds.ts";
 import { explainReplicatedCounter } from "./replicated-counter.ts";
 import { explainStoredCounter, isCounterInService } from "./stored-counter.ts";
-import { warnOfDisagreement, warnOfImpossibleReads, warnOfNoFinalRead, warnOfUndecided } from "./warnings.ts";
+import { warnOfCounter } from "./warnings.ts";
 
 /** Adds of unknown outcome widen the acceptable range, so a finding links to the first few of them. */
 const MAX_INDETERMINATE_ADDS = 8;
 
-export function explainCounter(run: Run, totals: CounterTotals): readonly Finding[] {
-  if (totals.wrong.length === 0) {
-    return [
-      ...warnOfUndecided(run, totals),
-      ...warnOfNoFinalRead(run, totals),
-      ...warnOfDisagreement(run, totals),
-      ...warnOfImpossibleReads(run),
-    ];
-  }
+/** A faulty node may return any value, and a headline has to fit. */
+const MAX_TOTAL_CHARS = 24;
+
+export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Finding[] {
+  const wrong = analysis.finalReads.filter(({ valid }) => valid === false);
+  if (wrong.length === 0) return [...explainEarlierReads(run, analysis), ...warnOfCounter(run, analysis)];
   // Three nodes that agree on a wrong total are one case, not three.
-  const readsByTotal = groupBy(totals.wrong, (read) => `${totalOf(read)}`);
-  const cases = [...readsByTotal.values()].flatMap((reads) => buildWrongTotalCase(run, totals, reads) ?? []);
-  return buildFindings(run, "wrong-total", "error", cases);
+  const readsByTotal = groupBy(wrong, ({ read }) => `${totalOf(read)}`);
+  const cases = [...readsByTotal.values()].flatMap(
+    (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
+  );
+  const findings = buildFindings(run, "wrong-total", "error", cases);
+  // Missing adds, which a lost message or a crash may explain, do not explain an impossible read.
+  const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
+  return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
 }
 
-/** @param reads the final reads that returned the same wrong total */
+function mayBePartialSum(run: Run, total: number | bigint): boolean {
+  const { min, max } = boundPartialSums(run);
+  return min <= total && total <= max;
+}
+
+function explainEarlierReads(
+  run: Run,
+  { impossible, stale, isByDefinition }: CounterAnalysis,
+): readonly Finding[] {
+  const impossibleCases = impossible.map((read) => () => buildBoundedCase(run, "impossible-total", read));
+  const staleCases = stale.map((read) => () => buildBoundedCase(run, "stale-total", read));
+  return [
+    ...buildFindings(run, "impossible-read", isByDefinition ? "error" : "warning", impossibleCases),
+    ...buildFindings(run, "stale-total", "error", staleCases, { advice: phrase("advice-mark-final-reads") }),
+  ];
+}
+
+function buildBoundedCase(
+  run: Run,
+  kind: "impossible-total" | "stale-total",
+  { read, lowest, highest }: BoundedRead,
+): FindingCase {
+  const node = run.operationEvents.get(read.index)?.node ?? null;
+  return buildCase({
+    headline: { kind, node, total: abbreviate(read.value, MAX_TOTAL_CHARS), min: lowest, max: highest },
+    at: read.time,
+    steps: [replyStep(run, read, { isWrong: true })],
+  });
+}
+
+/** @param judged the final reads that returned the same wrong total */
 function buildWrongTotalCase(
   run: Run,
-  totals: CounterTotals,
-  reads: readonly Operation[],
+  { indeterminate }: CounterAnalysis,
+  judged: readonly JudgedRead[],
 ): FindingCase | undefined {
-  const [first] = reads;
-  if (first === undefined) return undefined;
+  if (judged[0] === undefined) return undefined;
+  const { read: first, sums } = judged[0];
+  const reads = judged.map(({ read }) => read);
   const total = `${totalOf(first)}`;
   const nodes = reads.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
-  // The acceptable totals are a sorted list of intervals.
-  const min = totals.acceptable?.[0]?.lowest ?? 0;
-  const max = totals.acceptable?.at(-1)?.highest ?? 0;
-  const { claims = [], advice } = findCause(run, totals, first) ?? {};
-  const related = [...reads, ...totals.indeterminate.slice(0, MAX_INDETERMINATE_ADDS)];
+  const { claims = [], advice } = findCause(run, judged[0]) ?? {};
+  const related = [...reads, ...indeterminate.slice(0, MAX_INDETERMINATE_ADDS)];
   return buildCase({
-    headline: { kind: "wrong-total", nodes, readCount: reads.length, total, min, max },
+    headline: {
+      kind: "wrong-total",
+      nodes,
+      readCount: reads.length,
+      total,
+      min: sums.lowest,
+      max: sums.highest,
+    },
     claims,
     advice,
     steps: [...claimSteps(run, claims), replyStep(run, first, { isWrong: true })],
@@ -68,12 +120,12 @@ function buildWrongTotalCase(
   });
 }
 
-function findCause(run: Run, { acceptable }: CounterTotals, operation: Operation): Cause | undefined {
+function findCause(run: Run, { read: operation, sums }: JudgedRead): Cause | undefined {
   const handling = findHandling(run, operation);
   if (handling === null || listAdds(run).length === 0) return undefined;
   const read = { ...handling, operation, total: Number(totalOf(operation)) };
   if (!isCounterInService(run)) return explainReplicatedCounter(run, read);
-  return explainStoredCounter(run, read, (total) => includes(acceptable ?? [], total));
+  return explainStoredCounter(run, read, (total) => isPossibleSum(sums, total) === true);
 }
 
 /** Lets the reader check a total by hand. */

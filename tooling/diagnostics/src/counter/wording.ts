@@ -50,16 +50,11 @@ export const COUNTER_WORDING = {
   "too-many-indeterminate-adds": (p: { count: number }): string =>
     `${pluralize(p.count, "add")} got no answer, and may count or not: too many sums are right.`,
   "no-final-read": "No last read succeeded, so nothing was checked.",
-  "maelstrom-calls-valid": "Maelstrom calls that valid.",
-  "history-has-no-read": "The history has no read.",
   "advice-why-last-reads-failed": "Find out why the last reads failed.",
   "totals-differ": (p: { reads: readonly ReadTotal[] }): string =>
     `The nodes do not agree in the end: ${p.reads.map(({ node, total }) => `${node ?? "one"} answered ${total}`).join(", ")}.`,
-  "maelstrom-accepts-both-totals":
-    "Maelstrom accepts both, since some adds got no answer and may count or not.",
-  "impossible-total": (p: ReadTotal & { min: number; max: number }): string => {
-    const bound = Number(p.total) > p.max ? `at most ${p.max}` : `at least ${p.min}`;
-    return `${p.node ?? "A read"} answered ${p.total} when the adds could sum to ${bound}.`;
-  },
-  "advice-maelstrom-judges-last-reads": "Maelstrom judges only the last reads.",
+  "both-totals-are-allowed": "Both are allowed, since some adds got no answer and may count or not.",
+  "advice-never-go-back": "That is allowed before the end. But does old state overwrite new state?",
+  "advice-mark-final-reads":
+    "Without final reads, no read may lag, as in Jepsen. If this counter may, mark the reads after it has settled with :final? true.",
 } as const;

@@ -10,7 +10,7 @@ import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { completeSteps, warnOfOtherRequests } from "../steps/context-steps.ts";
-import { headlineIncludesCount, type Step, type StoryCase, type StoryStep } from "../story.ts";
+import type { Step, StoryCase, StoryStep } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -75,8 +75,7 @@ export function buildFindings(
   const { headline, because = [], details = [], quotes: ownQuotes = details } = first;
 
   const otherCount = cases.length - 1 + omittedCount;
-  const needsCount = otherCount > 0 && !headlineIncludesCount(headline);
-  const countNote = needsCount ? [phrase("more-findings", { count: otherCount })] : [];
+  const countNote = otherCount > 0 ? [phrase("more-findings", { count: otherCount })] : [];
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
   const storyBecause = appendAdviceIfItFits(because, advice);
 

@@ -112,6 +112,9 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "duplicate-in-read": PLAIN,
   disagreement: PLAIN,
   "impossible-read": PLAIN,
+  "never-read": NOTHING_CHECKED,
+  "nonmonotonic-read": PLAIN,
+  "stale-total": MISSING_UPDATE,
 
   // Logs.
   "lost-write": MISSING_UPDATE,
@@ -131,7 +134,8 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "only-empty-polls": PLAIN,
   "lost-commit": PLAIN,
   "stale-commit": PLAIN,
-  "stale-poll": PLAIN,
+  "stale-poll": MISSING_UPDATE,
+  "invented-commit": PLAIN,
 
   // Registers, models and invariants.
   "not-linearizable": PLAIN,

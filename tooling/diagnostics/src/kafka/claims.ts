@@ -98,8 +98,8 @@ export const KAFKA_CLAIMS = {
     `No poll ever showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
   "record-polled-only-by-failed-polls": (p: RecordParams, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} was polled, but never with a successful commit.`,
-  "record-never-polled-at-node": (p: RecordAtNode, renderer: Renderer): string =>
-    `Polls at ${p.node} never showed value ${formatRecord(p, renderer)}, which another node acknowledged.`,
+  "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
+    `The last polls ${p.node === null ? "of a client" : `at ${p.node}`} lack value ${formatRecord(p, renderer)}, although it was acknowledged.`,
 
   // Order and outcome
   "record-polled-out-of-order": (
@@ -126,6 +126,8 @@ export const KAFKA_CLAIMS = {
   "no-key-polled": "No successful poll had a key, so nothing was checked.",
 
   // Committed offsets
+  "commit-invented": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} listed offset ${p.offset} for key ${quoteExcerpt(p.key, 1)}, which nobody had committed.`,
   "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
     `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
   "stale-commit-listed": (p: StaleCommit): string => {
@@ -180,8 +182,6 @@ export const KAFKA_CAUSE_CLAIMS = {
     `Each of the ${p.count} messages that no poll showed is the ${p.end} acknowledged one of its key.`,
   "poll-served-locally": (p: { node: string }): string =>
     `${p.node} answered the poll without asking any node or service.`,
-  "poll-empty-long-after-send": (p: { sendNode: string; age: Nanoseconds }): string =>
-    `A poll for it came back empty ${formatRoughDuration(p.age)} after ${p.sendNode}'s acknowledgement.`,
 
   // Committed offsets
   "commit-acknowledged": (p: { node: string }): string => `${p.node} had acknowledged that commit.`,

@@ -7,7 +7,7 @@
  * 1. A mistake in every poll explains the whole run (poll-patterns.ts).
  * 2. Otherwise each key is reported under its most fundamental anomaly: conflicting offsets
  *    (offset-conflicts.ts), polls that go backwards (ordering.ts), missing records (missing-records.ts).
- * 3. A run without anomalies may still get warnings for what Maelstrom does not check.
+ * 3. Only a run without those anomalies is told of records that one node lacks in the end (final-polls.ts).
  *
  * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
@@ -22,6 +22,8 @@ import type {
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
+import { explainUnseenAtEnd } from "./final-polls.ts";
+import { explainInventedCommits } from "./invented-commits.ts";
 import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";
 import {
   explainMissingRecord,
@@ -38,7 +40,6 @@ import {
 } from "./ordering.ts";
 import { findPollPattern } from "./poll-patterns.ts";
 import { wasPolled } from "./records.ts";
-import { explainStalePolls } from "./stale-polls.ts";
 
 /** Each explanation searches the trace, and nobody reads more than these. Further cases are only counted. */
 const MAX_EXPLAINED_CASES = 20;
@@ -55,9 +56,13 @@ export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
   const hasAnomalies = anomalies.size > 0 || unseen !== null;
   const findings = [
     ...(failure === undefined ? [] : explainMaelstromFailure(analysis, failure)),
-    ...(hasAnomalies ? explainAnomalies(kafka) : explainUncheckedPolls(analysis)),
+    ...(hasAnomalies ? explainAnomalies(kafka) : explainUncheckedPolls(kafka)),
   ];
-  return [...replaceSymptomsByPattern(analysis.run, findings), ...explainHugeOffsets(analysis)];
+  return [
+    ...replaceSymptomsByPattern(analysis.run, findings),
+    ...explainInventedCommits(kafka),
+    ...explainHugeOffsets(analysis),
+  ];
 }
 
 /** If every poll has the same mistake, one finding says so. It takes over the kind of the first error. */
@@ -69,9 +74,9 @@ function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): reado
 }
 
 /** Maelstrom checks neither where a poll starts, nor whether it ever catches up. */
-function explainUncheckedPolls(analysis: LogAnalysis): readonly Finding[] {
-  const skipped = explainSkippedFirstRecords(analysis);
-  return skipped.length > 0 ? skipped : explainStalePolls(analysis.run);
+function explainUncheckedPolls(kafka: KafkaAnalysis): readonly Finding[] {
+  const unseen = explainUnseenAtEnd(kafka);
+  return unseen.length > 0 ? unseen : explainSkippedFirstRecords(kafka.log);
 }
 
 function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {

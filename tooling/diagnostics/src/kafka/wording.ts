@@ -69,6 +69,7 @@ export const KAFKA_WORDING = {
     "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
 
   // Committed offsets
+  "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
   "advice-later-commit-replaces": "Does a later commit replace an earlier one?",
   "advice-share-commits": "Do nodes share their commits?",

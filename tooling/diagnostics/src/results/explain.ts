@@ -26,7 +26,7 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
     case "availability":
       return valid === true ? [] : explainAvailability(run, analysis);
     case "counter":
-      return explainCounter(run, analysis.totals);
+      return explainCounter(run, analysis);
     case "echo":
       return explainEcho(run, analysis);
     case "exceptions":
@@ -42,7 +42,7 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
     case "node-faults":
       return [...explainConcurrencyFaults(run, analysis), ...explainNodeFaults(run, analysis)];
     case "set-full":
-      return explainSet(run, analysis.history, analysis.outcomes);
+      return explainSet(run, analysis);
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":

@@ -1,4 +1,5 @@
 /** The claims about sets. Their proofs are in test/proofs/set-full.ts and test/proofs/set-causes.ts. */
+import type { UnexpectedValue as UnexpectedRead } from "@gossip-glomers/checkers";
 import { isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
 import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
@@ -19,8 +20,7 @@ export type Absence =
   | "partly-forgotten";
 
 /** Why a value should not be in a read. Each is also the kind of a finding. */
-export type UnexpectedValueKind =
-  "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-in-read";
+export type UnexpectedValueKind = UnexpectedRead["kind"];
 
 interface AbsentValue {
   readonly nodes: readonly string[];
@@ -65,12 +65,14 @@ interface MisdirectedCopies {
 /** The headlines, which state the symptom that clients observed. */
 export const SET_CLAIMS = {
   "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
-  "more-values-missing": (p: { count: number }): string =>
-    `${pluralize(p.count, "more value")} ${p.count === 1 ? "is" : "are"} missing on some nodes.`,
   "value-missing-from-history": (p: { value: string; isAcknowledged: boolean }): string =>
     `Some last reads lack ${p.value}, although it ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
   "later-read-lacks-value": (p: { value: string; addedAt: Nanoseconds; readEndedAt: Nanoseconds }): string =>
     `${p.value} was given at ${formatTime(p.addedAt)}, and the read that ended at ${formatTime(p.readEndedAt)} lacks it.`,
+  "values-never-read": (p: { count: number }): string =>
+    `${pluralize(p.count, "acknowledged value")} came too late for the last read, and ${p.count === 1 ? "was" : "were"} not checked.`,
+  "value-vanished": (p: { node: string; value: HistoryValue }, renderer: Renderer): string =>
+    `${p.node} showed ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)}, and then answered a read without it.`,
   "collection-returned-as-value": (p: { node: string; value: HistoryValue }, renderer: Renderer): string =>
     `${p.node} shows ${formatCollection(p.value, renderer)} as if it were one value.`,
   "unexpected-value": (p: UnexpectedValue, renderer: Renderer): string => {

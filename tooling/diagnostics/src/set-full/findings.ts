@@ -4,12 +4,21 @@
  * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts),
  * and a value that should not be in a read (unexpected-values.ts).
  */
-import { type ElementOutcome, identityOf, type Run, type SetHistory } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import {
+  type ElementOutcome,
+  identityOf,
+  type Run,
+  type SetAnalysis,
+  type SetRead,
+} from "@gossip-glomers/checkers";
+import type { Datum } from "@gossip-glomers/history";
+import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
+import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
+import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { type Claim, claimToPhrase } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import type { Claim } from "../wording/claim.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
@@ -18,65 +27,73 @@ import { explainUnexpectedValues } from "./unexpected-values.ts";
 /** Tracing a value takes time, and one bug can lose thousands. Further values are only counted. */
 const MAX_EXPLAINED_VALUES = 100;
 
-/** A read that begins sooner after the last add may lack a value that is still on its way. */
-const MIN_SETTLING_TIME_NS: Nanoseconds = 1e9;
-
-/** @param outcomes one for each element that a client added */
-export function explainSet(
-  run: Run,
-  history: SetHistory,
-  outcomes: readonly ElementOutcome[],
-): readonly Finding[] {
-  const reads = new NodeReads(run, history.reads);
+export function explainSet(run: Run, analysis: SetAnalysis): readonly Finding[] {
+  const { history, outcomes, convergence } = analysis;
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
-  const stale = findStaleElements(outcomes, reads);
-
-  const findings = [...explainMissingValues(run, reads, lost, stale)];
-  if (outcomes.every(({ outcome }) => outcome === "never-read")) {
-    findings.push(
-      ...buildFindings(run, "nothing-to-check", "warning", [{ headline: phrase("nothing-to-check") }]),
-    );
-  }
-  if (history.hasUnexpectedValues) {
-    const missing = new Set([...lost, ...stale].map(({ timeline }) => identityOf(timeline.element)));
-    findings.push(...explainUnexpectedValues(run, history, missing));
-  }
-  return findings;
+  // Maelstrom asks only whether the read that began last has an element, and chance decides who answers that.
+  const stale = outcomes.filter(
+    ({ outcome, timeline }) => outcome !== "lost" && convergence.missing.has(identityOf(timeline.element)),
+  );
+  const missing = new Set([...lost, ...stale].map(({ timeline }) => identityOf(timeline.element)));
+  const isCorrect = missing.size === 0 && convergence.impossible.length === 0;
+  return [
+    ...explainMissingValues(run, history.reads, lost, stale),
+    ...explainUnexpectedValues(run, analysis, missing),
+    ...(isCorrect ? warnOfUnchecked(run, analysis) : []),
+    ...(isCorrect ? warnOfNonmonotonicReads(run, history.reads, describeVanishedValue) : []),
+  ];
 }
 
-/**
- * Finds the elements that some node lacks in the end, but that set-full calls stable. It asks only whether
- * the read that began last has an element, and chance decides which node answers that read.
- */
-function findStaleElements(outcomes: readonly ElementOutcome[], reads: NodeReads): readonly ElementOutcome[] {
-  let lastAddAt: Nanoseconds = 0;
-  for (const { timeline } of outcomes) {
-    lastAddAt = Math.max(lastAddAt, (timeline.add.completion ?? timeline.add.invocation).time);
+function warnOfUnchecked(run: Run, { outcomes, convergence }: SetAnalysis): readonly Finding[] {
+  const { valid, finalReads } = convergence;
+  const failedReads = warnOfFailedFinalReads(run, finalReads);
+  if (failedReads.length > 0) return failedReads;
+  if (valid === "unknown") {
+    return buildFindings(run, "nothing-to-check", "warning", [{ headline: phrase("nothing-to-check") }]);
   }
-  return outcomes.filter(({ outcome, timeline }) => {
-    if (outcome !== "stable") return false;
-    const lastAbsentAt = timeline.lastAbsent?.invocation.time ?? 0;
-    const wasAbsentAfterSettling = lastAbsentAt > lastAddAt + MIN_SETTLING_TIME_NS;
-    return wasAbsentAfterSettling && reads.findLastReadsWithout(timeline).length > 0;
-  });
+  const unread = outcomes.filter(
+    ({ outcome, timeline }) => outcome === "never-read" && timeline.add.completion?.type === "ok",
+  );
+  if (unread.length === 0) return [];
+  const headline: Claim = { kind: "values-never-read", count: unread.length };
+  return buildFindings(run, "never-read", "warning", [buildCase({ headline, steps: [] })]);
+}
+
+function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): Claim | undefined {
+  const value = findVanishedValue(earlier.values, later.values);
+  return value === undefined ? undefined : { kind: "value-vanished", node, value: historyValue(value) };
+}
+
+function findVanishedValue(earlier: readonly Datum[], later: readonly Datum[]): Datum | undefined {
+  // Most nodes keep their values in order. One scan then settles it, without a set for each read.
+  let matchedCount = 0;
+  for (const value of later) {
+    if (value === earlier[matchedCount]) matchedCount++;
+  }
+  if (matchedCount === earlier.length) return undefined;
+  const present = new Set(later.map(identityOf));
+  return earlier.find((value) => !present.has(identityOf(value)));
 }
 
 function explainMissingValues(
   run: Run,
-  reads: NodeReads,
+  reads: readonly SetRead[],
   lost: readonly ElementOutcome[],
   stale: readonly ElementOutcome[],
 ): readonly Finding[] {
   if (lost.length === 0 && stale.length === 0) return [];
   const lostTimelines = lost.slice(0, MAX_EXPLAINED_VALUES).map(({ timeline }) => timeline);
   const staleTimelines = stale.slice(0, MAX_EXPLAINED_VALUES).map(({ timeline }) => timeline);
-  const explain = createMissingValueExplainer(run, reads, [...lostTimelines, ...staleTimelines]);
+  const explain = createMissingValueExplainer(run, new NodeReads(run, reads), [
+    ...lostTimelines,
+    ...staleTimelines,
+  ]);
 
   // Each case is a function, so that only those are explained that a report shows.
   const lostCases = lostTimelines.map((timeline) => () => explain(timeline));
   const staleCases = staleTimelines.map((timeline, index) => () => {
     const explained = explain(timeline);
-    return index === 0 ? introduceStaleValues(explained, stale.length, lost.length > 0) : explained;
+    return index === 0 ? introduceStaleValues(explained) : explained;
   });
   return [
     ...buildFindings(run, "lost-element", "error", lostCases, {
@@ -88,10 +105,7 @@ function explainMissingValues(
   ];
 }
 
-/** Adds to the first stale value why it is only a warning. After a lost value, the cause is not repeated. */
-function introduceStaleValues(first: FindingCase, staleCount: number, hasLostValues: boolean): FindingCase {
-  const note = phrase("advice-maelstrom-misses-stale-reads");
-  if (!hasLostValues) return { ...first, because: fitWordLimit(first.because, note) };
-  const headline: Claim = { kind: "more-values-missing", count: staleCount };
-  return { ...first, headline: claimToPhrase(headline), because: [note], claims: [headline] };
+/** Adds to the first stale value why it is only a warning. */
+function introduceStaleValues(first: FindingCase): FindingCase {
+  return { ...first, because: fitWordLimit(first.because, phrase("advice-maelstrom-misses-stale-reads")) };
 }

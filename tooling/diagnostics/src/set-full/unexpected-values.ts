@@ -1,18 +1,15 @@
 /**
- * Warns of values that should not be in a read: no client added them, or only later, or the add failed, or
- * the read has them twice. Maelstrom's checker looks only for missing values, and so accepts all of these.
+ * Explains values that should not be in a read: no client added them, or only later, or the add failed. Those
+ * are errors, except under Maelstrom's verdict. A value that a read lists twice is always a warning.
  */
 import {
-  type Call,
   exchangeOf,
-  getOrAdd,
   type Identity,
-  identityOf,
   type Run,
+  type SetAnalysis,
   type SetHistory,
-  type SetRead,
+  type UnexpectedValue,
 } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -23,14 +20,6 @@ import { explainIndexesAsValues } from "./causes/indexes-as-values.ts";
 import { explainPaddedList } from "./causes/padded-list.ts";
 import type { UnexpectedValueKind } from "./claims.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
-
-/** The first read that returned a value although it should not have. */
-interface UnexpectedValue {
-  readonly kind: UnexpectedValueKind;
-  readonly value: Datum;
-  readonly read: SetRead;
-  readonly add: Call | undefined;
-}
 
 /** The order of the findings: the gravest first. */
 const KINDS: readonly UnexpectedValueKind[] = [
@@ -43,11 +32,11 @@ const KINDS: readonly UnexpectedValueKind[] = [
 /** @param missing the values that other findings report as missing */
 export function explainUnexpectedValues(
   run: Run,
-  history: SetHistory,
+  { history, convergence, isByDefinition }: SetAnalysis,
   missing: ReadonlySet<Identity>,
 ): readonly Finding[] {
   // A value that became a string, or part of a list, is both missing and unexpected. One finding is enough.
-  const unexpected = findUnexpectedValues(history).filter(
+  const unexpected = [...convergence.impossible, ...convergence.duplicates].filter(
     ({ value }) => !listEmbeddedNumbers(value).some((number) => missing.has(number)),
   );
   const inventsNumbers = unexpected.some(
@@ -61,42 +50,11 @@ export function explainUnexpectedValues(
     const cases = unexpected
       .filter((found) => found.kind === kind)
       .map((found) => () => explainValue(run, history, found));
-    findings.push(
-      ...buildFindings(run, kind, "warning", cases, { advice: phrase("advice-maelstrom-does-not-notice") }),
-    );
+    const isError = isByDefinition && kind !== "duplicate-in-read";
+    const advice = isError ? [] : phrase("advice-maelstrom-does-not-notice");
+    findings.push(...buildFindings(run, kind, isError ? "error" : "warning", cases, { advice }));
   }
   return findings;
-}
-
-/** Returns each value at most once for each kind. */
-function findUnexpectedValues({ reads, elements }: SetHistory): readonly UnexpectedValue[] {
-  const addsByElement = new Map(elements.map(({ element, add }) => [identityOf(element), add]));
-  const reportedByKind = new Map<UnexpectedValueKind, Set<Identity>>();
-  const unexpected: UnexpectedValue[] = [];
-  for (const read of reads) {
-    const seenInRead = new Set<Identity>();
-    for (const value of read.values) {
-      const identity = identityOf(value);
-      const add = addsByElement.get(identity);
-      // A value that no client added is wrong however often it occurs, so one finding covers its copies.
-      const isDuplicate = add !== undefined && seenInRead.has(identity);
-      const kind = isDuplicate ? "duplicate-in-read" : classifyValue(read, add);
-      seenInRead.add(identity);
-      if (kind === undefined) continue;
-
-      const reported = getOrAdd(reportedByKind, kind, () => new Set<Identity>());
-      if (!reported.has(identity)) unexpected.push({ kind, value, read, add });
-      reported.add(identity);
-    }
-  }
-  return unexpected;
-}
-
-/** Returns undefined if the read may contain the value. `add` is the operation that added it, if any. */
-function classifyValue(read: SetRead, add: Call | undefined): UnexpectedValueKind | undefined {
-  if (add === undefined) return "value-nobody-sent";
-  if (read.completion.index < add.invocation.index) return "read-before-sent";
-  return add.completion?.type === "fail" ? "failed-but-read" : undefined;
 }
 
 function explainValue(

@@ -5,17 +5,20 @@ import { COUNTER_EDITS, historyOf, VALID_COUNTER } from "@gossip-glomers/checker
 import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkCounter } from "../checkers-with-findings.ts";
+import { RunBuilder, summarize } from "../run-builder.ts";
 
 test("a history with too many acceptable totals is unknown, with a warning", () => {
-  const history = Array.from({ length: 40 }, (_, index): Operation => {
-    return { index, time: index, type: "info", process: index, f: "add", value: 3 ** index };
-  });
-  const verdict = checkCounter(runOfHistory(history.slice(0, 33)));
+  const adds = Array.from({ length: 20 }, (_, process) => `${process} invoke add ${3 ** process}`);
+  const history = historyOf(`${adds.join("\n")}\n20 invoke read nil\n20 ok read 2 final`);
+  const verdict = checkCounter(runOfHistory(history));
   expect(verdict.valid).toBe("unknown");
   expect(verdict.findings.map(({ kind }) => kind)).toContain("undecided");
 });
 
-test.each([null, 1.5])("a read of %s that is not final is ignored, as by the checker", (value) => {
+test.each([
+  [null, true, []],
+  [1.5, false, ["impossible-read"]],
+])("an earlier read of %s has the verdict %s", (value, valid, kinds) => {
   const read = { time: 0, process: 0, f: "read" };
   const history: readonly Operation[] = [
     { ...read, index: 0, type: "invoke", value: null },
@@ -23,7 +26,10 @@ test.each([null, 1.5])("a read of %s that is not final is ignored, as by the che
     { ...read, index: 2, type: "invoke", value: null, final: true },
     { ...read, index: 3, type: "ok", value: 0, final: true },
   ];
-  expect(checkCounter(runOfHistory(history))).toMatchObject({ valid: true, findings: [] });
+  expect(checkCounter(runOfHistory(history))).toMatchObject({
+    valid,
+    findings: kinds.map((kind) => ({ kind })),
+  });
 });
 
 describe("a run of a counter", () => {
@@ -47,4 +53,51 @@ describe("a run of a counter", () => {
       "2 last reads answered 7, but the adds sum to at most 5.",
     );
   });
+});
+
+/** n0 acknowledges an add of 3, and then answers reads. The last one is final, unless `hasFinalRead` is false. */
+function addAndRead(steps: readonly (number | "restart")[], hasFinalRead = true): RunBuilder {
+  const run = new RunBuilder();
+  run.reply(run.callAdd("n0", 3), { type: "add_ok" });
+  for (const [position, value] of steps.entries()) {
+    if (value === "restart") {
+      run.kill("n0");
+      run.start("n0");
+      continue;
+    }
+    const isFinal = hasFinalRead && position === steps.length - 1;
+    run.reply(
+      run.call("n0", { type: "read" }),
+      { type: "read_ok", value },
+      { type: "ok", value, ...(isFinal && { final: true }) },
+    );
+  }
+  return run;
+}
+
+test("warns of a total that falls on one node, unless the node was killed in between", () => {
+  expect(summarize(addAndRead([3, 0, 3]).diagnose(checkCounter))).toEqual([
+    expect.stringMatching(
+      /^warning nonmonotonic-read: n0 answered 3 and then 0, although no add is negative/,
+    ),
+  ]);
+  expect(addAndRead([3, "restart", 0, 3]).diagnose(checkCounter)).toEqual([]);
+});
+
+test.each([
+  [4, "n0 answered 4 when the adds could sum to at most 3."],
+  [2, "n0 answered 2 when no choice of the adds had that sum."],
+])("an earlier read of %d is an error, and under Maelstrom's verdict a warning", (total, headline) => {
+  const run = addAndRead([total, 3]);
+  expect(summarize(run.diagnose(checkCounter))[0]).toBe(`error impossible-read: ${headline}`);
+  expect(summarize(run.diagnose(checkCounter, { maelstromCompat: true }))[0]).toBe(
+    `warning impossible-read: ${headline}`,
+  );
+});
+
+test("a read may not lag in a bare history without final reads", () => {
+  const findings = addAndRead([0], false).diagnose((run) => checkCounter(run, { isBareHistory: true }));
+  expect(summarize(findings)[0]).toMatch(
+    /^error stale-total: n0 answered 0 when the acknowledged adds had made it at least 3.*:final\? true/,
+  );
 });

@@ -57,6 +57,19 @@ export class LogRun {
     return this.#answerPoll(this.builder.call(previous.node, body, [[keyword("poll")]], previous), entries);
   }
 
+  /** A new consumer seeks the beginning, and gets these answers, one per second. */
+  pollFromBeginning(node: string, answers: readonly (readonly LogEntry[])[]): this {
+    const assign = this.builder.call(node, { type: "assign" }, [this.#key]);
+    this.builder.reply(assign, { type: "assign_ok" }, { type: "ok", seekToBeginning: true });
+    this.#lastPoll = assign;
+    let offset = 0;
+    for (const entries of answers) {
+      this.wait(1000).pollAgain(offset, entries);
+      offset = (entries.at(-1)?.offset ?? offset - 1) + 1;
+    }
+    return this;
+  }
+
   #answerPoll(call: Call, entries: readonly LogEntry[]): this {
     this.#lastPoll = call;
     const msgs = entries.length === 0 ? {} : { [this.#key]: toPairs(entries) };

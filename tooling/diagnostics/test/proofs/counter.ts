@@ -5,6 +5,13 @@ import type { ClaimOf } from "../../src/wording/claim.ts";
 import { wasKilledAt } from "./kills.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
+  type CompletedCall,
+  listCalls,
+  listRawReads,
+  listSuccessiveReads,
+  type ReadPair,
+} from "./raw-reads.ts";
+import {
   cachePerTrace,
   hasType,
   isClient,
@@ -43,6 +50,16 @@ const listAdds = cachePerTrace((raw): readonly RawMessage[] =>
 
 function listAddsAt(raw: RawTrace, node: string): readonly RawMessage[] {
   return listAdds(raw).filter(({ dest }) => dest === node);
+}
+
+/** The adds that a read may count. Those that were acknowledged before it began are due. */
+function listAddsBefore(raw: RawTrace, read: CompletedCall) {
+  return listCalls(raw)
+    .filter(({ f, type, invokedAt }) => f === "add" && type !== "fail" && invokedAt < read.completedAt)
+    .map(({ value, type, completedAt }) => ({
+      delta: Number(value),
+      isDue: type === "ok" && completedAt < read.invokedAt,
+    }));
 }
 
 function listFinalReads(raw: RawTrace) {
@@ -104,6 +121,36 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
     const readers = reads.map(({ node }) => node);
     const areReadersRight = reads.length === readCount && isDeepStrictEqual(readers, nodes);
     return areReadersRight && min === lowest && max === highest;
+  },
+
+  "impossible-total": ({ node, total, min, max }, raw) =>
+    listRawReads(raw).some((read) => {
+      if ((read.node ?? null) !== node || String(read.value) !== total) return false;
+      let sums = [0];
+      for (const { delta } of listAddsBefore(raw, read))
+        sums = [...new Set([...sums, ...sums.map((s) => s + delta)])];
+      return !sums.includes(Number(total)) && min === Math.min(...sums) && max === Math.max(...sums);
+    }),
+
+  "stale-total": ({ node, total, min, max }, raw) =>
+    listRawReads(raw).some((read) => {
+      if ((read.node ?? null) !== node || String(read.value) !== total) return false;
+      const adds = listAddsBefore(raw, read);
+      const lowest = sum(adds.map(({ delta, isDue }) => (isDue ? delta : Math.min(delta, 0))));
+      const highest = sum(adds.map(({ delta, isDue }) => (isDue ? delta : Math.max(delta, 0))));
+      return min === lowest && max === highest && (Number(total) < min || Number(total) > max);
+    }),
+
+  "total-fell": ({ node, from, to }, raw) => {
+    const isFall = ([earlier, later]: ReadPair) =>
+      String(earlier.value) === from && String(later.value) === to;
+    const hasDecrements = listAdds(raw).some(({ body }) => body.delta < 0);
+    return Number(to) < Number(from) && !hasDecrements && listSuccessiveReads(raw, node).some(isFall);
+  },
+
+  "last-read-failed": ({ node }, raw) => {
+    const last = listCompletions(raw).findLast((event) => event.node === node);
+    return last?.op.f === "read" && last.op.type !== "ok";
   },
 
   "total-of-positive-adds": ({ total }, raw) =>

@@ -171,15 +171,6 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return request.body.type === "poll" && request.dest === claim.node && !askedAnybody;
   },
 
-  "poll-empty-long-after-send": (claim, raw) => {
-    const { sendRequest, pollRequest } = raw.cited(claim, "sendRequest", "pollRequest");
-    const send = listSends(raw).find(({ request }) => request === sendRequest);
-    if (send?.reply === undefined || send.request.dest !== claim.sendNode) return false;
-    const poll = listPolls(raw, send.key).find(({ request }) => request === pollRequest);
-    if (poll === undefined || poll.records.length > 0 || !isDue(send, poll)) return false;
-    return raw.timeAt(poll.request.sendPosition) - raw.timeAt(send.reply.sendPosition) === claim.age;
-  },
-
   "commit-acknowledged": (claim, raw) => {
     const { commitReply } = raw.cited(claim, "commit", "commitReply");
     return commitReply.src === claim.node && commitReply.body.type === "commit_offsets_ok";

@@ -19,7 +19,7 @@ import {
   returnsValue,
 } from "./kafka-trace.ts";
 import type { ProofsOf } from "./proof.ts";
-import { type Citing, listCompletions, NEVER, type RawTrace } from "./raw-trace.ts";
+import { type Citing, listCompletions, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
   "all-sends-got-one-offset": ({ count, offset }, raw) => {
@@ -78,13 +78,16 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     return polls.length > 0 && !polls.some((poll) => hasSucceeded(raw, poll));
   },
 
-  "record-never-polled-at-node": (claim, raw) => {
-    const send = findSend(raw, claim);
-    const polls = listPolls(raw, claim.key).filter(({ request }) => request.dest === claim.node);
-    const isAcknowledgedElsewhere = send?.offset !== undefined && send.request.dest !== claim.node;
-    return (
-      isAcknowledgedElsewhere && polls.length > 0 && !polls.some((poll) => returnsValue(poll, claim.value))
+  // Some client that sought the beginning never got the record from the node.
+  "final-polls-lack-record": (claim, raw) => {
+    const consumers = listCompletions(raw).filter(
+      ({ op, node }) => op.seekToBeginning && node === claim.node,
     );
+    const lacksRecord = (client: string | undefined) => {
+      const polls = listPolls(raw, claim.key).filter(({ request }) => request.src === client);
+      return polls.length > 0 && !polls.some((poll) => returnsValue(poll, claim.value));
+    };
+    return findSend(raw, claim)?.offset !== undefined && consumers.some(({ client }) => lacksRecord(client));
   },
 
   "record-polled-out-of-order": (claim, raw) => {
@@ -143,6 +146,15 @@ export const KAFKA_PROOFS: ProofsOf<typeof KAFKA_CLAIMS> = {
     listPolls(raw).every(
       (poll) => Object.keys(poll.reply.body.msgs).length === 0 || !hasSucceeded(raw, poll),
     ),
+
+  "commit-invented": (claim, raw) => {
+    const { reply } = raw.cited(claim, "reply");
+    const hasOffset = ({ body }: RawMessage) => body.offsets?.[claim.key] === claim.offset;
+    const commits = raw.messages.filter(
+      ({ body, sendPosition }) => body.type === "commit_offsets" && sendPosition < reply.sendPosition,
+    );
+    return reply.src === claim.node && hasOffset(reply) && !commits.some(hasOffset);
+  },
 
   "commit-forgotten": (claim, raw) => {
     const { commit, commitReply, listing, listingReply } = citedCommitAndListing(raw, claim);

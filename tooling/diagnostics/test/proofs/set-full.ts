@@ -1,12 +1,10 @@
 /** Proofs of the claims about what clients observed in a set (src/set-full/claims.ts). */
-import { type Operation, printEdn } from "@gossip-glomers/history";
+import { itemsOf, type Operation, printEdn } from "@gossip-glomers/history";
 import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
 import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { ProofsOf } from "./proof.ts";
+import { type CompletedCall, listRawReads, listSuccessiveReads } from "./raw-reads.ts";
 import { hadValue, lastRead, type RawRead, type RawTrace } from "./raw-trace.ts";
-
-/** A read that begins sooner after the last add does not count as stale. */
-const MIN_SETTLING_TIME_NS = 1e9;
 
 /** A successful read, as the history has it. */
 interface Read {
@@ -19,8 +17,6 @@ interface Read {
 
 export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
   "value-missing": proveValueMissing,
-
-  "more-values-missing": ({ count }, raw) => countStaleValues(raw) === count,
 
   "value-missing-from-history": ({ value, isAcknowledged }, raw) => {
     const adds = listAddEvents(raw).filter((add) => printEdn(add.value) === value);
@@ -40,8 +36,24 @@ export const SET_PROOFS: ProofsOf<typeof SET_CLAIMS> = {
     return /^[[{]/.test(edn) && read?.elements.includes(edn) === true;
   },
 
+  "values-never-read": ({ count }, raw) => {
+    const lastRead = listRawReads(raw)
+      .toSorted((a, b) => a.invokedAt - b.invokedAt)
+      .at(-1);
+    const isUnchecked = ({ type, value, index }: Operation) =>
+      type === "ok" && index > (lastRead?.invokedAt ?? -1) && !hasElement(lastRead, printEdn(value));
+    return listAddEvents(raw).filter(isUnchecked).length === count;
+  },
+  "value-vanished": ({ node, value }, raw) =>
+    listSuccessiveReads(raw, node).some(
+      ([earlier, later]) => hasElement(earlier, value.edn) && !hasElement(later, value.edn),
+    ),
   "unexpected-value": proveUnexpectedValue,
 };
+
+function hasElement(read: CompletedCall | undefined, edn: string): boolean {
+  return (itemsOf(read?.value ?? null) ?? []).some((element) => printEdn(element) === edn);
+}
 
 function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): boolean {
   const { nodes, nodeCount, value, absence } = claim;
@@ -86,35 +98,6 @@ function proveUnexpectedValue({ node, value, reason }: ClaimOf<"unexpected-value
     "failed-but-read": () => adds.some(({ type }) => type === "fail"),
   };
   return reads.some(holdsByReason[reason]);
-}
-
-/**
- * Counts the values that the last read overall has, but that some node still lacks after the adds have
- * settled.
- */
-function countStaleValues(raw: RawTrace): number {
-  const adds = listAddEvents(raw);
-  const reads = listReads(raw);
-  const inOrderOfInvocation = reads.toSorted((a, b) => a.invocation.index - b.invocation.index);
-  const lastReadByNode = new Map(reads.map((read) => [read.node, read]));
-  const settledAt = (adds.at(-1)?.time ?? 0) + MIN_SETTLING_TIME_NS;
-
-  const isStale = (value: string) => {
-    const hasValue = ({ elements }: Read) => elements.includes(value);
-    const acknowledgement = adds.find((add) => add.type === "ok" && printEdn(add.value) === value);
-    // An acknowledgement or a read is evidence that the value was added.
-    const evidence = [acknowledgement, reads.find(hasValue)?.completion].filter((op) => op !== undefined);
-    const beganAfterEvidence = ({ invocation }: Read) =>
-      evidence.some(({ index }) => index < invocation.index);
-
-    const isInLastRead = inOrderOfInvocation.slice(-1).some(hasValue);
-    const isMissedAfterSettling = reads.some((read) => !hasValue(read) && read.invocation.time > settledAt);
-    const isMissedInTheEnd = [...lastReadByNode.values()].some(
-      (read) => !hasValue(read) && beganAfterEvidence(read),
-    );
-    return isInLastRead && isMissedAfterSettling && isMissedInTheEnd;
-  };
-  return [...new Set(adds.map(({ value }) => printEdn(value)))].filter(isStale).length;
 }
 
 /** The invocations and completions of all adds. */

@@ -3,6 +3,7 @@ import { runOfHistory } from "@gossip-glomers/checkers";
 import { historyOf, SET_EDITS, VALID_SET } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
 import { checkSetFull } from "../checkers-with-findings.ts";
+import { RunBuilder, summarize } from "../run-builder.ts";
 
 function check(history: string) {
   const { valid, findings } = checkSetFull(runOfHistory(historyOf(history)));
@@ -17,9 +18,9 @@ test.each(SET_EDITS)("judges a history with one changed reply: %s", (_, from, to
   expect(check(VALID_SET.replace(from, to))).toMatchObject({ valid, kinds });
 });
 
-test("warns of a value that was read before it was added", () => {
+test("rejects a value that was read before it was added", () => {
   const history = `3 invoke read nil\n3 ok read [7]\n${VALID_SET}`;
-  expect(check(history)).toMatchObject({ valid: true, kinds: ["read-before-sent"] });
+  expect(check(history)).toMatchObject({ valid: false, kinds: ["read-before-sent"] });
 });
 
 test("shows the add of a lost value, the last read with it, and a read without it", () => {
@@ -31,5 +32,50 @@ test("shows the add of a lost value, the last read with it, and a read without i
     "the node acknowledges it",
     "process 0 reads: 7 is there",
     "process 2 reads: 7 is missing",
+  ]);
+});
+
+/** n0 acknowledges 7. Each of `reads` is then a node and its answer, or null for an error. */
+function addAndRead(
+  ...reads: readonly (readonly [node: string, values: readonly number[] | null, final?: true])[]
+): RunBuilder {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n0", 7), { type: "broadcast_ok" });
+  for (const [node, values, final] of reads) {
+    const call = run.call(node, { type: "read" });
+    const mark = final && { final };
+    if (values === null) run.reply(call, { type: "error", code: 11 }, { type: "fail", ...mark });
+    else run.reply(call, { type: "read_ok", messages: values }, { type: "ok", value: values, ...mark });
+  }
+  return run;
+}
+
+test("a value that one node lacks in the end is an error, and under Maelstrom's verdict a warning", () => {
+  const run = addAndRead(["n1", [], true], ["n0", [7], true]);
+  expect(summarize(run.diagnose(checkSetFull))[0]).toMatch(/^error lost-element: n1 never heard of 7/);
+  expect(summarize(run.diagnose(checkSetFull, { maelstromCompat: true }))[0]).toMatch(
+    /^warning stale-element: n1/,
+  );
+});
+
+test("warns of a node whose final read failed", () => {
+  expect(summarize(addAndRead(["n1", null, true], ["n0", [7], true]).diagnose(checkSetFull))).toEqual([
+    "warning no-final-read: The last read of n1 did not succeed, so its final state was not checked.",
+  ]);
+});
+
+test("warns of a value that vanishes from a node for a while, but not of a node that lags", () => {
+  const flickers = addAndRead(["n0", [7]], ["n0", []], ["n0", [7], true]);
+  expect(summarize(flickers.diagnose(checkSetFull))).toEqual([
+    expect.stringMatching(/^warning nonmonotonic-read: n0 showed 7, and then answered a read without it/),
+  ]);
+  expect(addAndRead(["n0", [7]], ["n1", []], ["n1", [7], true]).diagnose(checkSetFull)).toEqual([]);
+});
+
+test("counts the acknowledged values that no read could check", () => {
+  const run = addAndRead(["n0", [7]]);
+  for (const value of [8, 9]) run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+  expect(summarize(run.diagnose(checkSetFull))).toEqual([
+    "warning never-read: 2 acknowledged values came too late for the last read, and were not checked.",
   ]);
 });

@@ -2,6 +2,11 @@ import { checkSetFull } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { RunBuilder, summarize } from "../run-builder.ts";
 
+/** Maelstrom accepts all of these runs, and the finding that says so is left out. */
+function diagnose(run: RunBuilder) {
+  return run.diagnose(checkSetFull).filter(({ kind }) => kind !== "verdicts-differ");
+}
+
 /** Clients add 0 and 1 at n0, which gossips a list to n1. n1 answers a read, and then a client adds 2. */
 function gossipAndRead(gossiped: number[], returned: number[]): readonly string[] {
   const run = new RunBuilder();
@@ -12,14 +17,14 @@ function gossipAndRead(gossiped: number[], returned: number[]): readonly string[
   const read = run.call("n1", { type: "read" });
   run.reply(read, { type: "read_ok", messages: returned }, { type: "ok", value: returned });
   add(2);
-  return summarize(run.diagnose(checkSetFull));
+  return summarize(diagnose(run));
 }
 
 test("traces invented values to the indexes of a list, and reports them once", () => {
   expect(gossipAndRead([0, 1, 0, 1], [0, 1, 2, 3])).toEqual([
-    "warning value-nobody-sent: n1's answer to a read has 3, which no client ever gave. " +
+    "error value-nobody-sent: n1's answer to a read has 3, which no client ever gave. " +
       'n0 had sent n1 "gossip" with a list of 4, and the read has every number from 0 to 3. ' +
-      "Does a loop store the list's indexes instead of its elements? Maelstrom does not notice.",
+      "Does a loop store the list's indexes instead of its elements?",
   ]);
 });
 
@@ -28,13 +33,13 @@ test.each([
   ["contains those values", [0, 1, 2, 3]],
 ])("does not blame the indexes of a list that %s", (_, gossiped) => {
   expect(gossipAndRead(gossiped, [0, 1, 2, 3])).toEqual([
-    "warning value-nobody-sent: n1's answer to a read has 3, which no client ever gave. Maelstrom does not notice.",
+    "error value-nobody-sent: n1's answer to a read has 3, which no client ever gave.",
   ]);
 });
 
 test("reports an invented value before a duplicate", () => {
   expect(gossipAndRead([0, 1], [0, 0, 1, 9])).toEqual([
-    expect.stringMatching(/^warning value-nobody-sent/),
+    expect.stringMatching(/^error value-nobody-sent/),
     expect.stringMatching(/^warning duplicate-in-read/),
   ]);
 });
@@ -56,7 +61,7 @@ test("reports padding with nulls once, and shows only the padded read", () => {
   for (const node of ["n1", "n0"]) {
     run.reply(run.call(node, { type: "read" }), { type: "read_ok", messages: value }, { type: "ok", value });
   }
-  const findings = run.diagnose(checkSetFull);
+  const findings = diagnose(run);
   expect(summarize(findings)).toEqual([
     expect.stringContaining(
       "In every list from n0 and n1, the first half is nothing but nil. Is the list created",

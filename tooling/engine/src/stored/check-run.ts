@@ -130,7 +130,7 @@ export function checkRun(
   if (workload === null) return acceptStoredVerdict(stored, config, files);
   if (stored.trace === null || !isMaelstromWorkload(workload.name))
     rejectIf(findWorkloadProblem(stored.history, workload));
-  if (isBareHistory) assertHasFinalReads(stored, config);
+  if (isBareHistory && config.maelstromCompat) assertHasFinalReads(stored, config);
   const crash = log?.crash ?? null;
   const run = withReplies(buildRun(stored, log), workload);
   const options = { ...config, isBareHistory, monitor };
@@ -259,8 +259,7 @@ function isBare({ trace, results, journal, arguments: argv, nodeLogs }: StoredRu
 }
 
 /**
- * Asserts that a counter with reads has final reads, since only those are checked. Maelstrom marks them.
- * Other Jepsen tests check reads at any time, which we do not support.
+ * Asserts that a counter with reads has final reads, since Maelstrom's verdict rests on those alone.
  *
  * @throws {OptionError} saying what to change
  */
@@ -270,7 +269,7 @@ function assertHasFinalReads({ directory, history }: StoredRun, { workload }: Ch
   if (isCounter && hasReads && !history.some(({ final }) => final === true))
     throw new OptionError(
       `${directory}: ${workload} checks that the final reads return the sum of all adds, but no read is marked as final. ` +
-        "Add :final? true to the reads that started after the last add. Other reads are not supported.",
+        "Add :final? true to the reads that started after the last add, or leave out --maelstrom-compat.",
     );
 }
 

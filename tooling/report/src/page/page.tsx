@@ -29,7 +29,7 @@ import { useMemo } from "preact/hooks";
 import type { Headline, PageData } from "../page-data.ts";
 import type { LoadedTrace } from "./embedded-trace.ts";
 import { CaseView } from "./finding/case-view.tsx";
-import { type Case, describeOmissions, focusOnValue, listCases, selectCase } from "./finding/cases.ts";
+import { type Case, describeOmissions, listCases, selectCase } from "./finding/cases.ts";
 import { PropagationDiagram } from "./propagation-diagram.tsx";
 import { RunExplorer } from "./run-explorer.tsx";
 import { type Selection, type SelectionHandler, toCase, toMissingValue, toSampleValue } from "./selection.ts";
@@ -175,9 +175,7 @@ function deriveView(data: PageData, run: Run | null, analysis: Analysis, selecti
   // A valid run shows its success, unless the reader has opened one of its warnings.
   const showsSuccess = data.valid === true && selection.finding === null;
   const selectedCase = selectCase(analysis.cases, selection);
-  const selectedColumn = analysis.coverage?.values.find(({ value }) => String(value) === selection.value);
-  const shownCase =
-    showsSuccess || selectedCase === undefined ? null : focusOnValue(selectedCase, selectedColumn);
+  const shownCase = showsSuccess ? null : (selectedCase ?? null);
   const tracedValue = selection.value ?? (showsSuccess ? pickDefaultSample(analysis.samples, run) : null);
   return {
     showsSuccess,

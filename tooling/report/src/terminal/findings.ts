@@ -5,13 +5,7 @@
  * lines at most, because fixing the first often fixes them too.
  */
 import type { Validity } from "@gossip-glomers/checkers";
-import {
-  type Finding,
-  headlineIncludesCount,
-  type Phrase,
-  render,
-  type Story,
-} from "@gossip-glomers/diagnostics";
+import { type Finding, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
 import { joinWithAnd } from "../format.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
 import { renderSequenceDiagram } from "./sequence-diagram.ts";
@@ -130,8 +124,7 @@ function countFurtherCases({ count, alsoAt = [] }: Story): string {
 function renderBriefly({ severity, story }: Finding, { palette, columns }: Style): string {
   const label = severity === "error" ? palette.red("error") : palette.yellow("warning");
   const labelWidth = INDENT.length + STATUS_WIDTH;
-  const needsCount = story.count !== 1 && !headlineIncludesCount(story.phrases.headline);
-  const count = needsCount ? ` (and ${countFurtherCases(story)})` : "";
+  const count = story.count !== 1 ? ` (and ${countFurtherCases(story)})` : "";
   const headline = `${story.headline.replace(/\.$/, "")}${count}.`;
   return hangLines(INDENT + label, labelWidth, fitInTwoLines(headline, story.because, columns - labelWidth));
 }

@@ -301,13 +301,20 @@ describe("a history file", () => {
     expect(out).toContain("WARNING  No read ever succeeded, of 1 attempt.");
   });
 
-  test("of a counter is judged by its final reads, and rejected without any", async () => {
+  test("of a counter is judged by its bounds if it has no final read, which Maelstrom's verdict needs", async () => {
     const text = `{:process 0, :type :invoke, :f :add, :value 1}
       {:process 0, :type :ok, :f :add, :value 1}
       {:process 0, :type :invoke, :f :read, :final? true}
       {:process 0, :type :ok, :f :read, :value 2, :final? true}`;
     expect((await checkFile("counter.edn", text)).code).toBe(exitCode.invalid);
-    const { code, err } = await checkFile("counter.edn", text.replaceAll(", :final? true", ""));
+    const unmarked = text.replaceAll(", :final? true", "");
+    expect((await checkFile("counter.edn", unmarked.replace(":value 2", ":value 1"))).code).toBe(
+      exitCode.valid,
+    );
+    expect((await checkFile("counter.edn", unmarked.replace(":value 2", ":value 0"))).code).toBe(
+      exitCode.invalid,
+    );
+    const { code, err } = await checkFile("counter.edn", unmarked, { maelstromCompat: true });
     expect(code).toBe(exitCode.badArguments);
     expect(err).toMatch(/Add :final\? true to the reads that started after the last add/);
   });

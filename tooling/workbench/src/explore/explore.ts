@@ -7,8 +7,6 @@
  *
  * A run is pruned when it reaches a state that was visited before, since its successors are already covered.
  */
-import type { RunOutcome, TestOptions } from "@gossip-glomers/engine";
-import type { Nanoseconds } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun, SharedRunConfig, TestCase } from "../run/run-case.ts";
 import { getScript } from "../shrink/changes.ts";
@@ -64,8 +62,8 @@ export async function explore(
     const schedule = new Schedule(choices, bounds, states);
     const result = await runSchedule(schedule, target);
     runs += 1;
-    const failure = schedule.isPruned ? null : await findFailure(result, choices, target, bounds);
-    if (failure !== null) return { states: states.count, runs, deviations, failure };
+    if (!schedule.isPruned && hasFailed(result, choices))
+      return { states: states.count, runs, deviations, failure: result };
     for (const { step, choices: count } of schedule.branches) {
       const defaults = Array.from({ length: step - choices.length }, () => 0);
       for (let other = 1; other < count; other += 1) queue.push([...choices, ...defaults, other]);
@@ -79,44 +77,7 @@ async function runSchedule(schedule: Schedule, target: ExploreTarget): Promise<C
   return target.runSchedule(target, { trace: schedule, scheduler: schedule, ready });
 }
 
-/**
- * Returns a failing run for this schedule, or null.
- *
- * Under Maelstrom's rules, a value that a node still lacks at the end counts as lost only if that node is
- * read last. The final reads end with the node that got the last request, so each node gets that request in
- * turn.
- */
-async function findFailure(
-  result: CompletedRun,
-  choices: readonly number[],
-  target: ExploreTarget,
-  bounds: Bounds,
-): Promise<CompletedRun | null> {
+function hasFailed({ outcome }: CompletedRun, choices: readonly number[]): boolean {
   // Delayed and lost messages count as faults, which excuse operations that never succeed.
-  const hasFailed = ({ outcome }: CompletedRun): boolean =>
-    failureCause(outcome, choices.length > 0) !== null || isStoppedByStorm(outcome);
-  if (hasFailed(result)) return result;
-  if (!hasStaleValues(result.outcome)) return null;
-  for (const thread of target.options.nodes.keys()) {
-    const schedule = new Schedule(choices, bounds, new StateSet());
-    const other = await runSchedule(schedule, {
-      ...target,
-      options: withLastRead(target.options, thread, bounds.horizon),
-    });
-    if (hasFailed(other)) return other;
-  }
-  return null;
-}
-
-function hasStaleValues(outcome: RunOutcome): boolean {
-  return outcome.kind === "judged" && outcome.judged.findings.some(({ kind }) => kind === "stale-element");
-}
-
-function withLastRead(options: TestOptions, thread: number, at: Nanoseconds): TestOptions {
-  const { faults, operations } = getScript(options);
-  const read = { at, thread, f: "read", value: null };
-  return {
-    ...options,
-    script: { faults, operations: [...operations, read] },
-  };
+  return failureCause(outcome, choices.length > 0) !== null || isStoppedByStorm(outcome);
 }

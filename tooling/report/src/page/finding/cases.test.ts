@@ -2,33 +2,7 @@ import { type Finding, plainFinding, type StoryStep } from "@gossip-glomers/diag
 import { expect, it } from "vitest";
 import type { PageData } from "../../page-data.ts";
 import { ANY_PHRASE } from "../../phrase.fixture.ts";
-import { type Case, focusOnValue, listCases } from "./cases.ts";
-
-const caseOf4: Case = {
-  finding: 0,
-  index: 0,
-  hasNext: false,
-  headline: "n0 and n3 never heard of 4.",
-  headlineCountsCases: false,
-  because: "",
-  steps: [],
-  subject: "4",
-};
-const columnOf4 = { value: 4, origin: "n1", missingOn: ["n0", "n3"] };
-
-it("replaces a headline about many values when the reader selects one of them", () => {
-  const ofMany = {
-    ...caseOf4,
-    headline: "15 more values are missing on some nodes.",
-    headlineCountsCases: true,
-  };
-  expect(focusOnValue(ofMany, columnOf4).headline).toBe("4 is missing on n0 and n3.");
-  expect(focusOnValue(ofMany, undefined)).toBe(ofMany);
-});
-
-it("keeps a headline that is already about the selected value", () => {
-  expect(focusOnValue(caseOf4, columnOf4)).toBe(caseOf4);
-});
+import { listCases } from "./cases.ts";
 
 const NODES = ["n0", "n1", "n2", "n3", "n4"];
 

@@ -1,12 +1,11 @@
 /** Flattens the findings into cases. A finding has one case per occurrence of its cause. */
 import type { Run } from "@gossip-glomers/checkers";
-import { headlineIncludesCount, type StoryStep, type ValueRoutes } from "@gossip-glomers/diagnostics";
+import type { StoryStep, ValueRoutes } from "@gossip-glomers/diagnostics";
 import { type Datum, isVector, printEdn } from "@gossip-glomers/history";
 import { joinWithAnd, pluralize } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
 import type { LoadedTrace } from "../embedded-trace.ts";
 import type { Selection } from "../selection.ts";
-import type { ValueCoverage } from "../value-coverage.ts";
 
 export interface Case {
   /** The index of its finding. */
@@ -15,8 +14,6 @@ export interface Case {
   readonly index: number;
   readonly hasNext: boolean;
   readonly headline: string;
-  /** Whether the headline is about all cases of the finding, as in "15 more values are missing". */
-  readonly headlineCountsCases: boolean;
   readonly because: string;
   readonly steps: readonly StoryStep[];
   /** The value that the case is about, as a query to follow: `12` or `key:value`. */
@@ -27,12 +24,11 @@ export interface Case {
 export function listCases(data: PageData, trace: LoadedTrace | null): readonly Case[] {
   return data.findings.flatMap(({ story }, finding) => {
     const others = trace?.cases[finding] ?? [];
-    return [story, ...others].map(({ headline, because, steps, phrases }, index) => ({
+    return [story, ...others].map(({ headline, because, steps }, index) => ({
       finding,
       index,
       hasNext: index < others.length,
       headline,
-      headlineCountsCases: phrases.headline !== null && headlineIncludesCount(phrases.headline),
       because,
       steps: steps.map((step) => nameAllKilledNodes(step, steps, data)),
       subject: trace === null ? null : findSubject(trace.run, steps),
@@ -47,15 +43,6 @@ export function selectCase(cases: readonly Case[], { value, finding, other }: Se
   const caseOfValue = value === null ? undefined : cases.find(({ subject }) => subject === value);
   const casesOfFinding = cases.filter((candidate) => candidate.finding === (finding ?? 0));
   return caseOfValue ?? casesOfFinding[other ?? 0] ?? casesOfFinding[0] ?? cases[0];
-}
-
-/**
- * If the reader selected this case's value, replaces a headline about many values by one about that value.
- */
-export function focusOnValue(selected: Case, column: ValueCoverage | undefined): Case {
-  if (!selected.headlineCountsCases || column === undefined) return selected;
-  if (String(column.value) !== selected.subject) return selected;
-  return { ...selected, headline: `${column.value} is missing on ${listNodes(column.missingOn)}.` };
 }
 
 /** When the nemesis kills several nodes at once, the finding has one step that names only the first. */

@@ -1,0 +1,159 @@
+/**
+ * The definition of an eventually consistent counter (Shapiro et al. 2011):
+ *
+ * - Safety: any read returns the sum of a subset of the adds that were invoked before it completed, and did
+ *   not fail.
+ * - Convergence: for a final read, that subset includes every add that was acknowledged before it began.
+ *
+ * A total does not tell which adds it counts, so each read may count an add of unknown outcome or not.
+ */
+import type { Operation } from "@gossip-glomers/history";
+import { countBefore } from "../count-before.ts";
+import { getOrAdd } from "../get-or-add.ts";
+import type { Call } from "../run/calls.ts";
+import type { Validity } from "../verdict.ts";
+import type { IntegerRange } from "./ranges.ts";
+import { addToSums, isPossibleSum, type Sums, startSums } from "./sums.ts";
+import { deltaOf, isInteger, totalOf } from "./values.ts";
+
+/**
+ * Maelstrom's small deltas never come near this limit. Deltas such as 1, 10, 100, … from another client would
+ * double the number of ranges with each indeterminate add.
+ */
+const MAX_FINAL_RANGES = 10_000;
+
+/** An earlier read may lack any add, so each add of a history costs this much. Beyond it, the bounds decide. */
+const MAX_EARLIER_RANGES = 100;
+
+/** A read that succeeded. */
+export interface CounterRead {
+  readonly invocation: Operation;
+  readonly completion: Operation;
+}
+
+/** A read, and the least and the greatest total that it could have returned. */
+export interface BoundedRead extends IntegerRange {
+  readonly read: Operation;
+}
+
+export interface JudgedRead {
+  readonly read: Operation;
+  readonly sums: Sums;
+  /** Unknown if the total is within the bounds, and there are too many sums to enumerate. */
+  readonly valid: Validity;
+}
+
+/** An add that did not fail, with its positions in the history. */
+export interface PossibleAdd {
+  readonly delta: number;
+  readonly invokedAt: number;
+  /** Infinity if the outcome is unknown. */
+  readonly acknowledgedAt: number;
+}
+
+/** Returns the adds in the order of their invocations. */
+export function listPossibleAdds(calls: readonly Call[]): readonly PossibleAdd[] {
+  const adds: PossibleAdd[] = [];
+  for (const { invocation, completion } of calls) {
+    if (invocation.f !== "add" || completion?.type === "fail") continue;
+    const acknowledgedAt = completion?.type === "ok" ? completion.index : Number.POSITIVE_INFINITY;
+    adds.push({ delta: deltaOf(completion ?? invocation), invokedAt: invocation.index, acknowledgedAt });
+  }
+  return adds;
+}
+
+export function sumFinalAdds(acknowledged: number, optionalDeltas: readonly number[]): Sums {
+  let sums = startSums(acknowledged);
+  for (const delta of optionalDeltas) sums = addToSums(sums, delta, MAX_FINAL_RANGES);
+  return sums;
+}
+
+/** @throws {MalformedOperationError} if a total is not an integer */
+export function judgeFinalReads(adds: readonly PossibleAdd[], reads: readonly CounterRead[]): JudgedRead[] {
+  const acknowledgements = adds.map(({ acknowledgedAt }) => acknowledgedAt).sort((a, b) => a - b);
+  // Final reads normally follow all adds, and then share their sums.
+  const sumsByAddCounts = new Map<string, Sums>();
+  return reads.map(({ invocation, completion }) => {
+    const dueCount = countBefore(acknowledgements, (index) => index, invocation.index);
+    const invokedCount = countBefore(adds, ({ invokedAt }) => invokedAt, completion.index);
+    const sums = getOrAdd(sumsByAddCounts, `${dueCount} ${invokedCount}`, () => {
+      let due = 0;
+      const optional: number[] = [];
+      for (const { delta, acknowledgedAt } of adds.slice(0, invokedCount)) {
+        if (acknowledgedAt < invocation.index) due += delta;
+        else optional.push(delta);
+      }
+      return sumFinalAdds(due, optional);
+    });
+    return { read: completion, sums, valid: isPossibleSum(sums, totalOf(completion)) };
+  });
+}
+
+/**
+ * Finds the violations of safety. A read of nil says nothing: Jepsen's clients return it before the first add.
+ *
+ * @param reads in the order of their completions
+ */
+export function findImpossibleReads(
+  adds: readonly PossibleAdd[],
+  reads: readonly CounterRead[],
+): BoundedRead[] {
+  const impossible: BoundedRead[] = [];
+  let sums = startSums(0);
+  let addedCount = 0;
+  for (const { completion } of reads) {
+    const invokedCount = countBefore(adds, ({ invokedAt }) => invokedAt, completion.index);
+    for (const { delta } of adds.slice(addedCount, invokedCount))
+      sums = addToSums(sums, delta, MAX_EARLIER_RANGES);
+    addedCount = invokedCount;
+    const { value } = completion;
+    if (value === null || (isInteger(value) && isPossibleSum(sums, value) !== false)) continue;
+    impossible.push({ read: completion, lowest: sums.lowest, highest: sums.highest });
+  }
+  return impossible;
+}
+
+/**
+ * Jepsen's `counter` checker, for histories without final reads. It allows no lag: a read counts every add that
+ * was acknowledged before it began, and lies within the bounds that the other adds leave.
+ */
+export function findStaleReads(adds: readonly PossibleAdd[], reads: readonly CounterRead[]): BoundedRead[] {
+  const sumInvokedBefore = indexPrefixSums(adds, ({ invokedAt }) => invokedAt);
+  const sumAcknowledgedBefore = indexPrefixSums(adds, ({ acknowledgedAt }) => acknowledgedAt);
+  const stale: BoundedRead[] = [];
+  for (const { invocation, completion } of reads) {
+    const due = sumAcknowledgedBefore(invocation.index);
+    const possible = sumInvokedBefore(completion.index);
+    const lowest = due.increments + possible.decrements;
+    const highest = possible.increments + due.decrements;
+    const { value } = completion;
+    if (isInteger(value) && (value < lowest || value > highest))
+      stale.push({ read: completion, lowest, highest });
+  }
+  return stale;
+}
+
+interface SignedSums {
+  readonly increments: number;
+  /** Zero or negative. */
+  readonly decrements: number;
+}
+
+const NO_ADDS: SignedSums = { increments: 0, decrements: 0 };
+
+/** Returns a function that sums the adds whose position is before an index. */
+function indexPrefixSums(
+  adds: readonly PossibleAdd[],
+  getPosition: (add: PossibleAdd) => number,
+): (index: number) => SignedSums {
+  const sorted = adds.toSorted((a, b) => getPosition(a) - getPosition(b));
+  const prefixSums = [NO_ADDS];
+  for (const { delta } of sorted) {
+    const { increments, decrements } = prefixSums.at(-1) ?? NO_ADDS;
+    prefixSums.push({
+      increments: increments + Math.max(delta, 0),
+      decrements: decrements + Math.min(delta, 0),
+    });
+  }
+  return (index) => prefixSums[countBefore(sorted, getPosition, index)] ?? NO_ADDS;
+}

@@ -1,0 +1,37 @@
+/**
+ * The totals that a counter can have if some of its adds may count or not.
+ *
+ * That is the subset sum problem, which is NP-complete. The least and the greatest sum are always known, so
+ * they refute a total before any search. The sums between them are enumerated as ranges, up to a limit.
+ */
+import type { Validity } from "../verdict.ts";
+import { addOptionalDelta, type IntegerRange, includes } from "./ranges.ts";
+
+export interface Sums extends IntegerRange {
+  /** Possible sums. Others between the bounds are possible too, unless `isComplete`. */
+  readonly ranges: readonly IntegerRange[];
+  readonly isComplete: boolean;
+}
+
+export function startSums(total: number): Sums {
+  return { lowest: total, highest: total, ranges: [{ lowest: total, highest: total }], isComplete: true };
+}
+
+export function addToSums(sums: Sums, optionalDelta: number, maxRanges: number): Sums {
+  const lowest = sums.lowest + Math.min(optionalDelta, 0);
+  const highest = sums.highest + Math.max(optionalDelta, 0);
+  if (sums.isComplete) {
+    const ranges = addOptionalDelta(sums.ranges, optionalDelta);
+    if (ranges.length <= maxRanges) return { lowest, highest, ranges, isComplete: true };
+  }
+  return { lowest, highest, ranges: sums.ranges, isComplete: false };
+}
+
+export function isPossibleSum(
+  { lowest, highest, ranges, isComplete }: Sums,
+  total: number | bigint,
+): Validity {
+  if (total < lowest || total > highest) return false;
+  if (total === lowest || total === highest || includes(ranges, total)) return true;
+  return isComplete ? false : "unknown";
+}

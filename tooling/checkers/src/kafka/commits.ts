@@ -1,0 +1,51 @@
+/**
+ * `invented-commit`: a node lists a committed offset that no client has committed, so a consumer that resumes
+ * there skips messages. A history does not record commits, so this needs the run's messages.
+ *
+ * An offset with no message before it is exempt. Many nodes list 0 for a key without a commit.
+ */
+import { isClient, isExactRecord, type SendEvent } from "@gossip-glomers/history";
+import { getOrAdd } from "../get-or-add.ts";
+import { bodyField, typeOf } from "../run/run.ts";
+import type { LogAnalysis } from "./analysis.ts";
+import type { LogCase } from "./cases.ts";
+
+export interface InventedCommit {
+  readonly key: string;
+  readonly offset: number;
+  /** The `list_committed_offsets_ok`. */
+  readonly reply: SendEvent;
+}
+
+/** Returns the cases in the order of their replies. A commit counts from its request on, whatever its outcome. */
+export function findInventedCommits({ run, orders }: LogAnalysis): readonly InventedCommit[] {
+  const committedByKey = new Map<string, Set<number>>();
+  const invented: InventedCommit[] = [];
+  for (const message of run.messages.values()) {
+    const type = typeOf(message);
+    if (type === "commit_offsets" && isClient(message.src)) {
+      for (const [key, offset] of readOffsets(message))
+        getOrAdd(committedByKey, key, () => new Set()).add(offset);
+    } else if (type === "list_committed_offsets_ok" && isClient(message.dest)) {
+      for (const [key, offset] of readOffsets(message)) {
+        const skipsMessages = offset > (orders.get(key)?.log[0]?.offset ?? offset);
+        const isCommitted = committedByKey.get(key)?.has(offset) === true;
+        if (skipsMessages && !isCommitted) invented.push({ key, offset, reply: message });
+      }
+    }
+  }
+  return invented;
+}
+
+export function inventedCommitCase({ key, offset, reply }: InventedCommit): LogCase {
+  return { record: () => ({ key, offset, node: reply.src }), size: 1, key, values: [], operations: [] };
+}
+
+function readOffsets(message: SendEvent): ReadonlyMap<string, number> {
+  const field = bodyField(message, "offsets");
+  const offsets = new Map<string, number>();
+  for (const [key, offset] of isExactRecord(field) ? Object.entries(field) : []) {
+    if (typeof offset === "number") offsets.set(key, offset);
+  }
+  return offsets;
+}

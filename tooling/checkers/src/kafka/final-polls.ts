@@ -1,0 +1,118 @@
+/**
+ * `unseen-at-end`: an acknowledged message that the final polls of some consumer lack.
+ *
+ * A run ends with a consumer on every node that reads all logs from the beginning. Jepsen's `unseen` is
+ * satisfied if any poll ever returned a message, so it misses a node that never learns of it, or has lost it.
+ *
+ * A poll may return any number of messages, so a slow consumer may simply run out of time. A message therefore
+ * counts only if the consumer got past its offset, or has stalled.
+ */
+import { itemsOf, type Nanoseconds, type Operation, type Process } from "@gossip-glomers/history";
+import { type Identity, identityOf } from "../datum/identity.ts";
+import { operationRecord } from "../datum/operation-record.ts";
+import { getOrAdd } from "../get-or-add.ts";
+import type { LogAnalysis } from "./analysis.ts";
+import { datumOf, type LogCase } from "./cases.ts";
+import { type LogOperation, type Message, messagesOf } from "./messages.ts";
+
+/** A consumer has stalled if its polls were empty for this long: half of the final phase. */
+const MIN_STALL_NS: Nanoseconds = 5e9;
+
+/** A process that sought the beginning of its logs, and whose operations all succeeded from then on. */
+interface Consumer {
+  readonly assign: Operation;
+  readonly polls: LogOperation[];
+}
+
+/** The messages of one key that a consumer got. */
+interface Progress {
+  readonly values: Set<Identity>;
+  /** The highest offset among them. */
+  offset: number;
+}
+
+/** Returns the first such message for each consumer and key. Those that no poll at all returned are `unseen`. */
+export function findUnseenAtEnd(analysis: LogAnalysis): readonly LogCase[] {
+  return listFinalConsumers(analysis).flatMap((consumer) => findMissedMessages(analysis, consumer));
+}
+
+function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly Consumer[] {
+  const consumers = new Map<Process, Consumer>();
+  for (const operation of history) {
+    const { type, f, process, index, seekToBeginning } = operation;
+    if (type === "invoke") continue;
+    const poll = logOperationAt.get(index);
+    if (type === "ok" && f === "assign" && seekToBeginning === true) {
+      consumers.set(process, { assign: operation, polls: [] });
+    } else if (type === "ok" && f === "poll" && poll !== undefined) {
+      consumers.get(process)?.polls.push(poll);
+    } else {
+      // A poll whose commit fails has moved the consumer past messages that the history does not show.
+      consumers.delete(process);
+    }
+  }
+  return [...consumers.values()];
+}
+
+function findMissedMessages(analysis: LogAnalysis, { assign, polls }: Consumer): readonly LogCase[] {
+  const { orders, writerOf, acknowledgedReads } = analysis;
+  const progressByKey = measureProgress(polls);
+  const stalledPoll = findStalledPoll(polls);
+  const cases: LogCase[] = [];
+  for (const key of (itemsOf(assign.value) ?? []).map(identityOf)) {
+    const progress = progressByKey.get(key);
+    for (const { offset, values } of orders.get(key)?.log ?? []) {
+      const [value = null] = values;
+      if (progress?.values.has(value) === true || acknowledgedReads.get(key)?.has(value) !== true) continue;
+      const send = writerOf.get(key)?.get(value)?.operation;
+      if (send?.type !== "ok" || send.index > assign.index) continue;
+      const poll =
+        progress !== undefined && progress.offset > offset ? findPollPast(polls, key, offset) : stalledPoll;
+      if (poll !== undefined) cases.push(buildCase(key, value, send, poll));
+      break;
+    }
+  }
+  return cases;
+}
+
+function measureProgress(polls: readonly LogOperation[]): ReadonlyMap<Identity, Progress> {
+  const progressByKey = new Map<Identity, Progress>();
+  for (const { key, messages } of polls.flatMap((poll) => poll.polls)) {
+    const progress = getOrAdd(
+      progressByKey,
+      key,
+      (): Progress => ({ values: new Set(), offset: Number.NEGATIVE_INFINITY }),
+    );
+    for (const { offset, value } of messages) {
+      progress.values.add(value);
+      progress.offset = Math.max(progress.offset, offset ?? progress.offset);
+    }
+  }
+  return progressByKey;
+}
+
+function findPollPast(polls: readonly LogOperation[], key: Identity, offset: number): Operation | undefined {
+  const isPast = (message: Message) => message.offset !== null && message.offset > offset;
+  return polls.find((poll) => messagesOf(poll.polls, key)?.some(isPast))?.operation;
+}
+
+/** Returns the consumer's last poll if it has stalled. */
+function findStalledPoll(polls: readonly LogOperation[]): Operation | undefined {
+  const lastWithMessages = polls.findLastIndex((poll) =>
+    poll.polls.some(({ messages }) => messages.length > 0),
+  );
+  const firstEmpty = polls[lastWithMessages + 1]?.operation;
+  const last = polls.at(-1)?.operation;
+  if (firstEmpty === undefined || last === undefined) return undefined;
+  return last.time - firstEmpty.time >= MIN_STALL_NS ? last : undefined;
+}
+
+function buildCase(key: Identity, value: Identity, send: Operation, poll: Operation): LogCase {
+  const record = () => ({
+    key: datumOf(key),
+    value: datumOf(value),
+    writer: operationRecord(send),
+    process: poll.process,
+  });
+  return { record, size: 1, key, values: [value], operations: [send, poll] };
+}

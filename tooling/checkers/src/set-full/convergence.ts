@@ -1,0 +1,126 @@
+/**
+ * The definition of an eventually consistent grow-only set (Shapiro et al. 2011):
+ *
+ * - Safety: any read returns a subset of the adds that were invoked before it completed, and did not fail.
+ * - Convergence: each final read contains every element that was known to be in the set when it began. An
+ *   element is known once its add was acknowledged, or a read returned it.
+ *
+ * An add of unknown outcome may take effect at any time after its invocation, or never.
+ */
+import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Identity, identityOf } from "../datum/identity.ts";
+import { getOrAdd } from "../get-or-add.ts";
+import type { Call } from "../run/calls.ts";
+import type { Validity } from "../verdict.ts";
+import { isAdd, type SetRead } from "./timeline.ts";
+
+/** The first read that returned a value although it should not have. */
+export interface UnexpectedValue {
+  readonly kind: "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-in-read";
+  readonly value: Datum;
+  readonly read: SetRead;
+  readonly add: Call | undefined;
+}
+
+/** The witness of an element that a final read lacks. */
+export interface Absence {
+  readonly add: Call;
+  /** The first completion that shows the element to be in the set. */
+  readonly known: Operation;
+  /** The last final read that lacks the element. */
+  readonly lastAbsent: SetRead;
+}
+
+export interface Convergence {
+  /** Unknown if there is no anomaly, but no final read confirms any element either. */
+  readonly valid: Validity;
+  /** These include the reads that did not succeed. */
+  readonly finalReads: readonly Call[];
+  readonly missing: ReadonlyMap<Identity, Absence>;
+  /** The violations of safety, one for each value. */
+  readonly impossible: readonly UnexpectedValue[];
+  /** Elements that one read lists twice. As a set, that read is still right. */
+  readonly duplicates: readonly UnexpectedValue[];
+}
+
+/** What the history shows about one element. A script may add it several times. */
+interface Element {
+  /** The first add that did not fail, or else the last that did. */
+  add: Call;
+  known: Operation | null;
+  /** The latest read, among those visited, that contains the element. */
+  lastRead: SetRead | null;
+}
+
+/** @param reads the successful reads, in the order of their completions */
+export function checkConvergence(
+  calls: readonly Call[],
+  reads: readonly SetRead[],
+  finalReads: readonly Call[],
+): Convergence {
+  const elements = collectElements(calls);
+  const finalInvocations = new Set(finalReads.map(({ invocation }) => invocation));
+  const missing = new Map<Identity, Absence>();
+  const impossible = new Map<Identity, UnexpectedValue>();
+  const duplicates = new Map<Identity, UnexpectedValue>();
+  let isAnyConfirmed = false;
+
+  for (const read of reads) {
+    const { invocation, completion } = read;
+    for (const value of read.values) {
+      const identity = identityOf(value);
+      const element = elements.get(identity);
+      const add = element?.add;
+      const kind = findViolation(read, add);
+      if (kind !== undefined) getOrAdd(impossible, identity, () => ({ kind, value, read, add }));
+      if (element === undefined) continue;
+      if (element.lastRead === read && !duplicates.has(identity)) {
+        duplicates.set(identity, { kind: "duplicate-in-read", value, read, add });
+      }
+      element.lastRead = read;
+      if (kind === undefined) markKnown(element, completion);
+    }
+    if (!finalInvocations.has(invocation)) continue;
+    if (read.values.length > 0) isAnyConfirmed = true;
+    for (const [identity, { add, known, lastRead }] of elements) {
+      const isDue = known !== null && known.index < invocation.index;
+      if (isDue && lastRead !== read) missing.set(identity, { add, known, lastAbsent: read });
+    }
+  }
+
+  let valid: Validity = missing.size === 0 && impossible.size === 0;
+  if (valid && !isAnyConfirmed) valid = "unknown";
+  return {
+    valid,
+    finalReads,
+    missing,
+    impossible: [...impossible.values()],
+    duplicates: [...duplicates.values()],
+  };
+}
+
+function collectElements(calls: readonly Call[]): ReadonlyMap<Identity, Element> {
+  const elements = new Map<Identity, Element>();
+  for (const add of calls.filter(isAdd)) {
+    const identity = identityOf(add.invocation.value);
+    const element = getOrAdd(elements, identity, (): Element => ({ add, known: null, lastRead: null }));
+    if (hasFailed(element.add)) element.add = add;
+    if (add.completion?.type === "ok") markKnown(element, add.completion);
+  }
+  return elements;
+}
+
+function markKnown(element: Element, completion: Operation): void {
+  if (element.known === null || completion.index < element.known.index) element.known = completion;
+}
+
+/** Returns undefined if the read may contain the value that `add` added. */
+function findViolation(read: SetRead, add: Call | undefined): UnexpectedValue["kind"] | undefined {
+  if (add === undefined) return "value-nobody-sent";
+  if (read.completion.index < add.invocation.index) return "read-before-sent";
+  return hasFailed(add) ? "failed-but-read" : undefined;
+}
+
+function hasFailed({ completion }: Call): boolean {
+  return completion?.type === "fail";
+}

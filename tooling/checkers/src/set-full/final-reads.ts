@@ -1,0 +1,40 @@
+/** Finds the reads by which a set must have converged. Only broadcast marks them; g-set and Jepsen do not. */
+import type { Nanoseconds, Operation } from "@gossip-glomers/history";
+import { type Call, isMarkedFinal } from "../run/calls.ts";
+
+/** A shorter pause in a history is not taken for the time that a test gives its nodes to recover. */
+const MIN_RECOVERY_NS: Nanoseconds = 1e9;
+
+/**
+ * Returns the reads that are marked as final, or else those that follow the recovery, whether or not they
+ * succeeded. In a history with neither, the last successful read stands in for them, as in Jepsen.
+ */
+export function findFinalReads(history: readonly Operation[], calls: readonly Call[]): readonly Call[] {
+  const reads = calls.filter(isRead);
+  const marked = reads.filter(isMarkedFinal);
+  if (marked.length > 0) return marked;
+
+  const resumedAt = findEndOfLastPause(history);
+  const closing = calls.filter(({ invocation }) => invocation.index >= resumedAt);
+  const processes = new Set(closing.map(({ invocation }) => invocation.process));
+  const isOneReadEach = closing.every(isRead) && processes.size === closing.length;
+  if (closing.length > 0 && isOneReadEach) return closing;
+
+  return reads.filter(({ completion }) => completion?.type === "ok").slice(-1);
+}
+
+function isRead({ invocation }: Call): boolean {
+  return invocation.f === "read";
+}
+
+/** Returns the index of the invocation that ends the last pause, or Infinity if a fault follows it. */
+function findEndOfLastPause(history: readonly Operation[]): number {
+  let end = Number.POSITIVE_INFINITY;
+  let previousTime = Number.POSITIVE_INFINITY;
+  for (const { type, process, time, index } of history) {
+    if (process === "nemesis") end = Number.POSITIVE_INFINITY;
+    else if (type === "invoke" && time - previousTime >= MIN_RECOVERY_NS) end = index;
+    previousTime = time;
+  }
+  return end;
+}

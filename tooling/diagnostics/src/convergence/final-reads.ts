@@ -1,0 +1,35 @@
+/** Warns of the nodes whose final state was not checked, in the workloads that end with a read on each node. */
+import { type Call, groupBy, type Run } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** A history without a trace names no nodes, so each process stands for one. */
+export function nameReader(run: Run, { index, process }: Operation): string {
+  return run.operationEvents.get(index)?.node ?? `process ${process}`;
+}
+
+export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): readonly Finding[] {
+  if (finalReads.every(isSuccessful)) return [];
+  if (!finalReads.some(isSuccessful)) {
+    const because = [phrase("advice-why-last-reads-failed")];
+    return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read"), because }]);
+  }
+  const cases: FindingCase[] = [];
+  for (const [node, reads] of groupBy(finalReads, ({ invocation }) => nameReader(run, invocation))) {
+    const [first] = reads;
+    if (first === undefined || reads.some(isSuccessful)) continue;
+    const { invocation, completion } = first;
+    const steps = [requestStep(run, invocation)];
+    if (completion !== null) steps.push(replyStep(run, completion));
+    cases.push(buildCase({ headline: { kind: "last-read-failed", node }, steps, at: invocation.time }));
+  }
+  return buildFindings(run, "no-final-read", "warning", cases);
+}
+
+function isSuccessful({ completion }: Call): boolean {
+  return completion?.type === "ok";
+}

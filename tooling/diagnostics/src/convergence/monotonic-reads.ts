@@ -1,0 +1,58 @@
+/**
+ * Finds violations of monotonic reads (Terry et al. 1994) at one node: a grow-only value that goes down.
+ * Eventual consistency allows that, but a replica that merges correctly never does it, unless it was killed.
+ */
+import { countBefore, groupBy, type Run } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { explainRestart } from "../causes/restart.ts";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings, type LazyCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { replyStep, requestStep } from "../steps/steps.ts";
+import type { Claim } from "../wording/claim.ts";
+import { phrase } from "../wording/phrase.ts";
+import { nameReader } from "./final-reads.ts";
+
+interface Read {
+  readonly invocation: Operation;
+  readonly completion: Operation;
+}
+
+/**
+ * Compares each read with the last that its node had answered before it began.
+ *
+ * @param reads in the order of their completions
+ * @param describeLoss returns undefined unless the later read shows less than the earlier
+ */
+export function warnOfNonmonotonicReads<T extends Read>(
+  run: Run,
+  reads: readonly T[],
+  describeLoss: (earlier: T, later: T, node: string) => Claim | undefined,
+): readonly Finding[] {
+  const cases: LazyCase[] = [];
+  for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameReader(run, completion))) {
+    for (const later of ofNode) {
+      const earlier =
+        ofNode[countBefore(ofNode, ({ completion }) => completion.index, later.invocation.index) - 1];
+      const headline = earlier && describeLoss(earlier, later, node);
+      if (earlier === undefined || headline === undefined) continue;
+      const wasKilled =
+        explainRestart(run, node, earlier.invocation.time, later.completion.time) !== undefined;
+      if (wasKilled) continue;
+      cases.push(() =>
+        buildCase({
+          headline,
+          steps: [
+            replyStep(run, earlier.completion),
+            requestStep(run, later.invocation),
+            replyStep(run, later.completion, { isWrong: true }),
+          ],
+          at: later.completion.time,
+        }),
+      );
+    }
+  }
+  return buildFindings(run, "nonmonotonic-read", "warning", cases, {
+    advice: phrase("advice-never-go-back"),
+  });
+}

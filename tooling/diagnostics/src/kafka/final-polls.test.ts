@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { type LogEntry, LogRun } from "../../test/kafka/log-run.ts";
+import { summarize } from "../../test/run-builder.ts";
+
+const FIRST = { value: 5, offset: 0 };
+const SECOND = { value: 6, offset: 1 };
+
+/** n0 acknowledges and returns two records. The final consumer at n1 then gets these answers. */
+function consumeAtPeer(...answers: readonly (readonly LogEntry[])[]): readonly string[] {
+  const run = new LogRun().send("n0", FIRST).send("n0", SECOND).poll("n0", [FIRST, SECOND]);
+  return summarize(run.pollFromBeginning("n1", answers).diagnose());
+}
+
+const SIX_EMPTY_POLLS = Array.from({ length: 6 }, () => []);
+
+test("rejects a node whose final polls stall before an acknowledged record", () => {
+  expect(consumeAtPeer([FIRST], ...SIX_EMPTY_POLLS)).toEqual([
+    "error stale-poll: The last polls at n1 lack value 6 of key 7, although it was acknowledged. n1 answered " +
+      "the poll without asking any node or service. Does its copy of the log lack what other nodes append?",
+    expect.stringMatching(/^warning verdicts-differ/),
+  ]);
+});
+
+test("rejects a node whose final polls begin after an acknowledged record", () => {
+  expect(consumeAtPeer([SECOND])[0]).toMatch(/^error stale-poll: The last polls at n1 lack value 5 of key 7/);
+});
+
+test("accepts a node that catches up, however late", () => {
+  expect(consumeAtPeer(...SIX_EMPTY_POLLS, [FIRST, SECOND])).toEqual([]);
+});
+
+test("accepts a consumer that was still getting records when the run ended", () => {
+  expect(consumeAtPeer(...SIX_EMPTY_POLLS, [FIRST], [])).toEqual([]);
+});

@@ -1,0 +1,37 @@
+/**
+ * Explains a record that the final polls at some node lack, although another poll returned it.
+ *
+ *     c1 -> n0   send 15 to key 7, which gets offset 4
+ *     c2 -> n1   poll of key 7 from offset 4, answered with nothing until the run ends
+ */
+import { exchangeOf, type KafkaAnalysis, type LogAnalysis, type LogCase } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import type { Finding } from "../finding.ts";
+import { buildRecordCase, nameReplier } from "./record-case.ts";
+import { recordParams } from "./records.ts";
+import { explainLocalPoll } from "./replication.ts";
+
+export function explainUnseenAtEnd({ log, unseenAtEnd, isByDefinition }: KafkaAnalysis): readonly Finding[] {
+  const cases = unseenAtEnd.map((logCase) => () => buildUnseenCase(log, logCase));
+  return buildFindings(log.run, "stale-poll", isByDefinition ? "error" : "warning", cases);
+}
+
+function buildUnseenCase(analysis: LogAnalysis, { key, values, operations }: LogCase): FindingCase {
+  const record = { key, value: values[0] ?? null };
+  const [send, poll] = operations;
+  const node = nameReplier(analysis, poll);
+  const wasSentElsewhere = nameReplier(analysis, send) !== node;
+  return buildRecordCase(analysis, {
+    headline: { kind: "final-polls-lack-record", node, ...recordParams(record) },
+    record,
+    operations,
+    cause: wasSentElsewhere && poll !== undefined ? findLocalPoll(analysis, poll) : undefined,
+  });
+}
+
+function findLocalPoll({ run }: LogAnalysis, poll: Operation): Cause | undefined {
+  const { request, reply } = exchangeOf(run, poll.index);
+  return request && reply && explainLocalPoll(run, request, reply);
+}

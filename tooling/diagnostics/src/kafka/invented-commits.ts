@@ -1,0 +1,33 @@
+/** Explains a listed offset that no client has committed. */
+import type { KafkaAnalysis } from "@gossip-glomers/checkers";
+import { buildCase } from "../finding/build-case.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import type { Finding } from "../finding.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
+import { groupExchangesByKey } from "./exchanges.ts";
+
+export function explainInventedCommits({
+  log,
+  inventedCommits,
+  isByDefinition,
+}: KafkaAnalysis): readonly Finding[] {
+  const { run } = log;
+  const cases = inventedCommits.map(({ key, offset, reply }) => () => {
+    const earlier = (groupExchangesByKey(run).get(key) ?? []).filter(({ request }) => request.id < reply.id);
+    const lastCommit = earlier.findLast(({ type }) => type === "commit_offsets");
+    const listing = earlier.findLast((exchange) => exchange.reply === reply);
+    const context = [lastCommit, listing].flatMap((exchange) => exchange?.request ?? []);
+    return buildCase({
+      headline: { kind: "commit-invented", node: reply.src, key, offset, messages: [reply.id] },
+      advice: phrase("advice-list-what-was-committed"),
+      steps: [
+        ...context.map((message) => messageStep(run, message)),
+        messageStep(run, reply, { isWrong: true, isGuilty: true }),
+      ],
+      at: reply.at,
+      node: reply.src,
+    });
+  });
+  return buildFindings(run, "invented-commit", isByDefinition ? "error" : "warning", cases);
+}
