@@ -1,8 +1,1 @@
-/** Returns a function that computes the value on its first call and caches it. */
-export function lazily<T>(compute: () => T): () => T {
-  let cached: { readonly value: T } | undefined;
-  return () => {
-    cached ??= { value: compute() };
-    return cached.value;
-  };
-}
+export { lazily } from "@gossip-glomers/history";

@@ -17,7 +17,6 @@ export { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./challeng
 export { describeLoad } from "./challenges/machine-load.ts";
 export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export * from "./challenges/metrics.ts";
-export { findPartitions, findSides, parseGrudge, summarizePartition } from "./challenges/partitions.ts";
 export * from "./options/command-line.ts";
 export * from "./options/option.ts";
 export * from "./options/parsers.ts";

@@ -1,4 +1,6 @@
-export { involvesClient, isClient, isKvService } from "./address.ts";
+export { countBefore } from "./collections/count-before.ts";
+export { getOrAdd, groupBy } from "./collections/get-or-add.ts";
+export { lazily } from "./collections/lazily.ts";
 export type { Datum, DatumRecord } from "./datum.ts";
 export {
   EdnList,
@@ -29,6 +31,58 @@ export {
   withField,
 } from "./exact-json.ts";
 export { operationDatum } from "./history-file/operation-datum.ts";
+export {
+  type AddressKind,
+  classifyAddress,
+  involvesClient,
+  isBetweenNodes,
+  isClient,
+  isDefaultNodeName,
+  isFromPeer,
+  isKvService,
+  isNode,
+  isService,
+  SERVICES,
+} from "./model/address.ts";
+export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } from "./model/calls.ts";
+export { type Fate, findFate, listFaultsOnMessage } from "./model/fate.ts";
+export {
+  type Fault,
+  hasFaults,
+  isInForce,
+  isProcessFault,
+  listCrashes,
+  listFaults,
+  listOutages,
+  listStops,
+  type ProcessFault,
+} from "./model/faults.ts";
+export { type Delivery, Journal, type TracePosition } from "./model/journal.ts";
+export {
+  classifyNemesisOperation,
+  type Grudge,
+  hasNemesisActed,
+  type InjectedKind,
+  isLinkFaultList,
+  type LinkFault,
+  NEMESIS_OPERATIONS,
+  type NemesisAct,
+  wasAttempted,
+} from "./model/nemesis.ts";
+export { findPartitions, type Partition, summarizePartition } from "./model/partitions.ts";
+export { perRun } from "./model/per-run.ts";
+export { type ClientRequest, clientRequests } from "./model/requests.ts";
+export {
+  bodyField,
+  type ExpectedReply,
+  exchangeOf,
+  findNodes,
+  type ReplyContract,
+  type Run,
+  runOfEvents,
+  runOfHistory,
+  typeOf,
+} from "./model/run.ts";
 export type {
   Nanoseconds,
   Operation,

@@ -11,10 +11,13 @@ import type { Run } from "../run/run.ts";
 const MAX_GAP_NS: Nanoseconds = 50e6;
 
 /** If the fault is such an empty line, returns the fault of the line with the two messages. */
-export function findInterleavedLine({ faults }: Run, emptyLine: NodeFaultEvent): NodeFaultEvent | undefined {
+export function findInterleavedLine(
+  { nodeFaults }: Run,
+  emptyLine: NodeFaultEvent,
+): NodeFaultEvent | undefined {
   const { node, at, fault } = emptyLine;
   if (fault.fault !== "not-json" || fault.line.trim() !== "") return undefined;
-  return faults.findLast(
+  return nodeFaults.findLast(
     (earlier) =>
       earlier.node === node &&
       earlier.fault.fault === "trailing-text" &&

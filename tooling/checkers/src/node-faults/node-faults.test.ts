@@ -17,7 +17,7 @@ test.each<[fault: NodeFault, valid: boolean]>([
   const run = runOfEvents(script.events);
   expect(checkNodeFaults(run, { maelstromCompat: false })).toMatchObject({
     valid,
-    analysis: { faults: run.faults },
+    analysis: { faults: run.nodeFaults },
   });
   expect(checkNodeFaults(run, { maelstromCompat: true }).valid).toBe(true);
 });
@@ -29,7 +29,7 @@ test("a late reply is excused only if the workbench's own timers were equally la
   const run = runOfEvents(script.events);
   expect(checkNodeFaults(run, { maelstromCompat: false, lateness: 15e9 })).toMatchObject({
     valid: true,
-    analysis: { faults: [], excused: new Set(run.faults) },
+    analysis: { faults: [], excused: new Set(run.nodeFaults) },
   });
   expect(checkNodeFaults(run, { maelstromCompat: false, lateness: 600e6 }).valid).toBe(false);
 });

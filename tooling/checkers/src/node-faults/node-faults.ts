@@ -44,8 +44,8 @@ export function checkNodeFaults(
 ): Verdict<NodeFaultsAnalysis> {
   const excused = findRepliesDelayedByLoad(run, lateness);
   // Interleaved output causes two faults, and only the second is kept.
-  const interleaved = new Set(run.faults.map((event) => findInterleavedLine(run, event)));
-  const faults = run.faults.filter((event) => !excused.has(event) && !interleaved.has(event));
+  const interleaved = new Set(run.nodeFaults.map((event) => findInterleavedLine(run, event)));
+  const faults = run.nodeFaults.filter((event) => !excused.has(event) && !interleaved.has(event));
   const errors = new Set(maelstromCompat ? [] : faults.filter(({ fault }) => FATAL_FAULTS.has(fault.fault)));
   return {
     valid: errors.size === 0,

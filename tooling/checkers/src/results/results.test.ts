@@ -96,7 +96,7 @@ describe("judge", () => {
     const { valid, parts, nodeFaults } = judge(run, checkEcho, OPTIONS);
     expect(valid).toBe(false);
     expect([...parts.values()].every((part) => part.valid === true)).toBe(true);
-    expect(nodeFaults.analysis).toMatchObject({ errors: new Set(run.faults) });
+    expect(nodeFaults.analysis).toMatchObject({ errors: new Set(run.nodeFaults) });
     expect(judge(run, checkEcho, { ...OPTIONS, maelstromCompat: true }).valid).toBe(true);
   });
 

@@ -6,9 +6,9 @@
  *     n0 → c2   read_ok   with the older value
  */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { listCrashes, type Nanoseconds } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
+import { faultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
@@ -24,15 +24,11 @@ export function explainRestart(
   confirmedAt: Nanoseconds,
   repliedAt: Nanoseconds,
 ): CauseWithFaults | undefined {
-  const steps = allFaultSteps(run).filter(
-    (step) => step.node === node && step.at >= confirmedAt && step.at <= repliedAt,
-  );
-  const kill = steps.find(({ role }) => role === "killed");
-  if (kill === undefined) return undefined;
-  const restart = steps.find(({ role, at }) => role === "restarted" && at >= kill.at);
+  const crash = listCrashes(run, node).find(({ from }) => confirmedAt <= from && from <= repliedAt);
+  if (crash === undefined) return undefined;
   return {
-    claims: [{ kind: "killed-in-between", node, at: kill.at }],
+    claims: [{ kind: "killed-in-between", node, at: crash.from }],
     advice: phrase("advice-survive-crash"),
-    faultSteps: restart === undefined ? [kill] : [kill, restart],
+    faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash]),
   };
 }

@@ -6,8 +6,8 @@
  * came from.
  */
 import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
-import { isClient, type Operation, type SendEvent } from "@gossip-glomers/history";
-import { isService, Journal } from "../evidence/journal.ts";
+import { isClient, isKvService, type Operation, type SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
@@ -93,7 +93,7 @@ export function explainReadWithoutServiceCall(
 
   const lastContact = journal
     .deliveriesTo(node)
-    .findLast(({ message, position }) => position < repliedAt && isService(message.src));
+    .findLast(({ message, position }) => position < repliedAt && isKvService(message.src));
   if (lastContact === undefined) return undefined;
 
   const claim: Claim = {

@@ -11,12 +11,11 @@
  * So the recognisers compare an update with the node's last read and with the key's previous update.
  */
 import { bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import { listCrashes, type SendEvent } from "@gossip-glomers/history";
 import { isFromPeer, Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { bodyValue, phrase } from "../wording/phrase.ts";
 import { explainStaleServiceRead } from "./service-reads.ts";
@@ -112,14 +111,14 @@ export function explainOverwriteAfterRestart(run: Run, update: ServiceCall): Cau
   const { node, previousUpdate: overwritten, request } = update;
   if (overwritten?.node !== node) return undefined;
 
-  const kills = allFaultSteps(run).filter((step) => step.role === "killed" && step.node === node);
-  const kill = kills.find(({ at }) => overwritten.request.at < at && at < request.at);
+  const kills = listCrashes(run, node);
+  const kill = kills.find(({ from }) => overwritten.request.at < from && from < request.at);
   if (kill === undefined) return undefined;
 
   const claim: Claim = {
     kind: "overwrote-after-restart",
     ...getOverwriteParams(update, overwritten),
-    at: kill.at,
+    at: kill.from,
     messages: [overwritten.request.id, request.id],
   };
   return cause(claim, phrase("advice-load-before-writing"));

@@ -6,11 +6,16 @@
  */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { BlockedHandler, GoroutineWait, Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import {
+  type BlockedHandler,
+  type GoroutineWait,
+  listOutages,
+  type Nanoseconds,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -143,12 +148,7 @@ function isRecovering(run: Run, node: string, end: Nanoseconds): boolean {
 
 /** Whether a partition, a pause or a kill of any node began or ended since that time, or has never ended. */
 function hadFaultSince(run: Run, since: Nanoseconds): boolean {
-  // The steps are in order, so the map keeps the latest one of each node, and that of the network.
-  const latestSteps = new Map(allFaultSteps(run).map((step) => [step.node, step]));
-  return [...latestSteps.values()].some(({ role, at }) => {
-    const isStillInForce = role === "cut" || role === "killed";
-    return isStillInForce || at >= since;
-  });
+  return listOutages(run).some(({ to }) => to >= since);
 }
 
 function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {

@@ -6,10 +6,10 @@
  */
 
 import { type Run, typeOf } from "@gossip-glomers/checkers";
-import type { LockGap, SourceLine } from "@gossip-glomers/history";
+import { findFate, type LockGap, listOutages, type SourceLine } from "@gossip-glomers/history";
 import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
-import type { StepRole, Story, StoryStep } from "../story.ts";
+import type { Story, StoryStep } from "../story.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -23,15 +23,12 @@ import {
 } from "./interleaving.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
-/** The roles of the steps in which the network or the nemesis acts, and not a node's code. */
-const FAULT_ROLES: ReadonlySet<StepRole> = new Set<StepRole>(["lost", "killed", "restarted", "cut"]);
-
 /** Returns the finding itself if it is only a warning, or if no preemption is relevant to it. */
 export function addPreemption(run: Run, finding: Finding): Finding {
   if (finding.severity !== "error") return finding;
   const interleaving = findInterleaving(run, finding.story);
   if (interleaving === undefined) return finding;
-  if (!suggestsCheckThenAct(interleaving, finding.story))
+  if (!suggestsCheckThenAct(run, interleaving, finding.story))
     return appendInterleaving(finding, interleaving, []);
   return appendInterleaving(withdrawDiagnosis(finding), interleaving, [
     phrase("advice-one-critical-section"),
@@ -42,13 +39,19 @@ export function addPreemption(run: Run, finding: Finding): Finding {
  * Whether a check-then-act explains the anomaly at least as well as the story's own diagnosis. It does not if the
  * story blames another node, the network or a kill.
  */
-function suggestsCheckThenAct(interleaving: Interleaving, { steps }: Story): boolean {
+function suggestsCheckThenAct(run: Run, interleaving: Interleaving, { steps }: Story): boolean {
   if (!isUpdateInForwardGap(interleaving)) return false;
   const blamedStep = steps.find(({ isGuilty }) => isGuilty);
   if (blamedStep === undefined) return true;
   const { node } = interleaving.preemption;
   const involvesNode = blamedStep.node === node || blamedStep.to === node;
-  return involvesNode && !FAULT_ROLES.has(blamedStep.role);
+  return involvesNode && !showsFault(run, blamedStep);
+}
+
+/** Whether the network or the nemesis acts in a step, and not a node's code. */
+function showsFault(run: Run, { message, at }: StoryStep): boolean {
+  if (message !== undefined) return findFate(run, { id: message }).kind !== "delivered";
+  return listOutages(run).some(({ from, to }) => at === from || at === to);
 }
 
 /** Removes a finding's advice and the mark on the step that it blames. Its facts stay. */

@@ -3,9 +3,9 @@
  * test's faults, so they fit any design of a counter.
  */
 import type { Run } from "@gossip-glomers/checkers";
+import { listCrashes } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { type Cause, cause } from "../finding/cause.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { isAcknowledged, listAdds, listAddsAt, sumDeltas } from "./adds.ts";
@@ -21,8 +21,8 @@ import type { WrongRead } from "./wrong-read.ts";
  */
 export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | undefined {
   const journal = Journal.of(run);
-  for (const { role, node, at } of allFaultSteps(run)) {
-    if (role !== "killed" || node === undefined || !nodes.includes(node)) continue;
+  for (const { node, from: at } of listCrashes(run)) {
+    if (!nodes.includes(node)) continue;
     const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => journal.timeAt(arrival) < at);
     if (earlierAdds.every(({ delta }) => delta === 0)) continue;
     const claim: Claim = { kind: "killed-after-adds", node, at, sum: sumDeltas(earlierAdds) };

@@ -10,8 +10,8 @@
  * must also have content, because a read need not wait for a bare acknowledgement.
  */
 import { exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, type Operation, type SendEvent } from "@gossip-glomers/history";
-import { isService, Journal, type TracePosition } from "../evidence/journal.ts";
+import { isClient, isKvService, type Operation, type SendEvent } from "@gossip-glomers/history";
+import { Journal, type TracePosition } from "../evidence/journal.ts";
 import type { Cause } from "../finding/cause.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import type { Claim } from "../wording/claim.ts";
@@ -69,7 +69,7 @@ function mayBeQuery(journal: Journal, message: SendEvent): boolean {
   const { src, dest } = message;
   const isReply = journal.requestOf(message) !== undefined;
   if (isReply || isClient(dest) || dest === src) return false;
-  return !isService(dest) || typeOf(message) === "read";
+  return !isKvService(dest) || typeOf(message) === "read";
 }
 
 function isPendingAt(run: Run, query: SendEvent, position: TracePosition): boolean {

@@ -15,13 +15,13 @@
 import { getOrAdd, lazily, type Run } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
-  isClient,
   isExactList,
   isExactRecord,
+  isNode,
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isService, Journal } from "./journal.ts";
+import { Journal } from "./journal.ts";
 import { containsError, ENVELOPE_FIELDS, fingerprintMessage, mentions } from "./message-body.ts";
 
 /** One hop of a forwarded request. */
@@ -144,7 +144,7 @@ export class Forwards {
     const sent = journal
       .sentBetween(request.dest, journal.arrivalPosition(request), journal.sendPosition(reply))
       .filter((message) => {
-        const isToPeer = !isClient(message.dest) && !isService(message.dest);
+        const isToPeer = isNode(message.dest);
         const isRequestToPeer = isToPeer && journal.requestOf(message) === undefined;
         return isRequestToPeer && this.#containsAll(message, getArguments());
       });

@@ -8,12 +8,13 @@ import { bodyField, countBefore, getOrAdd, perRun, type Run } from "@gossip-glom
 import {
   type Datum,
   type ExactJson,
+  isKvService,
   type Nanoseconds,
   printExactJson,
   readExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isService, Journal } from "./journal.ts";
+import { Journal } from "./journal.ts";
 import { mentions } from "./message-body.ts";
 
 export interface ServiceCall {
@@ -50,7 +51,7 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
   const calls: ServiceCall[] = [];
   for (const reply of run.messages.values()) {
     const { src: service, dest: node } = reply;
-    const request = isService(service) ? journal.requestOf(reply) : undefined;
+    const request = isKvService(service) ? journal.requestOf(reply) : undefined;
     if (request === undefined) continue;
     const type = CALL_TYPES.find((name) => name === bodyField(request, "type"));
     if (type === undefined) continue;

@@ -12,8 +12,7 @@
  * So in names of the *template* `entry_#_#`, the first number is the key.
  */
 import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, printExactJson } from "@gossip-glomers/history";
-import { isService } from "./journal.ts";
+import { isClient, isKvService, printExactJson } from "@gossip-glomers/history";
 import { mayStoreKey } from "./service-calls.ts";
 
 /** With fewer updates, an offset may equal a key every time by chance. */
@@ -69,7 +68,7 @@ function listUpdates(run: Run): readonly Update[] {
     const key = bodyField(message, "key");
     if (key === undefined) continue;
     if (isClient(message.src)) lastKeyByClient.set(message.src, String(key));
-    if (!isService(message.dest) || typeOf(message) === "read") continue;
+    if (!isKvService(message.dest) || typeOf(message) === "read") continue;
 
     const name = printExactJson(key);
     const currentKeys = [...lastKeyByClient.values()];

@@ -11,12 +11,11 @@
  * older.
  */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { hasFaults, type Nanoseconds } from "@gossip-glomers/history";
 import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { hasFaults } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {

@@ -21,7 +21,7 @@ import {
   type Run,
   searchLinearization,
 } from "@gossip-glomers/checkers";
-import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Datum, listCrashes, type Operation } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { findInvocation } from "../evidence/operations.ts";
@@ -80,9 +80,7 @@ function explainMissingKey(
 
   const zeroWrite = findMistakenZero(run, ops, witness, unlinearizable);
   const cause = findCauseOfMissingKey(run, witness, unlinearizable, zeroWrite !== undefined);
-  const crashes = faultSteps(run, witness.end.time, unlinearizable.end.time).filter(
-    ({ role }) => role === "killed" || role === "restarted",
-  );
+  const crashes = faultSteps(run, witness.end.time, unlinearizable.end.time, listCrashes(run));
   const witnesses = zeroWrite === undefined || zeroWrite === witness ? [witness] : [witness, zeroWrite];
   return buildCase({
     headline: {

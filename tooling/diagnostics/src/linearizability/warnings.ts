@@ -18,10 +18,9 @@ import {
   type Run,
   readErrorName,
 } from "@gossip-glomers/checkers";
-import { isVector, type SendEvent } from "@gossip-glomers/history";
+import { isKvService, isVector, type SendEvent } from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
-import { isService } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -164,7 +163,7 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
  * An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests.
  */
 function appliesWhatItAccepts(run: Run, receiver: string): boolean {
-  if (isService(receiver)) return true;
+  if (isKvService(receiver)) return true;
   return listRegisterCalls(run).some(
     (call) => call.request?.dest !== receiver && call.findHandling()?.node === receiver,
   );

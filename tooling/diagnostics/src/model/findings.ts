@@ -14,10 +14,10 @@ import {
   type SpecificationAnalysis,
   type ViolatedInvariant,
 } from "@gossip-glomers/checkers";
+import { listCrashes } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
-import { faultSteps } from "../steps/fault-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
@@ -207,8 +207,9 @@ function describeKill(run: Run, calls: readonly DescribedCall[]): readonly Phras
     const node = nodeOf(run, call);
     const isConfirmedUpdate = call.outcome.type === "ok" && !call.isReadOnly;
     if (node === undefined || !isConfirmedUpdate) continue;
-    const faults = faultSteps(run, endTime(call), endTime(last));
-    const wasKilled = faults.some((step) => step.role === "killed" && step.node === node);
+    const wasKilled = listCrashes(run, node).some(
+      ({ from }) => endTime(call) <= from && from <= endTime(last),
+    );
     if (!wasKilled) continue;
     return [
       phrase("model-killed-after-reply", { node, call: abbreviateCall(call) }),

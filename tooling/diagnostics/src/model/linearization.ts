@@ -4,7 +4,7 @@
  */
 import type { DeadEnd, DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { allFaultSteps } from "../steps/fault-steps.ts";
+import { faultSteps } from "../steps/fault-steps.ts";
 import type { StepRole } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -156,7 +156,7 @@ function printResult(outcome: DescribedOutcome, maxChars: number): string {
 }
 
 function listFaultRows(run: Run): readonly FaultRow[] {
-  return allFaultSteps(run).map(({ role, phrase: sentence, at, operation }) => ({
+  return faultSteps(run, 0, Number.POSITIVE_INFINITY).map(({ role, phrase: sentence, at, operation }) => ({
     kind: "fault",
     position: operation ?? locateExit(run, at),
     at,

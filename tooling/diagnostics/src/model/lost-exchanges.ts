@@ -3,8 +3,14 @@
  * part. After a lost reply the call has taken effect, but the node does not know it. Many bugs begin there.
  */
 import { type DescribedCall, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { isService, Journal } from "../evidence/journal.ts";
+import {
+  involvesClient,
+  isClient,
+  isKvService,
+  type Nanoseconds,
+  type SendEvent,
+} from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
 import { carries, endTime, lastPositionAt, wasLossRepaired } from "./carriers.ts";
 
 export interface LostExchange {
@@ -55,7 +61,7 @@ function wasSentForCall(
   clientRequest: SendEvent,
 ): boolean {
   if (carries(message, call)) return true;
-  return isService(message.dest) && !hasOtherRequestOpen(run, clientRequest, message);
+  return isKvService(message.dest) && !hasOtherRequestOpen(run, clientRequest, message);
 }
 
 /** Whether the receiver may have changed its state without the sender's knowledge. */

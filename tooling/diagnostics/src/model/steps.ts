@@ -1,7 +1,7 @@
 /** The steps that show a few operations of a model's history, with the messages and faults around them. */
 import type { DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { faultSteps } from "../steps/fault-steps.ts";
+import { isProcessFault, listOutages, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { drawStart, faultSteps } from "../steps/fault-steps.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
@@ -113,12 +113,12 @@ function describeReply(run: Run, call: DescribedCall, isWrong: boolean): readonl
  */
 function listFaults(run: Run, calls: readonly DescribedCall[], until: Nanoseconds): readonly Step[] {
   const from = calls.reduce((earliest, { invocation }) => Math.min(earliest, invocation.time), until);
-  const faults = faultSteps(run, 0, until);
-  // A fault without a node is the start or the end of a partition.
-  const lastNetworkChange = faults.findLast(({ at, node }) => at < from && node === undefined);
-  const partitionInForce = lastNetworkChange?.role === "cut" ? [lastNetworkChange] : [];
+  const cuts = listOutages(run).filter(
+    (fault) => !isProcessFault(fault) && fault.from < from && from <= fault.to,
+  );
+  const partitionInForce = cuts.slice(-1).flatMap((cut) => drawStart(run, cut));
   const nodes = new Set(calls.map((call) => nodeOf(run, call)));
-  const during = faults.filter(({ at }) => at >= from);
+  const during = faultSteps(run, from, until);
   const onCalledNodes = during.filter(({ node }) => node !== undefined && nodes.has(node));
   const elsewhere = during.filter((step) => !onCalledNodes.includes(step));
   return [...onCalledNodes, ...partitionInForce, ...elsewhere].slice(0, MAX_FAULT_STEPS);

@@ -15,6 +15,7 @@
 import { groupBy, type Run } from "@gossip-glomers/checkers";
 import {
   involvesClient,
+  isDefaultNodeName,
   isExactRecord,
   type Nanoseconds,
   printExactJson,
@@ -140,7 +141,7 @@ export function isEmptyRequest(body: SendEvent["body"]): boolean {
 /** Values are integers, so any encoding of one contains a digit. The digits of node names do not count. */
 function mayEncodeValue(json: unknown): boolean {
   if (json === null || typeof json === "boolean") return false;
-  if (typeof json === "string") return /\d/.test(json) && !/^n\d+$/.test(json);
+  if (typeof json === "string") return /\d/.test(json) && !isDefaultNodeName(json);
   if (typeof json !== "object") return true;
   if (Array.isArray(json)) return json.some(mayEncodeValue);
   return Object.entries(json).some(([key, value]) => mayEncodeValue(key) || mayEncodeValue(value));

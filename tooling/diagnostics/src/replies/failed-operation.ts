@@ -15,7 +15,16 @@
  */
 
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isVector, type Nanoseconds, type Operation, type SendEvent } from "@gossip-glomers/history";
+import {
+  type Fault,
+  isInForce,
+  isVector,
+  listCrashes,
+  listStops,
+  type Nanoseconds,
+  type Operation,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { listReactions } from "../evidence/handler-activity.ts";
 import { Journal } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
@@ -28,7 +37,7 @@ import {
 import type { ClaimedCase } from "../finding/build-case.ts";
 import type { Cause } from "../finding/cause.ts";
 import { describeError } from "../steps/describe-operation.ts";
-import { faultSteps } from "../steps/fault-steps.ts";
+import { drawStart } from "../steps/fault-steps.ts";
 import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim, ClaimOf } from "../wording/claim.ts";
@@ -94,21 +103,18 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
 function explainDownNode(run: Run, node: string, request: SendEvent | undefined): CauseWithSteps | undefined {
   const drop = request && run.drops.get(request.id);
   if (drop?.reason !== "down") return undefined;
-  const faults = faultSteps(run, 0, drop.at + MAX_KILL_DELAY_NS);
-  const kill = faults.findLast((step) => step.role === "killed" && step.node === node);
-  return {
-    claims: [{ kind: "was-down", node }],
-    steps: kill === undefined ? [] : [{ ...kill, isGuilty: true }],
-  };
+  const crash = listCrashes(run, node).findLast(({ from }) => from <= drop.at + MAX_KILL_DELAY_NS);
+  return { claims: [{ kind: "was-down", node }], steps: crash === undefined ? [] : blameFault(run, crash) };
 }
 
 function explainPausedNode(run: Run, node: string, failedAt: Nanoseconds): CauseWithSteps | undefined {
-  const lastFault = faultSteps(run, 0, failedAt).findLast((step) => step.node === node);
-  if (lastFault?.phrase.id !== "step-paused") return undefined;
-  return {
-    claims: [{ kind: "was-paused", node, at: lastFault.at }],
-    steps: [{ ...lastFault, isGuilty: true }],
-  };
+  const pause = listStops(run, node).find((stop) => stop.kind === "pause" && isInForce(stop, failedAt));
+  if (pause === undefined) return undefined;
+  return { claims: [{ kind: "was-paused", node, at: pause.from }], steps: blameFault(run, pause) };
+}
+
+function blameFault(run: Run, fault: Fault): readonly Step[] {
+  return drawStart(run, fault).map((step) => ({ ...step, isGuilty: true }));
 }
 
 /**

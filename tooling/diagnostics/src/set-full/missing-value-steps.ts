@@ -5,14 +5,18 @@
 import { typeOf } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
+  type Fault,
   isClient,
   isExactList,
   isExactRecord,
+  listCrashes,
+  listOutages,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { isFromPeer } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
+import { sortSteps } from "../steps/arrange.ts";
+import { drawEnd } from "../steps/fault-steps.ts";
 import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
@@ -207,7 +211,9 @@ function omissionSteps(missing: MissingValue, from: string, to: string): readonl
 function recoverySteps({ flow, spread, value, readsAt }: MissingValue, node: string): readonly Step[] {
   const { run, journal } = flow;
   const lostAt = spread.messages.find(({ dest }) => dest === node)?.at ?? 0;
-  const healed = allFaultSteps(run).find(({ role, at }) => role === "healed" && at > lostAt);
+  const crashes: readonly Fault[] = listCrashes(run);
+  const healable = listOutages(run).filter((fault) => !crashes.includes(fault) && fault.to > lostAt);
+  const [healed] = sortSteps(healable.flatMap(drawEnd));
   const steps = healed === undefined ? [] : [healed];
 
   const since = healed?.at ?? lostAt;

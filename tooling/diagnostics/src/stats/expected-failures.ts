@@ -5,11 +5,9 @@
  * calls such a run invalid. Triage uses these predicates to keep that finding from hiding a real anomaly.
  */
 import { bodyField, exchangeOf, type Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds, Operation, SendEvent } from "@gossip-glomers/history";
+import { type Fault, listCrashes, type Operation, type SendEvent } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import { findInvocation } from "../evidence/operations.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
-import type { Step } from "../story.ts";
 
 /** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
 const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
@@ -41,24 +39,18 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
 export function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;
-  const kills = allFaultSteps(run).filter(isKillByTest);
+  const kills = listKillsByTest(run);
   if (kills.length === 0) return false;
   if (foundNodeDown(run, failure)) return true;
 
   // Any node counts, because the one that was asked may depend on it.
   const invokedAt = findInvocation(run, failure).time;
-  return kills.some((kill) => kill.at <= failure.time && findRestartTime(run, kill) >= invokedAt);
+  return kills.some(({ from, to }) => from <= failure.time && to >= invokedAt);
 }
 
-/** A kill is an operation of the nemesis. A node's own exit has the same role, but no operation. */
-export function isKillByTest({ role, operation }: Step): boolean {
-  return role === "killed" && operation !== undefined;
-}
-
-/** Returns Infinity if the node stayed down. */
-function findRestartTime(run: Run, kill: Step): Nanoseconds {
-  const restarts = allFaultSteps(run).filter(({ role, node }) => role === "restarted" && node === kill.node);
-  return restarts.find(({ at }) => at >= kill.at)?.at ?? Number.POSITIVE_INFINITY;
+/** Leaves out the crashes that are the nodes' own doing. */
+export function listKillsByTest(run: Run): readonly Fault[] {
+  return listCrashes(run).filter(({ startedBy }) => startedBy !== null);
 }
 
 /** Whether the test lost a message that the node sent while the operation was open, or the reply to one. */

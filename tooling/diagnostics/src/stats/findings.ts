@@ -8,7 +8,7 @@ import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainFirstFailure } from "../replies/failed-operation.ts";
 import { phrase } from "../wording/phrase.ts";
-import { foundNodeDown, isKillByTest, listFailures } from "./expected-failures.ts";
+import { foundNodeDown, listFailures, listKillsByTest } from "./expected-failures.ts";
 
 export function explainStats(
   run: Run,
@@ -29,7 +29,7 @@ function explainNeverOk(
 ): readonly Finding[] {
   if (first === undefined) return [];
   const failure = explainFirstFailure(run, first);
-  const wasKilled = failure.steps.some(isKillByTest);
+  const wasKilled = listKillsByTest(run).length > 0 && foundNodeDown(run, first);
   const attempts = listFailures(run).filter(({ f }) => f === name);
   const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
   const claims = [...(failure.claims ?? [])];

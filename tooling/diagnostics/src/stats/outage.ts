@@ -10,7 +10,7 @@
  */
 
 import { bodyField, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
-import { involvesClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { hasNemesisActed, involvesClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -59,8 +59,8 @@ export function explainOutage(run: Run): readonly Finding[] {
   ]);
 }
 
-export function hasAnyFault({ drops, faults, history }: Run): boolean {
-  return drops.size > 0 || faults.length > 0 || history.some(({ process }) => process === "nemesis");
+export function hasAnyFault(run: Run): boolean {
+  return run.drops.size > 0 || run.nodeFaults.length > 0 || hasNemesisActed(run);
 }
 
 /** An error such as "the key does not exist" is a result, which only a working cluster can give. */

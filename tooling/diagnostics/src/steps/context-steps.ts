@@ -10,14 +10,8 @@
  *     n0 answers 3
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import {
-  type Delivery,
-  isBetweenNodes,
-  isService,
-  Journal,
-  type TracePosition,
-} from "../evidence/journal.ts";
+import { isClient, isService, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
 import type { Step } from "../story.ts";

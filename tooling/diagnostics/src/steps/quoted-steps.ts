@@ -4,10 +4,11 @@ import {
   type ExactJson,
   isClient,
   isExactRecord,
+  isKvService,
   printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isService, Journal } from "../evidence/journal.ts";
+import { Journal } from "../evidence/journal.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
@@ -38,8 +39,8 @@ export function appendDeliveryOutcome({ drops, deliveries }: Run, messageId: num
  * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved.
  */
 function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phrase | null {
-  const request = isService(message.src) ? Journal.of(run).requestOf(message) : message;
-  if (!isExactRecord(request?.body) || !isService(request.dest)) return null;
+  const request = isKvService(message.src) ? Journal.of(run).requestOf(message) : message;
+  if (!isExactRecord(request?.body) || !isKvService(request.dest)) return null;
   const { type } = request.body;
   const access = {
     node: request.src,

@@ -25,7 +25,7 @@ import {
   type Run,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { listCrashes, type Nanoseconds } from "@gossip-glomers/history";
 import { explainLoss } from "../causes/lost-write.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { estimateSettlingTime } from "../evidence/settling-time.ts";
@@ -33,7 +33,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import { allFaultSteps, hasKills } from "../steps/fault-steps.ts";
+import { faultSteps } from "../steps/fault-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findFirstReceipt, locateLossOfWrite } from "./causes/replication.ts";
 import type { TransactionContext } from "./context.ts";
@@ -63,7 +63,7 @@ export function warnOfDivergence(context: TransactionContext): readonly Finding[
   const { run } = context;
   if (context.isList || run.events.length === 0) return [];
   const settlingTime = estimateSettlingTime(run);
-  const hasCrashes = hasKills(run);
+  const hasCrashes = listCrashes(run).length > 0;
 
   const divergences: Divergence[] = [];
   for (const reads of groupBy(listReplicaReads(context), ({ step }) => step.keyIdentity).values()) {
@@ -214,7 +214,7 @@ function explainDivergence(context: TransactionContext, divergence: Divergence):
       ...readers.flatMap((txn) =>
         listTransactionSteps(context, txn, keys, { isWrong: txn === settled.transaction }),
       ),
-      ...allFaultSteps(context.run).filter(({ at }) => at === settled.period?.start),
+      ...(settled.period ? faultSteps(context.run, settled.period.start, settled.period.start) : []),
       ...writers.flatMap((txn) => listTransactionSteps(context, txn, keys)),
     ],
     at: settled.transaction.completion.time,

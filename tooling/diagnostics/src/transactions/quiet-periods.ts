@@ -5,9 +5,7 @@
  * 9 s to the end. Only time within one period counts as time in which replicas could have converged.
  */
 import type { Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds, Operation } from "@gossip-glomers/history";
-import { allFaultSteps } from "../steps/fault-steps.ts";
-import type { Step } from "../story.ts";
+import { type Fault, listOutages, type Nanoseconds } from "@gossip-glomers/history";
 
 export interface QuietPeriod {
   readonly start: Nanoseconds;
@@ -17,15 +15,14 @@ export interface QuietPeriod {
   readonly previousOutage: Nanoseconds;
 }
 
-/** `fault` identifies a fault, so that its end can be matched with its beginning. */
 type Disturbance =
-  | { readonly kind: "fault-begins" | "fault-ends"; readonly at: Nanoseconds; readonly fault: string }
+  | { readonly kind: "fault-begins" | "fault-ends"; readonly at: Nanoseconds; readonly fault: Fault }
   | { readonly kind: "message-lost"; readonly at: Nanoseconds };
 
 /** In order of time. A period may be empty. */
 export function listQuietPeriods(run: Run): readonly QuietPeriod[] {
   const periods: QuietPeriod[] = [];
-  const activeFaults = new Set<string>();
+  const activeFaults = new Set<Fault>();
   let outageStart = 0;
   let lastDisturbedAt = 0;
   function endPeriod(end: Nanoseconds): void {
@@ -44,21 +41,11 @@ export function listQuietPeriods(run: Run): readonly QuietPeriod[] {
 }
 
 function listDisturbances(run: Run): readonly Disturbance[] {
-  const nemesisOperations = run.history.filter(({ process }) => process === "nemesis");
   const disturbances: Disturbance[] = [];
-  for (const step of allFaultSteps(run)) {
-    const kind = step.role === "healed" || step.role === "restarted" ? "fault-ends" : "fault-begins";
-    disturbances.push({ kind, at: step.at, fault: identifyFault(step, nemesisOperations) });
+  for (const fault of listOutages(run)) {
+    disturbances.push({ kind: "fault-begins", at: fault.from, fault });
+    if (Number.isFinite(fault.to)) disturbances.push({ kind: "fault-ends", at: fault.to, fault });
   }
   for (const { at } of run.drops.values()) disturbances.push({ kind: "message-lost", at });
   return disturbances.sort((a, b) => a.at - b.at);
-}
-
-/** Faults overlap: a node can be paused while it is down, and a one-way cut can outlast a partition. */
-function identifyFault({ role, node, operation }: Step, nemesisOperations: readonly Operation[]): string {
-  if (node !== undefined)
-    return role === "killed" || role === "restarted" ? `${node} down` : `${node} paused`;
-  // A partition names no node, so it is identified by the name that its `start-` and `stop-` share.
-  const f = nemesisOperations.find(({ index }) => index === operation)?.f ?? "";
-  return f.replace(/^(start|stop)-/, "");
 }

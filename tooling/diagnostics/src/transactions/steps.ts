@@ -14,6 +14,7 @@ import {
 import { isClient, type SendEvent } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
+import { isTimeout } from "../exceptions/client-failure.ts";
 import type { Cause } from "../finding/cause.ts";
 import { appendDeliveryOutcome, quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
@@ -46,7 +47,7 @@ export function listTransactionSteps(
 
   let reply = replyStep(run, txn.completion, { isWrong });
   // A transaction that timed out may be recorded as failed, although the node never said that it aborted.
-  const hasDefiniteReply = txn.status !== "info" && reply.role !== "silence";
+  const hasDefiniteReply = txn.status !== "info" && !isTimeout(run, txn.completion);
   if (hasDefiniteReply) reply = { ...reply, phrase: describeReply(context, txn, reply.node, isShown) };
 
   const steps = [request, reply];

@@ -30,12 +30,12 @@ import {
   type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
+import { listCrashes } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { hasKills } from "../steps/fault-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
@@ -64,7 +64,7 @@ export function warnOfVanishedWrites(context: TransactionContext): readonly Find
   const { run } = context;
   if (context.isList || run.events.length === 0) return [];
   const usesLwwKv = Journal.of(run).deliveriesTo("lww-kv").length > 0;
-  if (usesLwwKv || hasKills(run)) return [];
+  if (usesLwwKv || listCrashes(run).length > 0) return [];
 
   const missed = listRegisters(context)
     .flatMap((register) => register.reads.flatMap((read) => findMissedWrite(context, register, read) ?? []))

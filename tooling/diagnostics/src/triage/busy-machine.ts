@@ -90,6 +90,6 @@ function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolea
   const message = request === undefined ? undefined : run.messages.get(request);
   if (message !== undefined && isTypeNeverAnswered(run, message)) return false;
   const wasDropped = request !== undefined && run.drops.has(request);
-  const exits = run.faults.filter((event) => event.node === node && event.fault.fault === "exited");
+  const exits = run.nodeFaults.filter((event) => event.node === node && event.fault.fault === "exited");
   return !wasDropped && exits.every(({ at }) => at > op.time);
 }

@@ -52,7 +52,7 @@ export function explainDuplicateReplies(run: Run): readonly Finding[] {
 export const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((run) => {
   const duplicates = findDeliveredDuplicates(run);
   // A second reply to a client that has left is recorded as a `late-reply` fault.
-  for (const fault of run.faults) {
+  for (const fault of run.nodeFaults) {
     const request = findLateRequest(run, fault)?.request;
     const first = request === undefined ? undefined : Journal.of(run).replyTo(request);
     if (request !== undefined && first !== undefined) duplicates.push({ request, first, second: fault });

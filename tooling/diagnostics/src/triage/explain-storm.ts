@@ -9,8 +9,8 @@
  * broken.
  */
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { isService, Journal } from "../evidence/journal.ts";
+import { isService, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";

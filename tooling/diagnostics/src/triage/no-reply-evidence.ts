@@ -7,8 +7,8 @@
  */
 
 import { bodyField, type ClientRequest, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { LogEvent, Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes, isService, Journal } from "../evidence/journal.ts";
+import { isService, type LogEvent, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { isBetweenNodes, Journal } from "../evidence/journal.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";
@@ -122,7 +122,7 @@ export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Sil
  */
 export function findLoggedReply(run: Run, { node, request, at }: ClientRequest): Evidence | null {
   // A node with a fault may have printed the reply in a line that could not be read.
-  if (run.faults.some((event) => event.node === node)) return null;
+  if (run.nodeFaults.some((event) => event.node === node)) return null;
   const type = `${typeOf(request)}_ok`;
   const msgId = String(bodyField(request, "msg_id"));
   const isReply = (line: string) =>

@@ -90,6 +90,12 @@ describe("a node that falls silent", () => {
     expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to other nodes\.$/);
   });
 
+  test("talks to a service, and not to a node, if it asks lin-tso", () => {
+    const script = hanging();
+    script.message(9_000, "n1", "lin-tso", { type: "ts", msg_id: 1 });
+    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to services\.$/);
+  });
+
   test("is said to have sent nothing if its last message came before the request", () => {
     const script = new Script();
     script.operation(100, 0, "n0", "echo", "a", { at: 105, ...ok });

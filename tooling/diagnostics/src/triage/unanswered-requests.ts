@@ -14,13 +14,19 @@ import {
   perRun,
   type Run,
 } from "@gossip-glomers/checkers";
-import { involvesClient, isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import {
+  type Fault,
+  involvesClient,
+  isClient,
+  isInForce,
+  listStops,
+  type Nanoseconds,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { Journal, type TracePosition } from "../evidence/journal.ts";
 import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
 import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
-import type { Step } from "../story.ts";
 
 /** A handler may wait for a lost message for as long as a client waits for the handler. */
 const MAX_PEER_WAIT_NS: Nanoseconds = 5e9;
@@ -53,7 +59,7 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some(hasTimedOut)) continue;
-    const isStoppedAtEnd = isStop(allFaultSteps(run).findLast((step) => step.node === node));
+    const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
     silences.push({ node, lastReply, first, requests });
   }
@@ -131,7 +137,7 @@ export function hasTimedOut({ reply, until }: ClientRequest): boolean {
 
 /** Whether there was a reply after all, but a late or misaddressed one. Those have findings of their own. */
 export function hasUnusableReply(run: Run, { node, request }: ClientRequest): boolean {
-  const isLate = run.faults.some((event) => {
+  const isLate = run.nodeFaults.some((event) => {
     const { fault } = event;
     if (event.node !== node) return false;
     // Late replies beyond the first few are only counted, so any request may be among them.
@@ -145,9 +151,9 @@ export function hasUnusableReply(run: Run, { node, request }: ClientRequest): bo
 
 /** Whether the node was killed or paused at or around the time of the request. */
 function wasStopped(run: Run, request: ClientRequest): boolean {
-  const faults = allFaultSteps(run).filter(({ node }) => node === request.node);
-  if (faults.some(({ at }) => isAround(request, at))) return true;
-  return isStop(faults.findLast(({ at }) => at <= request.at));
+  return listStops(run, request.node).some(
+    (stop) => changesAround(request, stop) || isInForce(stop, request.at),
+  );
 }
 
 /**
@@ -165,9 +171,7 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
     const reply = journal.replyTo(rpc);
     return reply !== undefined && (run.deliveries.get(reply.id) ?? until) - rpc.at > SLOW_REPLY_NS;
   };
-  const wasPeerStopped = allFaultSteps(run).some(
-    (step) => step.node !== undefined && isAround(request, step.at),
-  );
+  const wasPeerStopped = listStops(run).some((stop) => changesAround(request, stop));
   const wasMessageLost = listLosses(run).some((loss) => isAround(request, loss.at));
   return wasPeerStopped || wasMessageLost || rpcs.some(isSlow);
 }
@@ -177,7 +181,6 @@ function isAround({ at, until }: ClientRequest, time: Nanoseconds): boolean {
   return time > at - MAX_PEER_WAIT_NS && time < until + MAX_KILL_DELAY_NS;
 }
 
-/** Whether a node's fault step is a kill or a pause. The step of a pause has the role "cut". */
-function isStop(fault: Step | undefined): boolean {
-  return fault?.role === "cut" || fault?.role === "killed";
+function changesAround(request: ClientRequest, { from, to }: Fault): boolean {
+  return isAround(request, from) || isAround(request, to);
 }

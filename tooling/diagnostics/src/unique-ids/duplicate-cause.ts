@@ -7,8 +7,8 @@
  *     Around that id, n0 and n1 both gave out undefined-1, undefined-2.
  */
 import type { Run } from "@gossip-glomers/checkers";
+import { listCrashes } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
-import { allFaultSteps } from "../steps/fault-steps.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Operand, operand, phrase } from "../wording/phrase.ts";
 import type { IssuedId, IssuedIds } from "./issued-ids.ts";
@@ -47,15 +47,15 @@ export function explainDuplicate(
 /** Recognises a counter that starts again after a restart: `n0-1`, `n0-2`, a kill, and then `n0-1`. */
 function explainRestart(run: Run, { byNode }: IssuedIds, { first, second }: Duplicate): Cause | undefined {
   const { node } = first;
-  const kills = allFaultSteps(run).filter((step) => step.role === "killed" && step.node === node);
-  const kill = kills.find(({ at }) => first.issuedAt < at && at < second.issuedAt);
+  const kills = listCrashes(run, node);
+  const kill = kills.find(({ from }) => first.issuedAt < from && from < second.issuedAt);
   if (kill === undefined) return undefined;
 
   // A node that repeats ids before it is ever killed has a mistake that the restart does not explain.
-  const firstKillAt = kills[0]?.at ?? kill.at;
+  const firstKillAt = kills[0]?.from ?? kill.from;
   const earlyIds = (byNode.get(node) ?? []).filter(({ issuedAt }) => issuedAt < firstKillAt);
   if (new Set(earlyIds.map(({ text }) => text)).size < earlyIds.length) return undefined;
-  return cause({ kind: "killed-between-ids", node, at: kill.at }, phrase("advice-add-incarnation-to-id"));
+  return cause({ kind: "killed-between-ids", node, at: kill.from }, phrase("advice-add-incarnation-to-id"));
 }
 
 function showIdsOfOneNode({ byNode }: IssuedIds, { first, second }: Duplicate): Cause {

@@ -89,7 +89,7 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     const receivers = listSentAfter(raw, request).map(({ dest }) => dest);
     const counts = {
       "other nodes": receivers.filter((dest) => isPeer(dest) && dest !== claim.node).length,
-      services: receivers.filter((dest) => dest.endsWith("-kv")).length,
+      services: receivers.filter((dest) => dest.endsWith("-kv") || dest === "lin-tso").length,
     };
     return request.dest === claim.node && counts[claim.receivers] === claim.count;
   },

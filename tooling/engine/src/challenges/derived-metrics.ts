@@ -1,8 +1,13 @@
 /** Metrics for our own targets, which Maelstrom does not report. They are derived from history and trace. */
 import { checkRwRegister, type Run } from "@gossip-glomers/checkers";
-import { type Datum, isExactRecord, type Nanoseconds, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  findPartitions,
+  isExactRecord,
+  type Nanoseconds,
+  type Operation,
+} from "@gossip-glomers/history";
 import { type DerivedMetricName, lookup } from "./metrics.ts";
-import { findPartitions } from "./partitions.ts";
 
 /** Returns null if the metric does not apply to the run, for example because it had no partition. */
 type Measure = (run: Run, nodes: readonly string[]) => number | null;

@@ -41,7 +41,7 @@ export function hasMalformedReply(findings: readonly Finding[]): boolean {
 function lacksOnlySuccess({ results, run }: RunResult): boolean {
   const isInvalid = (checker: string): boolean => lookup(results, [checker, "valid?"]) === false;
   if (!isInvalid("stats") || isInvalid("workload") || isInvalid("availability")) return false;
-  return run.faults.length === 0 && !rejectsRequests(run);
+  return run.nodeFaults.length === 0 && !rejectsRequests(run);
 }
 
 function rejectsRequests({ messages }: Run): boolean {

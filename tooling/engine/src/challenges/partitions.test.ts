@@ -1,5 +1,5 @@
+import { findPartitions, summarizePartition } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { findPartitions, summarizePartition } from "./partitions.ts";
 import { TraceBuilder } from "./trace-builder.fixture.ts";
 
 const nodes = ["n0", "n1", "n2", "n3", "n4"];
@@ -36,7 +36,7 @@ test("a summary has sides only if no message can pass between them", () => {
   const ring = { n0: ["n2"], n1: ["n0"], n2: ["n1"] };
   const summarize = (grudge: Readonly<Record<string, readonly string[]>>) =>
     findPartitions(new TraceBuilder().partition(1, grudge).heal(2).run(), ["n0", "n1", "n2"]).map(
-      summarizePartition,
+      (partition) => summarizePartition(partition.grudge, ["n0", "n1", "n2"]),
     );
   expect(summarize(ring)).toEqual([{ sides: [], cutOff: ["n0", "n1", "n2"] }]);
   expect(summarize({ n0: ["n2"], n1: ["n2"], n2: ["n0", "n1"] })).toEqual([

@@ -16,7 +16,8 @@ export class TraceBuilder {
   }
 
   heal(at: number): this {
-    return this.#nemesis(at, "stop-partition", null);
+    this.#nemesis(at, "stop-partition", null);
+    return this.#nemesis(at, "stop-partition", keyword("network-healed"));
   }
 
   /** Adds an operation by a new process, with its request and its reply. */

@@ -4,7 +4,7 @@
  * A new option takes one entry in `runOptions` or `callOptions`. The help, docs/options.md and the type
  * `TestOptions` are derived from these tables.
  */
-import { isClient } from "@gossip-glomers/history";
+import { isClient, isService, SERVICES } from "@gossip-glomers/history";
 import { layouts } from "@gossip-glomers/protocol/topology";
 import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, SEQ_KV_POLICIES } from "@gossip-glomers/simulator/vocabulary";
 import { parseScript, type ScriptContext } from "../script/notation.ts";
@@ -38,15 +38,12 @@ interface FileContext {
 /** The inputs, besides its own text, against which an option of the run is parsed. */
 interface RunContext extends ScriptContext, FileContext {}
 
-export const services: readonly string[] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
-
 /** Maelstrom would treat a node whose name starts with `c` as a client, and give it no latency. */
 const nodeName: Parse<string> = (text) => {
   const name = text.trim();
   if (name === "" || /[\s,]/.test(name)) throw new InvalidValue("Must be a name without spaces");
   if (isClient(name)) throw new InvalidValue("Must not start with c, which is reserved for clients");
-  if (services.includes(name))
-    throw new InvalidValue(`Must not be the name of a service: ${services.join(", ")}`);
+  if (isService(name)) throw new InvalidValue(`Must not be the name of a service: ${SERVICES.join(", ")}`);
   return name;
 };
 

@@ -56,7 +56,9 @@ export function explainCrash(thrown: unknown, run: Run): string {
 /** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
-  const hasFault = run.faults.some(({ node, fault }) => node === thrown.node && fault.fault !== "late-reply");
+  const hasFault = run.nodeFaults.some(
+    ({ node, fault }) => node === thrown.node && fault.fault !== "late-reply",
+  );
   return (
     !hasFault && !hasDeadlock(run) && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0
   );
@@ -94,7 +96,7 @@ function describeFaults(run: Run, node: string, awaitedPeer: string | undefined)
 }
 
 function hasDeadlock(run: Run): boolean {
-  return run.faults.some(({ fault }) => fault.fault === "deadlock");
+  return run.nodeFaults.some(({ fault }) => fault.fault === "deadlock");
 }
 
 function readStderrTail(run: Run, node: string): readonly string[] {
@@ -105,7 +107,7 @@ function readStderrTail(run: Run, node: string): readonly string[] {
 }
 
 function hasPrinted(run: Run, node: string): boolean {
-  if (run.faults.some((event) => event.node === node)) return true;
+  if (run.nodeFaults.some((event) => event.node === node)) return true;
   for (const { src } of run.messages.values()) {
     if (src === node) return true;
   }

@@ -91,7 +91,7 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     machineLoad,
     duration: events.at(-1)?.at ?? 0,
     interrupted,
-    nodeExited: run.faults.some(({ fault }) => fault.fault === "exited"),
+    nodeExited: run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
     again: config.again ?? buildTestCommand(options, seed),
   };
 }

@@ -13,7 +13,7 @@
  *
  * Times count from the start of the main phase. Values are EDN, as in history.edn.
  */
-import { type Datum, EdnSyntaxError, printEdn, readEdn } from "@gossip-glomers/history";
+import { type Datum, EdnSyntaxError, isDefaultNodeName, printEdn, readEdn } from "@gossip-glomers/history";
 import type { Script, ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import { milliseconds, seconds } from "@gossip-glomers/simulator/vocabulary";
 import { MAX_CLIENTS } from "../options/limits.ts";
@@ -118,7 +118,7 @@ function isLink(word: string): boolean {
 /** Returns the ends of a script's links that are named like nodes but are not among them: probably typos. */
 export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): readonly string[] {
   const ends = faults.flatMap(({ targets }) => targets).flatMap((target) => target.split("->"));
-  return [...new Set(ends)].filter((end) => /^n\d+$/.test(end) && !nodes.includes(end));
+  return [...new Set(ends)].filter((end) => isDefaultNodeName(end) && !nodes.includes(end));
 }
 
 /** Returns the lines of network faults that name every node. These affect only links to the other nodes. */

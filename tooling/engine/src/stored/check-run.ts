@@ -189,7 +189,7 @@ export function checkRun(
     isTimed: stored.timed,
     config,
     valid,
-    crashed: unfinished?.crashed === true || run.faults.some(({ fault }) => fault.fault === "exited"),
+    crashed: unfinished?.crashed === true || run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
     results: stored.timed ? datum : withoutDurations(datum),
     get findings() {
       return findings();
@@ -226,7 +226,7 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
     isTimed: true,
     config,
     valid: typeof storedValid === "boolean" ? storedValid : "unknown",
-    crashed: unfinished?.crashed === true || run.faults.some(({ fault }) => fault.fault === "exited"),
+    crashed: unfinished?.crashed === true || run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
     results: { stats: checkStats(run).result, "valid?": keyword("unknown"), ...results },
     findings: unfinished === null ? findings : [unfinished.finding, ...findings],
     run,
@@ -274,9 +274,9 @@ function assertHasFinalReads({ directory, history }: StoredRun, { workload }: Ch
 }
 
 /** Returns the nodes whose fault or exit is already known from Maelstrom's log. */
-function findFaultyNodes({ faults }: Run, crash: TestCrash | null): ReadonlySet<string> {
+function findFaultyNodes({ nodeFaults }: Run, crash: TestCrash | null): ReadonlySet<string> {
   const crashed = crash !== null && "node" in crash ? [crash.node] : [];
-  return new Set([...faults.map(({ node }) => node), ...crashed]);
+  return new Set([...nodeFaults.map(({ node }) => node), ...crashed]);
 }
 
 /**
@@ -287,7 +287,7 @@ function buildRun({ trace, history, journal }: StoredRun, log: RunLog | null): R
   if (trace !== null) return runOfEvents(trace.events);
   const faults = log?.faults ?? [];
   // A run without events gets no message counts, which is better than counts of zero.
-  if (journal === null) return { ...runOfHistory(history), faults };
+  if (journal === null) return { ...runOfHistory(history), nodeFaults: faults };
   return runOfEvents([...reconstructTrace(history, journal), ...faults]);
 }
 

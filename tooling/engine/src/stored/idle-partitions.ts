@@ -5,17 +5,15 @@
 
 import type { Run } from "@gossip-glomers/checkers";
 import { type Finding, type Phrase, phrase, plainFinding } from "@gossip-glomers/diagnostics";
-import { flagValue, type StoredRun } from "@gossip-glomers/history";
-import { findPartitions } from "../challenges/partitions.ts";
-import { findNodes } from "./maelstrom-events.ts";
+import { findNodes, findPartitions, flagValue, type StoredRun, wasAttempted } from "@gossip-glomers/history";
 
 export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run: Run): readonly Finding[] {
-  const started = run.history.filter(({ process, f }) => process === "nemesis" && f === "start-partition");
-  if (started.length === 0 && !flagValue(argv ?? [], ["--nemesis"])?.includes("partition")) return [];
+  const wasStarted = wasAttempted(run, "partition");
+  if (!wasStarted && !flagValue(argv ?? [], ["--nemesis"])?.includes("partition")) return [];
   const nodes = findNodes(run.messages.values());
   const cuts = findPartitions(run, nodes);
   if (cuts.length === 0) {
-    return started.length === 0
+    return !wasStarted
       ? warn(phrase("no-partition-started"), phrase("advice-partition-starts-with-first-operation"))
       : warn(phrase("no-nodes-separated"), phrase("advice-use-more-nodes"));
   }

@@ -7,7 +7,8 @@
 
 import { runOfHistory } from "@gossip-glomers/checkers";
 import {
-  isExactRecord,
+  findNodes,
+  findPartitions,
   type JournalEvent,
   type Nanoseconds,
   type Operation,
@@ -15,7 +16,6 @@ import {
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
-import { findPartitions } from "../challenges/partitions.ts";
 import { matchOperationMessages, type OperationMessages } from "./operation-messages.ts";
 
 export function reconstructTrace(
@@ -83,13 +83,4 @@ function indexByOperation(operations: readonly OperationMessages[]): ReadonlyMap
 /** Copies field by field, which is twice as fast as a spread. There may be millions of messages. */
 function toSendEvent({ id, src, dest, body }: JournalEvent["message"], at: Nanoseconds): SendEvent {
   return { kind: "send", at, id, src, dest, body };
-}
-
-/** Returns the nodes of the first `init`, in the order in which Maelstrom assigns them to processes. */
-export function findNodes(sent: Iterable<SendEvent>): readonly string[] {
-  for (const { body } of sent) {
-    if (isExactRecord(body) && body.type === "init" && Array.isArray(body.node_ids))
-      return body.node_ids.map(String);
-  }
-  return [];
 }

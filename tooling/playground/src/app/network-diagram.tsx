@@ -5,6 +5,8 @@
  * Clicking a link cuts or heals it, and clicking a node moves it across the partition. For the keyboard, the
  * diagram is one tab stop: the arrow keys move between nodes and links, and Enter or Space acts as a click.
  */
+
+import { isService } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { getLinkKey, moveToOtherSide, toggleLinks } from "../workspace/partition.ts";
@@ -152,8 +154,7 @@ function listLinks(positions: readonly NodePosition[]): readonly Link[] {
 
 function listServices(countByLink: ReadonlyMap<string, number>): readonly string[] {
   const endpoints = new Set([...countByLink.keys()].flatMap((link) => link.split(" ")));
-  // The current nodes cannot serve as the filter: after their number changes, the traffic is still the old run's.
-  return [...endpoints].filter((name) => !/^n\d+$/.test(name));
+  return [...endpoints].filter(isService);
 }
 
 function NodeLabel(props: { readonly position: NodePosition; readonly isOnlyNode: boolean }): JSX.Element {

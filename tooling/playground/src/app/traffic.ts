@@ -1,6 +1,6 @@
 /** Counts a run's messages by link for the network diagram, and by time for the timeline. */
 import type { Run } from "@gossip-glomers/checkers";
-import { isKvService, type Nanoseconds } from "@gossip-glomers/history";
+import { isService, type Nanoseconds } from "@gossip-glomers/history";
 import { getLinkKey } from "../workspace/partition.ts";
 
 export interface Traffic {
@@ -26,7 +26,7 @@ export function measureTraffic(run: Run, nodes: readonly string[], durationSecon
     const index = Math.floor((at / 1e9 / durationSeconds) * BUCKET_COUNT);
     if (index >= 0 && index < BUCKET_COUNT) buckets[index] = (buckets[index] ?? 0) + 1;
   };
-  const isServer = (name: string): boolean => nodes.includes(name) || isKvService(name) || name === "lin-tso";
+  const isServer = (name: string): boolean => nodes.includes(name) || isService(name);
 
   const sent = new Array<number>(BUCKET_COUNT).fill(0);
   const lost = new Array<number>(BUCKET_COUNT).fill(0);

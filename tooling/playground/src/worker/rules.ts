@@ -1,8 +1,8 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
 import type { Run } from "@gossip-glomers/checkers";
 import { type Finding, type FindingKind, traceValueRoutes } from "@gossip-glomers/diagnostics";
-import { deriveMetrics, findPartitions, type RunResult } from "@gossip-glomers/engine";
-import { isClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
+import { deriveMetrics, type RunResult } from "@gossip-glomers/engine";
+import { findPartitions, isClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
 import { findEmptyPoll } from "./log-rules.ts";

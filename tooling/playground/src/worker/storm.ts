@@ -1,7 +1,7 @@
 /** Explains a message storm: requests that no node handles, or else the request that is sent most often. */
 
 import { isEmptyRequest } from "@gossip-glomers/diagnostics";
-import { involvesClient, isClient, isExactRecord, type SendEvent } from "@gossip-glomers/history";
+import { involvesClient, isClient, isExactRecord, isService, type SendEvent } from "@gossip-glomers/history";
 import { CODE_PATTERNS } from "./code-patterns.ts";
 
 /** Maelstrom's error code for a message type that the receiver has no handler for. */
@@ -83,8 +83,7 @@ function groupRequests(messages: readonly SendEvent[]): RequestGroup[] {
 }
 
 function chooseAdvice({ first, senders, count }: RequestGroup, code: string): string {
-  const isToService = !/^n\d/.test(first.dest);
-  if (isToService) return "Does the code ask the store again and again without a pause?";
+  if (isService(first.dest)) return "Does the code ask the store again and again without a pause?";
   if (isEmptyRequest(first.body)) return "It carries no value. If nothing is waiting, send nothing.";
   if (senders.size === 1) return "";
   const isAtMostOncePerPair = count <= senders.size * (senders.size - 1);

@@ -5,8 +5,14 @@
  * violation in whatever order the nodes apply concurrent writes.
  */
 import type { Run } from "@gossip-glomers/checkers";
-import { findPartitions } from "@gossip-glomers/engine";
-import { type Datum, isVector, Keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  findPartitions,
+  isVector,
+  Keyword,
+  type Nanoseconds,
+  type Operation,
+} from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
 
 interface Access {

@@ -2,18 +2,22 @@
 import { latencies, quantiles, type Run } from "@gossip-glomers/checkers";
 import {
   type Challenge,
-  findPartitions,
   gradeRun,
   type JudgedRun,
   matchChallenges,
   type ReportedMetricName,
   readReportedMetrics,
-  summarizePartition,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
-import type { DatumRecord, TraceHeader } from "@gossip-glomers/history";
+import {
+  type DatumRecord,
+  findPartitions,
+  listCrashes,
+  summarizePartition,
+  type TraceHeader,
+} from "@gossip-glomers/history";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, NS_PER_MS } from "../format.ts";
-import type { Kill, Metric, Metrics, NodeLog, PageData } from "../page-data.ts";
+import type { Metric, Metrics, NodeLog, PageData } from "../page-data.ts";
 import { countOperations, describeSettings, describeSuccess, REPLAY_NOTES } from "./run-summary.ts";
 
 /** The page keeps only the end of an untimed log, which is where a node usually says what went wrong. */
@@ -29,7 +33,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
   const partitions = findPartitions(run, nodes).map((partition) => ({
     from: partition.from,
     to: partition.to,
-    ...summarizePartition(partition),
+    ...summarizePartition(partition.grudge, nodes),
   }));
   return {
     workload,
@@ -45,7 +49,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     // `claims` is a function, which can neither be serialized nor posted to another thread.
     findings: findings.map(({ claims: _claims, ...finding }) => finding),
     partitions,
-    kills: findKills(run),
+    kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(header, results, run),
     logs: truncateLogs(judged.nodeLogs ?? new Map()),
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
@@ -57,18 +61,6 @@ function truncateLogs(nodeLogs: ReadonlyMap<string, readonly string[]>): readonl
   return [...nodeLogs]
     .filter(([, lines]) => lines.length > 0)
     .map(([node, lines]) => ({ node, lines: lines.slice(-MAX_LOG_LINES), totalLines: lines.length }));
-}
-
-function findKills(run: Run): readonly Kill[] {
-  const kills: Kill[] = [];
-  for (const { process, f, value, time } of run.history) {
-    if (process !== "nemesis" || f !== "kill" || !(value instanceof Map)) continue;
-    for (const node of value.keys()) kills.push({ node: String(node), at: time });
-  }
-  for (const { node, at, fault } of run.faults) {
-    if (fault.fault === "exited") kills.push({ node, at });
-  }
-  return kills;
 }
 
 interface MetricFormat {

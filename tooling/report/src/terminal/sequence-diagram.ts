@@ -7,7 +7,7 @@
  */
 
 import { compareNodeNames, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
-import { services } from "@gossip-glomers/engine/data";
+import { isService } from "@gossip-glomers/history";
 import { formatSource, NS_PER_SECOND } from "../format.ts";
 import { escapeControls, quoteSentence } from "./escape.ts";
 import type { Palette, Style } from "./style.ts";
@@ -89,7 +89,7 @@ function orderNodes(steps: readonly StoryStep[]): readonly string[] {
   const names = new Set(steps.flatMap(({ node, to }) => [node, to]).filter((name) => name !== undefined));
   const sides = steps.find(({ role }) => role === "cut")?.sides ?? [];
   const rank = (name: string): number => {
-    if (services.includes(name)) return sides.length + 1;
+    if (isService(name)) return sides.length + 1;
     const side = sides.findIndex((members) => members.includes(name));
     return side < 0 ? sides.length : side;
   };

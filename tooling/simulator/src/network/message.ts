@@ -56,12 +56,6 @@ export interface Impairment {
   readonly slowMs: ReadonlyMap<string, number>;
 }
 
-/**
- * A scripted fault on one directed link: the extra delay of its messages, and how many copies arrive. It is a
- * tuple because it is stored in histories, as the value of a nemesis operation.
- */
-export type LinkFault = readonly [src: string, dest: string, delayMs: number, copies: number];
-
 /** The extra delay of each delivered copy of a message, in milliseconds. Empty if the message is lost. */
 export type Delays = readonly number[];
 

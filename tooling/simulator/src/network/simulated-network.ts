@@ -8,6 +8,7 @@
 import {
   type DropReason,
   involvesClient,
+  type LinkFault,
   type SendEvent,
   type SourceLocation,
   type TraceSink,
@@ -23,7 +24,6 @@ import {
   type Impairment,
   type Latency,
   type LatencySampler,
-  type LinkFault,
   type MessageScheduler,
   type OutgoingMessage,
 } from "./message.ts";

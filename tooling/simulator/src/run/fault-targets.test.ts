@@ -1,3 +1,4 @@
+import type { Grudge } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Random } from "../random/random.ts";
@@ -5,7 +6,6 @@ import {
   drawGrudge,
   drawOneWayGrudge,
   drawTargets,
-  type Grudge,
   NODE_SPECS,
   ONE_WAY_KINDS,
   PARTITION_KINDS,

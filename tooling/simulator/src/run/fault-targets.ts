@@ -2,12 +2,9 @@
  * Chooses the targets of random faults: the links of a partition (MAELSTROM.md section 6) or of a one-way
  * fault, and the nodes to pause or kill.
  */
-import type { Random } from "../random/random.ts";
 
-/**
- * Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric.
- */
-export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
+import type { Grudge } from "@gossip-glomers/history";
+import type { Random } from "../random/random.ts";
 
 export const PARTITION_KINDS = ["one", "majority", "minority-third", "majorities-ring"] as const;
 

@@ -1,10 +1,18 @@
 /**
  * The nemesis injects and heals faults. The value of each completion records what it did, in Maelstrom's
- * format where one exists. The operation names are stored in histories, so they cannot change.
+ * format where one exists. `model/nemesis.ts` in the package `history` names the operations, and reads them.
  */
-import { type Datum, isVector, Keyword, keyword } from "@gossip-glomers/history";
+import {
+  classifyNemesisOperation,
+  type Datum,
+  type Grudge,
+  type InjectedKind,
+  isLinkFaultList,
+  isVector,
+  Keyword,
+  keyword,
+} from "@gossip-glomers/history";
 import type { Invocation } from "../generator/generator.ts";
-import type { LinkFault } from "../network/message.ts";
 import type { Random } from "../random/random.ts";
 import type { Cluster } from "./cluster.ts";
 import type { SimulationConfig } from "./config.ts";
@@ -12,7 +20,6 @@ import {
   drawGrudge,
   drawOneWayGrudge,
   drawTargets,
-  type Grudge,
   NODE_SPECS,
   ONE_WAY_KINDS,
   PARTITION_KINDS,
@@ -25,7 +32,9 @@ type Handler = (value: Datum) => Datum | Promise<Datum>;
 type NemesisConfig = Pick<SimulationConfig, "network" | "nodes" | "random" | "impairment">;
 
 export class Nemesis {
-  readonly #handlers: { readonly [f: string]: Handler };
+  readonly #handlers: {
+    readonly [kind in InjectedKind]: { readonly start: Handler; readonly stop: Handler };
+  };
   #isPartitioned = false;
 
   constructor({ network, nodes, random, impairment }: NemesisConfig, cluster: Cluster) {
@@ -46,43 +55,55 @@ export class Nemesis {
     };
 
     this.#handlers = {
-      "start-partition": (value) => {
-        this.#isPartitioned = true;
-        const grudge = isGrudge(value)
-          ? value
-          : drawGrudge(parseKeyword(PARTITION_KINDS, value), nodes, partitionStream);
-        return applyGrudge(grudge, "partition");
+      partition: {
+        start: (value) => {
+          this.#isPartitioned = true;
+          const grudge = isGrudge(value)
+            ? value
+            : drawGrudge(parseKeyword(PARTITION_KINDS, value), nodes, partitionStream);
+          return applyGrudge(grudge, "partition");
+        },
+        stop: () => {
+          this.#isPartitioned = false;
+          network.heal("partition");
+          return keyword("network-healed");
+        },
       },
-      "stop-partition": () => {
-        this.#isPartitioned = false;
-        network.heal("partition");
-        return keyword("network-healed");
+      "one-way": {
+        start: (value) =>
+          applyGrudge(drawOneWayGrudge(parseKeyword(ONE_WAY_KINDS, value), nodes, oneWayStream), "one-way"),
+        stop: () => {
+          network.heal("one-way");
+          return keyword("links-healed");
+        },
       },
-      "start-one-way": (value) =>
-        applyGrudge(drawOneWayGrudge(parseKeyword(ONE_WAY_KINDS, value), nodes, oneWayStream), "one-way"),
-      "stop-one-way": () => {
-        network.heal("one-way");
-        return keyword("links-healed");
+      pause: {
+        start: async (value) => toStatusMap(await cluster.pause(pickNodes(value, pauseStream)), "paused"),
+        stop: async (value) => toStatusMap(await cluster.resume(listedOrAll(value)), "resumed"),
       },
-      pause: async (value) => toStatusMap(await cluster.pause(pickNodes(value, pauseStream)), "paused"),
-      resume: async (value) => toStatusMap(await cluster.resume(listedOrAll(value)), "resumed"),
-      kill: async (value) => toStatusMap(await cluster.kill(pickNodes(value, killStream)), "killed"),
-      start: async (value) => toStatusMap(await cluster.restart(listedOrAll(value)), "started"),
-      "harm-links": (value) => {
-        network.setLinkFaults(isLinkFaultList(value) ? value : []);
-        return value;
+      kill: {
+        start: async (value) => toStatusMap(await cluster.kill(pickNodes(value, killStream)), "killed"),
+        stop: async (value) => toStatusMap(await cluster.restart(listedOrAll(value)), "started"),
       },
-      "restore-links": () => {
-        network.setLinkFaults([]);
-        return keyword("links-restored");
+      links: {
+        start: (value) => {
+          network.setLinkFaults(isLinkFaultList(value) ? value : []);
+          return value;
+        },
+        stop: () => {
+          network.setLinkFaults([]);
+          return keyword("links-restored");
+        },
       },
-      "start-impairment": (value) => {
-        network.impair(impairment ?? null, allNodes);
-        return value;
-      },
-      "stop-impairment": () => {
-        network.impair(null, allNodes);
-        return keyword("network-repaired");
+      impairment: {
+        start: (value) => {
+          network.impair(impairment ?? null, allNodes);
+          return value;
+        },
+        stop: () => {
+          network.impair(null, allNodes);
+          return keyword("network-repaired");
+        },
       },
     };
   }
@@ -92,10 +113,9 @@ export class Nemesis {
   }
 
   async perform({ f, value }: Pick<Invocation, "f" | "value">): Promise<OperationResult> {
-    const handler = this.#handlers[f];
-    if (handler === undefined) {
-      throw new Error(`Nemesis: does not know how to ${f}; it can ${Object.keys(this.#handlers).join(", ")}`);
-    }
+    const known = classifyNemesisOperation(f);
+    if (known === undefined) throw new Error(`Nemesis: does not know how to ${f}`);
+    const handler = this.#handlers[known.kind][known.phase];
     return { outcome: { type: "info", value: await handler(value) }, rpc: null };
   }
 }
@@ -113,10 +133,6 @@ function isNodeList(value: Datum): value is readonly string[] {
 
 function isGrudge(value: Datum): value is Grudge {
   return value instanceof Map;
-}
-
-function isLinkFaultList(value: Datum): value is readonly LinkFault[] {
-  return isVector(value) && value.every(isVector);
 }
 
 /** Builds a status map in Jepsen's format: `{"n1" :paused, "n3" :paused}`. */

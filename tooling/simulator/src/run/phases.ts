@@ -4,7 +4,7 @@
  * Faults are operations of the nemesis, which `nemesis.ts` carries out. Partitions follow Maelstrom (section
  * 6), and the other faults follow `jepsen.nemesis.combined`.
  */
-import { keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
+import { keyword, type Nanoseconds, NEMESIS_OPERATIONS, type Operation } from "@gossip-glomers/history";
 import { flipFlop, once, phases, staggerEndless, timeLimit, withRandom } from "../generator/combinators.ts";
 import { type Generator, nothing, type OpSpec } from "../generator/generator.ts";
 import { log, repeat, sleep } from "../generator/sources.ts";
@@ -27,20 +27,20 @@ interface FaultOps {
 
 const FAULT_OPS: { readonly [kind in FaultKind | "partition"]: FaultOps } = {
   partition: {
-    start: { f: "start-partition", variants: PARTITION_KINDS },
-    stop: { f: "stop-partition", value: null },
+    start: { f: NEMESIS_OPERATIONS.partition.start, variants: PARTITION_KINDS },
+    stop: { f: NEMESIS_OPERATIONS.partition.stop, value: null },
   },
   pause: {
-    start: { f: "pause", variants: NODE_SPECS },
-    stop: { f: "resume", value: keyword("all") },
+    start: { f: NEMESIS_OPERATIONS.pause.start, variants: NODE_SPECS },
+    stop: { f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") },
   },
   kill: {
-    start: { f: "kill", variants: NODE_SPECS },
-    stop: { f: "start", value: keyword("all") },
+    start: { f: NEMESIS_OPERATIONS.kill.start, variants: NODE_SPECS },
+    stop: { f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") },
   },
   "one-way": {
-    start: { f: "start-one-way", variants: ONE_WAY_KINDS },
-    stop: { f: "stop-one-way", value: null },
+    start: { f: NEMESIS_OPERATIONS["one-way"].start, variants: ONE_WAY_KINDS },
+    stop: { f: NEMESIS_OPERATIONS["one-way"].stop, value: null },
   },
 };
 
@@ -59,7 +59,10 @@ export function createMainPhase(config: SimulationConfig): Generator {
 
   const { loss, duplicate, reorderMs, slowMs } = impairment;
   const value = { loss, duplicate, "reorder-ms": reorderMs, "slow-ms": slowMs };
-  return timeLimit(config.timeLimit, phases(nemesisOnce({ f: "start-impairment", value }), main));
+  return timeLimit(
+    config.timeLimit,
+    phases(nemesisOnce({ f: NEMESIS_OPERATIONS.impairment.start, value }), main),
+  );
 }
 
 /** The recovery phase heals all faults, and then gives the nodes time to converge. */
@@ -68,7 +71,7 @@ export function createRecoveryPhase(config: SimulationConfig): Generator {
   const healingOps: OpSpec[] = [];
   if (partitions !== undefined) healingOps.push(FAULT_OPS.partition.stop);
   for (const kind of faults?.kinds ?? []) healingOps.push(FAULT_OPS[kind].stop);
-  if (impairment !== undefined) healingOps.push({ f: "stop-impairment", value: null });
+  if (impairment !== undefined) healingOps.push({ f: NEMESIS_OPERATIONS.impairment.stop, value: null });
   if (script !== undefined) healingOps.push(...listHealingOps(script));
   return phases(...healingOps.map(nemesisOnce), log("Waiting for recovery..."), sleep(recovery));
 }

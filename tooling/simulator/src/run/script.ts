@@ -2,11 +2,16 @@
  * Scripts: faults and operations at fixed times. A script describes a run without a seed, so that the run can
  * be shrunk, and repeated in real time.
  */
-import { type Datum, keyword, type Nanoseconds } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type Grudge,
+  keyword,
+  type LinkFault,
+  type Nanoseconds,
+  NEMESIS_OPERATIONS,
+} from "@gossip-glomers/history";
 import type { Generator, OpSpec } from "../generator/generator.ts";
 import { atTimes, type ScheduledOp } from "../generator/sources.ts";
-import type { LinkFault } from "../network/message.ts";
-import type { Grudge } from "./fault-targets.ts";
 
 export interface Script {
   readonly faults: readonly ScriptedFault[];
@@ -60,10 +65,10 @@ export function createScriptGenerator({ faults, operations }: Script, nodes: rea
 export function listHealingOps({ faults }: Script): readonly OpSpec[] {
   const verbs = new Set(faults.map(({ verb }) => verb));
   const ops: OpSpec[] = [];
-  if (verbs.has("cut")) ops.push({ f: "stop-partition", value: null });
-  if (faults.some(isLinkFault)) ops.push({ f: "restore-links", value: null });
-  if (verbs.has("pause")) ops.push({ f: "resume", value: keyword("all") });
-  if (verbs.has("kill")) ops.push({ f: "start", value: keyword("all") });
+  if (verbs.has("cut")) ops.push({ f: NEMESIS_OPERATIONS.partition.stop, value: null });
+  if (faults.some(isLinkFault)) ops.push({ f: NEMESIS_OPERATIONS.links.stop, value: null });
+  if (verbs.has("pause")) ops.push({ f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") });
+  if (verbs.has("kill")) ops.push({ f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") });
   return ops;
 }
 
@@ -75,8 +80,8 @@ function scheduleNodeFaults(faults: readonly ScriptedFault[]): readonly Schedule
   const ops: ScheduledOp[] = [];
   for (const { verb, targets, from, to } of faults) {
     if (verb !== "kill" && verb !== "pause") continue;
-    ops.push(createNemesisOp(from, verb, targets));
-    ops.push(createNemesisOp(to, verb === "kill" ? "start" : "resume", targets));
+    ops.push(createNemesisOp(from, NEMESIS_OPERATIONS[verb].start, targets));
+    ops.push(createNemesisOp(to, NEMESIS_OPERATIONS[verb].stop, targets));
   }
   return ops.filter(hasFiniteTime);
 }
@@ -87,8 +92,8 @@ function schedulePartitions(
 ): readonly ScheduledOp[] {
   return scheduleTransitions(
     faults.filter(({ verb }) => verb === "cut"),
-    (at) => createNemesisOp(at, "stop-partition", null),
-    (at, active) => createNemesisOp(at, "start-partition", toGrudge(active, nodes)),
+    (at) => createNemesisOp(at, NEMESIS_OPERATIONS.partition.stop, null),
+    (at, active) => createNemesisOp(at, NEMESIS_OPERATIONS.partition.start, toGrudge(active, nodes)),
   );
 }
 
@@ -98,8 +103,8 @@ function scheduleLinkFaults(
 ): readonly ScheduledOp[] {
   return scheduleTransitions(
     faults.filter(isLinkFault),
-    (at) => createNemesisOp(at, "restore-links", null),
-    (at, active) => createNemesisOp(at, "harm-links", toLinkFaults(active, nodes)),
+    (at) => createNemesisOp(at, NEMESIS_OPERATIONS.links.stop, null),
+    (at, active) => createNemesisOp(at, NEMESIS_OPERATIONS.links.start, toLinkFaults(active, nodes)),
   );
 }
 

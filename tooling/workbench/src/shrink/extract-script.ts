@@ -1,21 +1,18 @@
 /** Turns what happened in a run into a script that reproduces it. */
 
 import type { Run } from "@gossip-glomers/checkers";
-import { findSides, parseGrudge, summarizePartition, type TestOptions } from "@gossip-glomers/engine";
-import type { Datum, Nanoseconds, Operation } from "@gossip-glomers/history";
+import type { TestOptions } from "@gossip-glomers/engine";
+import {
+  type Fault,
+  type Grudge,
+  groupBy,
+  listFaults,
+  type Nanoseconds,
+  type Operation,
+  summarizePartition,
+} from "@gossip-glomers/history";
 import { milliseconds, type Script, type ScriptedFault, seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
-
-/**
- * For each nemesis operation that starts a fault: the operation that ends it, and the script's verb for it.
- */
-const NEMESIS_FAULTS: ReadonlyMap<string, { readonly end: string; readonly verb: ScriptedFault["verb"] }> =
-  new Map([
-    ["start-partition", { end: "stop-partition", verb: "cut" }],
-    ["start-one-way", { end: "stop-one-way", verb: "cut" }],
-    ["pause", { end: "resume", verb: "pause" }],
-    ["kill", { end: "start", verb: "kill" }],
-  ]);
 
 /**
  * Converts each random loss, duplication and delay into a scripted fault on that link, for the millisecond in
@@ -25,10 +22,6 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
   const startedAt = run.history[0]?.time ?? 0;
   // A message that is still in flight at the end was delayed at least until then.
   const end = (run.events.at(-1)?.at ?? 0) + milliseconds(latencyMs);
-  const arrivals = new Map<number, Nanoseconds[]>();
-  for (const event of run.events) {
-    if (event.kind === "recv") arrivals.set(event.id, [...(arrivals.get(event.id) ?? []), event.at]);
-  }
   return [...run.messages.values()].flatMap(({ id, src, dest, at }): ScriptedFault[] => {
     if (at < startedAt) return [];
     // The window opens early: a timer that is due at the instant when a fault starts fires before the fault.
@@ -40,10 +33,10 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
       targets: [`${src}->${dest}`],
     };
     if (run.drops.get(id)?.reason === "loss") return [{ ...window, verb: "lose" }];
-    const [first = end, second] = arrivals.get(id) ?? [];
+    const first = run.deliveries.get(id) ?? end;
     const delayMs = Math.round((first - at) / 1e6) - latencyMs;
     const faults: ScriptedFault[] = [];
-    if (second !== undefined) faults.push({ ...window, verb: "repeat" });
+    if (run.repeats.has(id)) faults.push({ ...window, verb: "repeat" });
     if (delayMs > 0) faults.push({ ...window, verb: "delay", delayMs });
     return faults;
   });
@@ -59,8 +52,8 @@ export function extractScript(
   const mainPhase = run.history.filter(({ time }) => time < end);
   return {
     faults: [
-      ...extractNemesisFaults(mainPhase, startedAt, nodes),
-      // Faults on single messages are not in the history, so they are copied from the previous script.
+      ...extractNemesisFaults(run, { startedAt, end }, nodes),
+      // The history has overlapping faults on links only as their sum, so they are copied from the script.
       ...(script?.faults ?? []).filter(
         ({ verb }) => verb === "lose" || verb === "delay" || verb === "repeat",
       ),
@@ -108,35 +101,56 @@ export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<
 }
 
 function extractNemesisFaults(
-  mainPhase: readonly Operation[],
-  startedAt: Nanoseconds,
+  run: Run,
+  { startedAt, end }: { readonly startedAt: Nanoseconds; readonly end: Nanoseconds },
   nodes: readonly string[],
 ): readonly ScriptedFault[] {
-  // Each nemesis operation appears twice: its invocation, then its completion.
-  const nemesisOps = mainPhase.filter(({ process }) => process === "nemesis");
-  const faults: ScriptedFault[] = [];
-  for (let index = 1; index < nemesisOps.length; index += 2) {
-    const invocation = nemesisOps[index - 1];
-    const completion = nemesisOps[index];
-    const fault = NEMESIS_FAULTS.get(completion?.f ?? "");
-    if (invocation === undefined || completion === undefined || fault === undefined) continue;
-    const targets = extractTargets(completion.value, nodes);
-    const heal = nemesisOps.find(({ f }, later) => later > index && f === fault.end);
-    const from = invocation.time - startedAt;
-    const to = heal === undefined ? Number.POSITIVE_INFINITY : heal.time - startedAt;
-    if (targets.length > 0 && to > from) faults.push({ from, to, verb: fault.verb, targets });
+  const injected = listFaults(run).filter(({ from, startedBy }) => startedBy !== null && from < end);
+  const scripted: ScriptedFault[] = [];
+  // The nodes that one operation has stopped share a line of the script.
+  for (const group of groupBy(injected, ({ startedBy }) => startedBy?.operation).values()) {
+    const parts = group.flatMap((fault) => toVerbAndTargets(fault, nodes) ?? []);
+    const [first] = group;
+    const verb = parts[0]?.verb;
+    if (first === undefined || verb === undefined) continue;
+    const from = (first.startedBy?.invokedAt ?? first.from) - startedAt;
+    const healedAt = findHealingTime(group);
+    const to = healedAt < end ? healedAt - startedAt : Number.POSITIVE_INFINITY;
+    if (to > from) scripted.push({ from, to, verb, targets: parts.flatMap(({ targets }) => targets) });
   }
-  return faults;
+  return scripted;
 }
 
-/**
- * Reads the targets of a fault from the nemesis's result. `{"n1" :killed}` gives n1. A grudge such as
- * `[:isolated {"n0" #{"n1"}}]` gives the isolated side of a two-way partition, or else links such as n1->n0.
- */
-function extractTargets(value: Datum, nodes: readonly string[]): readonly string[] {
-  if (value instanceof Map) return [...value.keys()].map(String);
-  const grudge = parseGrudge(value) ?? new Map<string, ReadonlySet<string>>();
-  const { sides, cutOff } = summarizePartition({ sides: findSides(nodes, grudge), grudge });
+/** A pause that a kill has ended gets no end of its own: a resumed node would handle its waiting messages. */
+function findHealingTime(group: readonly Fault[]): Nanoseconds {
+  const healed = group.find(({ endedBy }) => endedBy !== null);
+  if (healed?.endedBy) return healed.endedBy.invokedAt;
+  const replaced = group.find(({ kind }) => kind !== "pause");
+  return replaced?.to ?? Number.POSITIVE_INFINITY;
+}
+
+/** Returns null for a fault that a script gets in another way. */
+function toVerbAndTargets(
+  fault: Fault,
+  nodes: readonly string[],
+): Pick<ScriptedFault, "verb" | "targets"> | null {
+  switch (fault.kind) {
+    case "partition":
+    case "one-way":
+      return { verb: "cut", targets: listCutTargets(fault.grudge, nodes) };
+    case "pause":
+    case "kill":
+      return { verb: fault.kind, targets: [fault.node] };
+    case "exit":
+    case "links":
+    case "impairment":
+      return null;
+  }
+}
+
+/** Returns the isolated side of a two-way partition, or else links such as n1->n0. */
+function listCutTargets(grudge: Grudge, nodes: readonly string[]): readonly string[] {
+  const { sides, cutOff } = summarizePartition(grudge, nodes);
   if (sides.length === 2) return cutOff;
   return [...grudge].flatMap(([receiver, sources]) => [...sources].map((source) => `${source}->${receiver}`));
 }

@@ -5,6 +5,7 @@
 
 import { type Finding, getTraits, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
+import { hasNemesisActed } from "@gossip-glomers/history";
 
 /** With fewer successful operations than this, a lack of evidence may be due to chance. */
 const MIN_SUCCESSES = 50;
@@ -63,5 +64,5 @@ function countSucceeded(outcome: RunOutcome): number {
 }
 
 function hasNemesisOperations(outcome: RunOutcome): boolean {
-  return outcome.kind === "judged" && outcome.judged.run.history.some(({ process }) => process === "nemesis");
+  return outcome.kind === "judged" && hasNemesisActed(outcome.judged.run);
 }

@@ -13,8 +13,8 @@
  * and that got a reply without an error.
  */
 import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
-import { isClient, type SendEvent } from "@gossip-glomers/history";
-import { isService, Journal } from "../../evidence/journal.ts";
+import { isClient, isKvService, type SendEvent } from "@gossip-glomers/history";
+import { Journal } from "../../evidence/journal.ts";
 import { containsError, fingerprintMessage } from "../../evidence/message-body.ts";
 import { buildCase } from "../../finding/build-case.ts";
 import type { FindingCase } from "../../finding/build-findings.ts";
@@ -72,7 +72,7 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
   // A service that accepts an update has applied it. A node's acceptance may be only a vote, after which the
   // update can still rightly fail with an error that reports the state. That doubt is gone if an identical
   // request was rejected, because then the error stems from the retry.
-  const isCertain = rejected !== undefined || isService(accepted.request.dest) || !reportsState(update);
+  const isCertain = rejected !== undefined || isKvService(accepted.request.dest) || !reportsState(update);
   return isCertain ? failure : undefined;
 }
 
@@ -98,7 +98,7 @@ function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, 
 }
 
 function passesUpdateOn(run: Run, request: SendEvent, update: RegisterCall): boolean {
-  if (isService(request.dest)) return storesUpdate(request, update);
+  if (isKvService(request.dest)) return storesUpdate(request, update);
   // The strict test indexes the whole run, so the generous one goes first. It also rules out reads.
   return mayCarryUpdate(request, update) && carriesUpdate(run, request, update);
 }

@@ -28,7 +28,8 @@ export function explainKill(
   const restart = explainRestart(run, node, journal.timeAt(since), journal.timeAt(until));
   if (restart === undefined) return undefined;
   const { claims, faultSteps = [] } = restart;
-  const steps = faultSteps.map((step) => (step.role === "killed" ? { ...step, isGuilty: true } : step));
+  // The kill comes first, and then the restart.
+  const steps = faultSteps.map((step, index) => (index === 0 ? { ...step, isGuilty: true } : step));
   // A set has a remedy that a register lacks: any peer's copy can be merged back in.
   return { claims, advice: phrase("advice-restart-empties-memory"), steps };
 }

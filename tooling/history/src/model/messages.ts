@@ -1,4 +1,4 @@
-import type { SendEvent } from "@gossip-glomers/history";
+import type { SendEvent } from "../trace/events.ts";
 
 /**
  * A map from id to message that iterates in the order of sending.

@@ -1,9 +1,8 @@
-/** Reconstructs the network partitions of a run from the nemesis' operations (MAELSTROM.md section 6). */
-import type { Run } from "@gossip-glomers/checkers";
-import type { Datum, Nanoseconds } from "@gossip-glomers/history";
-
-/** Jepsen's description of a partition: for each node, the senders whose messages it drops. */
-export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
+/** The shapes of partitions: which nodes can still reach each other. */
+import type { Nanoseconds } from "../operation.ts";
+import { listFaults } from "./faults.ts";
+import type { Grudge } from "./nemesis.ts";
+import type { Run } from "./run.ts";
 
 export interface Partition {
   readonly from: Nanoseconds;
@@ -17,43 +16,21 @@ export interface Partition {
   readonly grudge: Grudge;
 }
 
-/** Returns the partitions that cut at least one link, in order. */
+/** Returns the partitions and the one-way cuts, in order, each for the time in which it certainly held. */
 export function findPartitions(run: Run, nodes: readonly string[]): readonly Partition[] {
+  const end = run.history.at(-1)?.time ?? 0;
   const partitions: Partition[] = [];
-  let current: Omit<Partition, "to"> | null = null;
-  const endCurrent = (to: Nanoseconds): void => {
-    if (current !== null) partitions.push({ ...current, to });
-    current = null;
-  };
-  for (const { process, type, f, value, time } of run.history) {
-    if (process !== "nemesis" || type !== "info") continue;
-    if (f === "stop-partition") endCurrent(time);
-    const grudge = f === "start-partition" ? parseGrudge(value) : null;
-    if (grudge === null) continue;
-    endCurrent(time);
-    if (grudge.size > 0) current = { from: time, sides: findSides(nodes, grudge), grudge };
+  for (const fault of listFaults(run)) {
+    if (!("grudge" in fault)) continue;
+    const { from, grudge } = fault;
+    const to = fault.endedBy?.invokedAt ?? Math.min(fault.to, end);
+    partitions.push({ from, to, sides: findSides(nodes, grudge), grudge });
   }
-  endCurrent(run.history.at(-1)?.time ?? 0);
   return partitions;
 }
 
-/**
- * Parses a value such as `[:isolated {"n0" #{"n1"}, "n2" #{}}]`, and omits nodes that drop nothing. Returns
- * null for the value of the nemesis' invocation, which only names a kind of partition.
- */
-export function parseGrudge(value: Datum): Grudge | null {
-  const entries = Array.isArray(value) ? value[1] : null;
-  if (!(entries instanceof Map)) return null;
-  const grudge = new Map<string, ReadonlySet<string>>();
-  for (const [receiver, senders] of entries) {
-    if (!(senders instanceof Set) || senders.size === 0) continue;
-    grudge.set(String(receiver), new Set([...senders].map(String)));
-  }
-  return grudge;
-}
-
 /** Returns the fully connected components. An isolated node is a side of its own. */
-export function findSides(nodes: readonly string[], grudge: Grudge): Partition["sides"] {
+function findSides(nodes: readonly string[], grudge: Grudge): Partition["sides"] {
   const areLinked = (a: string, b: string): boolean => !isBlocked(grudge, a, b) && !isBlocked(grudge, b, a);
   const sides: ReadonlySet<string>[] = [];
   const unvisited = new Set(nodes);
@@ -81,7 +58,8 @@ export interface PartitionSummary {
 }
 
 /** Reduces a partition to what a diagram can show. */
-export function summarizePartition({ sides, grudge }: Pick<Partition, "sides" | "grudge">): PartitionSummary {
+export function summarizePartition(grudge: Grudge, nodes: readonly string[]): PartitionSummary {
+  const sides = findSides(nodes, grudge);
   const isComplete = allPairs(
     sides,
     sides,

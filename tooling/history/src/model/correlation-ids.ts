@@ -7,8 +7,11 @@
  * Messages that lack the field, have a large value in it, or have `in_reply_to` are no evidence either way.
  * This is a heuristic: an acknowledgement that repeats a small payload matches too.
  */
-import { bodyField, getOrAdd } from "@gossip-glomers/checkers";
-import { isExactList, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+
+import { getOrAdd } from "../collections/get-or-add.ts";
+import { isExactList, isExactRecord, printExactJson } from "../exact-json.ts";
+import type { SendEvent } from "../trace/events.ts";
+import { bodyField } from "./run.ts";
 
 /** The evidence on one field of one message type. */
 interface FieldEvidence {

@@ -1,6 +1,6 @@
-import type { SendEvent } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { SendEvent } from "../trace/events.ts";
 import { Messages } from "./messages.ts";
 
 test("Messages behaves like a Map for sequential, irregular and repeated ids", () => {

@@ -1,0 +1,54 @@
+/** What became of a message, and which faults had a part in that. */
+import type { Nanoseconds } from "../operation.ts";
+import type { DropReason, SendEvent } from "../trace/events.ts";
+import { involvesClient } from "./address.ts";
+import { type Fault, listFaults } from "./faults.ts";
+import type { Run } from "./run.ts";
+
+export type Fate =
+  /** `repeatedAt` is the time of the second delivery, if the network duplicated the message. */
+  | { readonly kind: "delivered"; readonly at: Nanoseconds; readonly repeatedAt: Nanoseconds | null }
+  | { readonly kind: "dropped"; readonly at: Nanoseconds; readonly reason: DropReason }
+  /** It had not arrived when the run ended, or when its client left. */
+  | { readonly kind: "in-flight" };
+
+/** A duplicated message counts as delivered if either copy arrived. */
+export function findFate(run: Run, { id }: Pick<SendEvent, "id">): Fate {
+  const at = run.deliveries.get(id);
+  if (at !== undefined) return { kind: "delivered", at, repeatedAt: run.repeats.get(id) ?? null };
+  const drop = run.drops.get(id);
+  return drop === undefined ? { kind: "in-flight" } : { kind: "dropped", at: drop.at, reason: drop.reason };
+}
+
+/** Returns the faults that dropped, duplicated or held up a message. */
+export function listFaultsOnMessage(run: Run, message: SendEvent): readonly Fault[] {
+  const fate = findFate(run, message);
+  return listFaults(run).filter((fault) => hasTouched(fault, message, fate));
+}
+
+function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
+  const { src, dest } = message;
+  const reason = fate.kind === "dropped" ? fate.reason : null;
+  const endedAt = fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : fate.at;
+  // Both ends count, because many events share an instant with the nemesis' operations.
+  const covers = (at: Nanoseconds): boolean =>
+    (fault.startedBy?.invokedAt ?? fault.from) <= at && at <= fault.to;
+  switch (fault.kind) {
+    case "partition":
+    case "one-way":
+      return reason === fault.kind && covers(endedAt);
+    case "kill":
+      return reason === "down" && fault.node === dest && covers(endedAt);
+    case "pause":
+    case "exit":
+      // The message reaches the process, which does not read it.
+      return reason === null && fault.node === dest && covers(endedAt);
+    case "links":
+      return covers(message.at) && fault.links.some((link) => link[0] === src && link[1] === dest);
+    case "impairment": {
+      // A random delay leaves no mark in the trace.
+      const isRepeated = fate.kind === "delivered" && fate.repeatedAt !== null;
+      return (reason === "loss" || isRepeated) && !involvesClient(message) && covers(message.at);
+    }
+  }
+}

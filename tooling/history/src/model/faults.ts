@@ -1,0 +1,165 @@
+/**
+ * The faults of a run, as intervals: whatever the nemesis did to the nodes or the network, and nodes' exits.
+ *
+ *     history                                faults
+ *     2 s   kill    {"n0" :killed, "n1" …}   kill n0 from 2 s to 5 s
+ *     5 s   start   {"n0" :started}          kill n1 from 2 s to Infinity
+ *
+ * For what a fault did to a single message, see fate.ts.
+ */
+import type { Nanoseconds } from "../operation.ts";
+import {
+  type Grudge,
+  type Injection,
+  type LinkFault,
+  listNemesisEffects,
+  type NemesisAct,
+} from "./nemesis.ts";
+import { perRun } from "./per-run.ts";
+import type { Run } from "./run.ts";
+
+interface Interval {
+  readonly from: Nanoseconds;
+  /** Infinity if the fault never ended. */
+  readonly to: Nanoseconds;
+  /** Null for an exit. */
+  readonly startedBy: NemesisAct | null;
+  /** Null if the fault never ended, or if another replaced it, as a kill replaces a pause. */
+  readonly endedBy: NemesisAct | null;
+}
+
+/** A kind of fault with its targets. Nodes recover one by one, so each has a fault of its own. */
+type Targeted =
+  | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
+  | { readonly kind: "pause" | "kill" | "exit"; readonly node: string }
+  | { readonly kind: "links"; readonly links: readonly LinkFault[] }
+  | { readonly kind: "impairment" };
+
+export type Fault = Interval & Targeted;
+
+/** A fault of one node's process. */
+export type ProcessFault = Extract<Fault, { readonly node: string }>;
+
+interface FaultTraits {
+  /** Whether it stops a node or a link for as long as it lasts. The others affect single messages. */
+  readonly isOutage: boolean;
+  readonly losesMemory: boolean;
+}
+
+const TRAITS: { readonly [kind in Fault["kind"]]: FaultTraits } = {
+  partition: { isOutage: true, losesMemory: false },
+  "one-way": { isOutage: true, losesMemory: false },
+  pause: { isOutage: true, losesMemory: false },
+  kill: { isOutage: true, losesMemory: true },
+  exit: { isOutage: true, losesMemory: true },
+  links: { isOutage: false, losesMemory: false },
+  impairment: { isOutage: false, losesMemory: false },
+};
+
+/** Returns the faults in the order of their starts. A partition that cuts no link is none. */
+export const listFaults: (run: Run) => readonly Fault[] = perRun((run) => {
+  const faults = [...listInjectedFaults(run), ...listExits(run)];
+  return faults.sort((a, b) => a.from - b.from);
+});
+
+/** Returns the faults that stop a node or a link. */
+export const listOutages: (run: Run) => readonly Fault[] = perRun((run) =>
+  listFaults(run).filter(({ kind }) => TRAITS[kind].isOutage),
+);
+
+/** Returns the faults that stop a process: that of `node`, or of any node. */
+export function listStops(run: Run, node?: string): readonly ProcessFault[] {
+  const stops = listOutages(run).filter(isProcessFault);
+  return node === undefined ? stops : stops.filter((stop) => stop.node === node);
+}
+
+/** Returns the faults in which a process loses its memory: that of `node`, or of any node. */
+export function listCrashes(run: Run, node?: string): readonly ProcessFault[] {
+  return listStops(run, node).filter(({ kind }) => TRAITS[kind].losesMemory);
+}
+
+/** Whether anything went wrong that excuses a delay. */
+export function hasFaults(run: Run): boolean {
+  return run.drops.size > 0 || listOutages(run).length > 0;
+}
+
+export function isProcessFault(fault: Fault): fault is ProcessFault {
+  return "node" in fault;
+}
+
+export function isInForce({ from, to }: Fault, at: Nanoseconds): boolean {
+  return from <= at && at < to;
+}
+
+type OpenFault = Targeted & { -readonly [field in keyof Interval]: Interval[field] };
+
+function listInjectedFaults(run: Run): readonly Fault[] {
+  const faults: Fault[] = [];
+  const open = new Map<string, OpenFault>();
+  function close(key: string, at: Nanoseconds, endedBy: NemesisAct | null): void {
+    const fault = open.get(key);
+    if (fault === undefined) return;
+    fault.to = at;
+    fault.endedBy = endedBy;
+    open.delete(key);
+  }
+
+  for (const effect of listNemesisEffects(run)) {
+    const { operation, invokedAt, at } = effect;
+    const act = { operation, invokedAt, at };
+    if (effect.phase === "stop") {
+      for (const node of effect.nodes ?? [undefined]) close(toKey(effect.kind, node), at, act);
+      continue;
+    }
+    for (let targeted of splitByTarget(effect.injection)) {
+      const key = toKey(targeted.kind, "node" in targeted ? targeted.node : undefined);
+      const current = open.get(key);
+      if (current !== undefined) {
+        // A start that repeats is the completion of one whose two values are equal, unless it cuts links.
+        if (!("grudge" in current && "grudge" in targeted)) continue;
+        targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
+        close(key, at, null);
+      }
+      if (targeted.kind === "kill") close(toKey("pause", targeted.node), at, null);
+      const fault = { ...targeted, from: at, to: Number.POSITIVE_INFINITY, startedBy: act, endedBy: null };
+      faults.push(fault);
+      open.set(key, fault);
+    }
+  }
+  return faults;
+}
+
+/** At most one fault with the same key is in force at a time. */
+function toKey(kind: Fault["kind"], node: string | undefined): string {
+  return node === undefined ? kind : `${kind} ${node}`;
+}
+
+function splitByTarget(injection: Injection): readonly Targeted[] {
+  switch (injection.kind) {
+    case "partition":
+    case "one-way":
+      return injection.grudge.size === 0 ? [] : [injection];
+    case "pause":
+    case "kill":
+      return injection.nodes.map((node) => ({ kind: injection.kind, node }));
+    case "links":
+    case "impairment":
+      return [injection];
+  }
+}
+
+/** A partition that starts during another adds its links to those that are cut already. */
+function mergeGrudges(earlier: Grudge, later: Grudge): Grudge {
+  const merged = new Map(earlier);
+  for (const [receiver, sources] of later) {
+    merged.set(receiver, new Set([...(earlier.get(receiver) ?? []), ...sources]));
+  }
+  return merged;
+}
+
+/** A node that exits by itself is never restarted. */
+function listExits({ nodeFaults }: Run): readonly Fault[] {
+  const exits = nodeFaults.filter(({ fault }) => fault.fault === "exited");
+  const to = Number.POSITIVE_INFINITY;
+  return exits.map(({ node, at }) => ({ kind: "exit", node, from: at, to, startedBy: null, endedBy: null }));
+}

@@ -1,0 +1,169 @@
+/**
+ * An index of a run's messages by sender, by receiver and by the request that they answer. It needs no
+ * knowledge of the protocol that the nodes speak.
+ *
+ * Events are ordered by their position in the trace, not by their time. Many events share a time, above all
+ * in virtual time, and then only the position tells whether a message arrived before a reply went out.
+ */
+
+import { countBefore } from "../collections/count-before.ts";
+import { getOrAdd } from "../collections/get-or-add.ts";
+import { lazily } from "../collections/lazily.ts";
+import type { Nanoseconds } from "../operation.ts";
+import type { SendEvent } from "../trace/events.ts";
+import { isBetweenNodes, isService } from "./address.ts";
+import { matchRepliesByCorrelationId } from "./correlation-ids.ts";
+import { perRun } from "./per-run.ts";
+import { bodyField, type Run } from "./run.ts";
+
+/** An index into `run.events`. */
+export type TracePosition = number;
+
+/** One arrival of a message. A message that the network duplicated has two deliveries. */
+export interface Delivery {
+  readonly message: SendEvent;
+  readonly position: TracePosition;
+}
+
+/** Maps "src dest" and a msg_id to the latest message with them. A restarted node reuses its msg_ids. */
+type RequestsByLink = Map<string, Map<number, SendEvent>>;
+
+export class Journal {
+  static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
+
+  readonly #run: Run;
+  // Message ids count from 0, so these three are arrays indexed by id.
+  readonly #sendPositions: TracePosition[] = [];
+  readonly #arrivalPositions: TracePosition[] = [];
+  readonly #requestByReplyId: (SendEvent | undefined)[] = [];
+  readonly #bySender = new Map<string, SendEvent[]>();
+  readonly #byReceiver = new Map<string, Delivery[]>();
+  /** A request that is delivered twice may get two replies. This holds the first. */
+  readonly #replyByRequest = new Map<SendEvent, SendEvent>();
+  readonly #getCorrelated = lazily(() => this.#correlate());
+
+  private constructor(run: Run) {
+    this.#run = run;
+    const requestsByLink: RequestsByLink = new Map();
+    run.events.forEach((event, position) => {
+      if (event.kind === "send") this.#addSend(event, position, requestsByLink);
+      else if (event.kind === "recv") this.#addDelivery(event.id, position);
+    });
+  }
+
+  sendPosition({ id }: SendEvent): TracePosition {
+    return this.#sendPositions[id] ?? 0;
+  }
+
+  /** The position of the first delivery, or Infinity if the message never arrived. */
+  arrivalPosition({ id }: Pick<SendEvent, "id">): TracePosition {
+    return this.#arrivalPositions[id] ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Returns Infinity for a position beyond the trace. */
+  timeAt(position: TracePosition): Nanoseconds {
+    return this.#run.events[position]?.at ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** The position of the first event at or after a time. */
+  positionAt(time: Nanoseconds): TracePosition {
+    return countBefore(this.#run.events, ({ at }) => at, time);
+  }
+
+  /** In the order of arrival. */
+  deliveriesTo(receiver: string): readonly Delivery[] {
+    return this.#byReceiver.get(receiver) ?? [];
+  }
+
+  /** The deliveries between two positions, both inclusive. */
+  deliveriesBetween(receiver: string, from: TracePosition, to: TracePosition): readonly Delivery[] {
+    const deliveries = this.deliveriesTo(receiver);
+    const countArrivedBefore = (limit: TracePosition) =>
+      countBefore(deliveries, ({ position }) => position, limit);
+    return deliveries.slice(countArrivedBefore(from), countArrivedBefore(to + 1));
+  }
+
+  /** In the order of sending, lost messages included. */
+  sentBy(sender: string): readonly SendEvent[] {
+    return this.#bySender.get(sender) ?? [];
+  }
+
+  /** The messages sent between two positions, both inclusive. */
+  sentBetween(sender: string, from: TracePosition, to: TracePosition): readonly SendEvent[] {
+    const sent = this.sentBy(sender);
+    const countSentBefore = (position: TracePosition) =>
+      countBefore(sent, (message) => this.sendPosition(message), position);
+    return sent.slice(countSentBefore(from), countSentBefore(to + 1));
+  }
+
+  /** The messages sent between two times, both inclusive. */
+  sentDuring(sender: string, from: Nanoseconds, to: Nanoseconds): readonly SendEvent[] {
+    return this.sentBetween(sender, this.positionAt(from), this.positionAt(to + 1) - 1);
+  }
+
+  sentOnLink(sender: string, receiver: string): readonly SendEvent[] {
+    return this.sentBy(sender).filter(({ dest }) => dest === receiver);
+  }
+
+  /** The first reply to a request, by `in_reply_to` or by a correlation id of the nodes' own. */
+  replyTo(request: SendEvent): SendEvent | undefined {
+    return this.#replyByRequest.get(request) ?? this.#getCorrelated().replyByRequest.get(request);
+  }
+
+  /** The request that a message answers, or undefined if the message is not a reply. */
+  requestOf(reply: SendEvent): SendEvent | undefined {
+    return this.#requestByReplyId[reply.id] ?? this.#getCorrelated().requestByReply.get(reply);
+  }
+
+  #addSend(message: SendEvent, position: TracePosition, requestsByLink: RequestsByLink): void {
+    const { id, src, dest } = message;
+    this.#sendPositions[id] = position;
+    getOrAdd(this.#bySender, src, (): SendEvent[] => []).push(message);
+    const msgId = bodyField(message, "msg_id");
+    if (typeof msgId === "number")
+      getOrAdd(requestsByLink, `${src} ${dest}`, () => new Map()).set(msgId, message);
+
+    const inReplyTo = bodyField(message, "in_reply_to");
+    // An `in_reply_to` such as "7" shows which request the node meant, but its receiver does not accept it.
+    const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
+    const requestMsgId = isMistyped ? Number(inReplyTo) : inReplyTo;
+    const request =
+      typeof requestMsgId === "number"
+        ? requestsByLink.get(`${dest} ${src}`)?.get(requestMsgId)
+        : this.#findRequestWithoutId(message);
+    this.#requestByReplyId[id] = request;
+    if (request === undefined || isMistyped) return;
+    if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
+  }
+
+  /** A service also executes a request without a msg_id. It replies before it takes the next request. */
+  #findRequestWithoutId({ src, dest }: SendEvent): SendEvent | undefined {
+    if (!isService(src)) return undefined;
+    const lastRequest = this.deliveriesTo(src).at(-1)?.message;
+    if (lastRequest?.src !== dest) return undefined;
+    const hasMsgId = (bodyField(lastRequest, "msg_id") ?? null) !== null;
+    return hasMsgId ? undefined : lastRequest;
+  }
+
+  #addDelivery(id: number, position: TracePosition): void {
+    const message = this.#run.messages.get(id);
+    if (message === undefined) return;
+    this.#arrivalPositions[id] ??= position;
+    getOrAdd(this.#byReceiver, message.dest, (): Delivery[] => []).push({ message, position });
+  }
+
+  /** Matches the replies that have no `in_reply_to`. See correlation-ids.ts. */
+  #correlate() {
+    // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
+    // would pass for the reply to `{"type":"backup","key":0}`.
+    const unmatched = [...this.#run.messages.values()].filter(
+      (message) => isBetweenNodes(message) && !this.#replyByRequest.has(message),
+    );
+    const requestByReply = matchRepliesByCorrelationId(
+      unmatched,
+      (request, reply) => this.arrivalPosition(request) < this.sendPosition(reply),
+    );
+    const replyByRequest = new Map([...requestByReply].map(([reply, request]) => [request, reply]));
+    return { requestByReply, replyByRequest };
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * The nemesis' operations in a history (MAELSTROM.md section 6). The simulator writes them, and only this file
+ * reads them. Histories store their names and values, so those cannot change.
+ *
+ * Each operation appears twice, both times as `info`. The invocation has a wish, such as `:minority`. The
+ * completion has what was done, such as `{"n1" :killed}`.
+ */
+import { type Datum, isVector, Keyword } from "../datum.ts";
+import type { Nanoseconds, Operation } from "../operation.ts";
+import type { Run } from "./run.ts";
+
+/** Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric. */
+export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
+
+/** A scripted fault on one directed link: the extra delay of its messages, and how many copies arrive. */
+export type LinkFault = readonly [src: string, dest: string, delayMs: number, copies: number];
+
+/** What one operation of the nemesis has started. */
+export type Injection =
+  /** Blocked links. Partitions and one-way cuts start and heal independently. */
+  | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
+  | { readonly kind: "pause" | "kill"; readonly nodes: readonly string[] }
+  /** Scripted loss, duplication or delay on some links. */
+  | { readonly kind: "links"; readonly links: readonly LinkFault[] }
+  /** Random loss, duplication or delay on all links. */
+  | { readonly kind: "impairment" };
+
+export type InjectedKind = Injection["kind"];
+
+/** The `f` of the operations that start and stop each kind of fault. */
+export const NEMESIS_OPERATIONS: {
+  readonly [kind in InjectedKind]: { readonly start: string; readonly stop: string };
+} = {
+  partition: { start: "start-partition", stop: "stop-partition" },
+  "one-way": { start: "start-one-way", stop: "stop-one-way" },
+  pause: { start: "pause", stop: "resume" },
+  kill: { start: "kill", stop: "start" },
+  links: { start: "harm-links", stop: "restore-links" },
+  impairment: { start: "start-impairment", stop: "stop-impairment" },
+};
+
+const KINDS = Object.keys(NEMESIS_OPERATIONS) as readonly InjectedKind[];
+
+/** Finds the kind of fault that an operation starts or stops. Jepsen's own tests have further operations. */
+export function classifyNemesisOperation(
+  f: string,
+): { readonly kind: InjectedKind; readonly phase: "start" | "stop" } | undefined {
+  for (const kind of KINDS) {
+    if (NEMESIS_OPERATIONS[kind].start === f) return { kind, phase: "start" };
+    if (NEMESIS_OPERATIONS[kind].stop === f) return { kind, phase: "stop" };
+  }
+  return undefined;
+}
+
+/** An operation of the nemesis that has taken effect. */
+export interface NemesisAct {
+  /** The index of its completion in the history. */
+  readonly operation: number;
+  /** The effect came between these two times. They differ by much only if a node has to start. */
+  readonly invokedAt: Nanoseconds;
+  readonly at: Nanoseconds;
+}
+
+export type NemesisEffect =
+  | { readonly phase: "start"; readonly injection: Injection }
+  /** `nodes` is null for a fault of the network. */
+  | { readonly phase: "stop"; readonly kind: InjectedKind; readonly nodes: readonly string[] | null };
+
+export function listNemesisEffects({ history }: Run): readonly (NemesisAct & NemesisEffect)[] {
+  const effects: (NemesisAct & NemesisEffect)[] = [];
+  let invocation: Operation | undefined;
+  for (const op of history) {
+    if (op.process !== "nemesis") continue;
+    const effect = decodeEffect(op);
+    const invokedAt = invocation?.f === op.f ? invocation.time : op.time;
+    if (effect !== null) effects.push({ ...effect, operation: op.index, invokedAt, at: op.time });
+    invocation = effect === null ? op : undefined;
+  }
+  return effects;
+}
+
+/** Whether the history has any operation of the nemesis, even one that we do not know or that did nothing. */
+export function hasNemesisActed({ history }: Run): boolean {
+  return history.some(({ process }) => process === "nemesis");
+}
+
+/** Whether the nemesis set out to start a fault of this kind. With few nodes, it may have found no target. */
+export function wasAttempted({ history }: Run, kind: InjectedKind): boolean {
+  return history.some(({ process, f }) => process === "nemesis" && f === NEMESIS_OPERATIONS[kind].start);
+}
+
+/** Returns null if the value is not that of a completion. */
+function decodeEffect({ f, value }: Operation): NemesisEffect | null {
+  const known = classifyNemesisOperation(f);
+  // Jepsen's own tests mostly call a partition's operations `start` and `stop`, so its values identify it.
+  const isOneWay = known?.kind === "one-way";
+  if (!isOneWay && readGrudge(value) !== null) return decodeStart("partition", value);
+  if (f === "stop" && isNetworkHealed(value)) return decodeStop("partition", value);
+  if (known === undefined) return null;
+  return known.phase === "start" ? decodeStart(known.kind, value) : decodeStop(known.kind, value);
+}
+
+function decodeStart(kind: InjectedKind, value: Datum): NemesisEffect | null {
+  const injection = readInjection(kind, value);
+  return injection === null ? null : { phase: "start", injection };
+}
+
+function readInjection(kind: InjectedKind, value: Datum): Injection | null {
+  switch (kind) {
+    case "partition":
+    case "one-way": {
+      const grudge = readGrudge(value);
+      return grudge === null ? null : { kind, grudge };
+    }
+    case "pause":
+    case "kill": {
+      const nodes = readNodes(value);
+      return nodes === null ? null : { kind, nodes };
+    }
+    case "links":
+      return isLinkFaultList(value) ? { kind, links: value } : null;
+    case "impairment":
+      return { kind };
+  }
+}
+
+function decodeStop(kind: InjectedKind, value: Datum): NemesisEffect | null {
+  switch (kind) {
+    case "pause":
+    case "kill": {
+      const nodes = readNodes(value);
+      return nodes === null ? null : { phase: "stop", kind, nodes };
+    }
+    case "partition":
+    case "one-way":
+    case "links":
+    case "impairment":
+      return value === null ? null : { phase: "stop", kind, nodes: null };
+  }
+}
+
+function isNetworkHealed(value: Datum): boolean {
+  return (value instanceof Keyword ? value.name : value) === "network-healed";
+}
+
+/** Reads `[:isolated {"n0" #{"n1"}, "n2" #{}}]`, and omits the nodes that drop nothing. */
+function readGrudge(value: Datum): Grudge | null {
+  const entries = isVector(value) ? value[1] : null;
+  if (!(entries instanceof Map)) return null;
+  const grudge = new Map<string, ReadonlySet<string>>();
+  for (const [receiver, sources] of entries) {
+    if (!(sources instanceof Set) || sources.size === 0) continue;
+    grudge.set(String(receiver), new Set([...sources].map(String)));
+  }
+  return grudge;
+}
+
+/** Reads `{"n1" :killed}`. */
+function readNodes(value: Datum): readonly string[] | null {
+  return value instanceof Map ? [...value.keys()].map(String) : null;
+}
+
+export function isLinkFaultList(value: Datum): value is readonly LinkFault[] {
+  return isVector(value) && value.every(isVector);
+}
