@@ -19,7 +19,7 @@ test("the lock service passes on one node, and two nodes give a lock away twice"
   const run = (line: string) =>
     runProgram(process.execPath, [join(root, "tooling/glomers/dist/bin.js"), ...line.split(" ")], {
       cwd: folder,
-      env: { ...process.env, NO_COLOR: "1" },
+      env: { ...process.env, NO_COLOR: "1", GITHUB_ACTIONS: "" },
     });
 
   expect((await run(oneNode)).output).toMatch(/^VALID +lock on 1 node/m);

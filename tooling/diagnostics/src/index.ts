@@ -29,6 +29,7 @@ export {
 } from "./story.ts";
 export { rulesOutBusyMachine } from "./triage/busy-machine.ts";
 export { isStormFinding } from "./triage/questions.ts";
+export { findLoggedError } from "./triage/stack-trace.ts";
 export { triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";

@@ -8,12 +8,15 @@ import { detectCliName, setCliName } from "./cli/cli-name.ts";
 import type { Context } from "./cli/context.ts";
 import { type ExitCode, exitCode } from "./cli/exit-code.ts";
 import { createProcessOutput } from "./cli/process-output.ts";
-import { runProgram } from "./cli/program.ts";
 import { readInputFile } from "./files.ts";
+import type { ResultReporter } from "./result/reporter.ts";
+import { runAndReport } from "./result/run-and-report.ts";
 import { Interruption } from "./run/interruption.ts";
 import { setEndlessLoopHandler } from "./workload/resolve-workload.ts";
 
-const output = createProcessOutput(process.stdout, process.stderr);
+// The copy keeps the real `write`, even after `reserveStdout`.
+const stdout = Object.create(process.stdout, { write: { value: process.stdout.write.bind(process.stdout) } });
+const output = createProcessOutput(stdout, process.stderr);
 const interruption = new Interruption(forceExit);
 const processArgs = process.argv.slice(2);
 const [argv, programArgs] = splitAtTerminator(processArgs);
@@ -46,30 +49,45 @@ process.stderr.on("error", () => {});
 interruption.listen(process, (text) => output.printError(text));
 // The listeners for `exit` kill the nodes, flush the trace and remove the temporary folders.
 setEndlessLoopHandler((message) => {
-  output.printError(message);
+  printFatalError(message);
   forceExit(exitCode.badArguments);
 });
 
+let results: ResultReporter | null = null;
 let hasExitCode = false;
 // A module under test may call process.exit(0), or await a promise that never settles. Node would then
 // exit with 0, which means "valid".
 process.on("exit", () => {
   if (hasExitCode) return;
-  output.printError(
+  printFatalError(
     "glomers: the process exited before there was a verdict, perhaps because a module called process.exit",
   );
   process.exitCode = exitCode.crashed;
+  results?.finish(exitCode.crashed);
 });
 process.exitCode = await main();
 hasExitCode = true;
 
 async function main(): Promise<ExitCode> {
   try {
-    return await runProgram(processArgs, context, (invocation) => invocation.run(context));
+    return await runAndReport(processArgs, context, (reporter, isJson) => {
+      results = reporter;
+      if (isJson) reserveStdout();
+    });
   } catch (error) {
     output.printError(`glomers: ${error instanceof Error ? error.message : String(error)}`);
     return interruption.cause?.code ?? exitCode.crashed;
   }
+}
+
+/** A module under test or a workload's file runs in this process, and may print. */
+function reserveStdout(): void {
+  process.stdout.write = process.stderr.write.bind(process.stderr);
+}
+
+function printFatalError(message: string): void {
+  output.printError(message);
+  results?.addError(message);
 }
 
 /** Seeds have 32 bits, so that they are short enough to retype. */
@@ -80,5 +98,6 @@ function drawSeed(): number {
 
 function forceExit(code: ExitCode): void {
   hasExitCode = true;
+  results?.finish(code);
   process.exit(code);
 }

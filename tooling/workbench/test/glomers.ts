@@ -8,8 +8,8 @@ import { gunzipSync } from "node:zlib";
 import { afterAll } from "vitest";
 import { splitAtTerminator } from "../src/cli/argv.ts";
 import type { Context, Output } from "../src/cli/context.ts";
-import { runProgram } from "../src/cli/program.ts";
 import { readInputFile } from "../src/files.ts";
+import { runAndReport } from "../src/result/run-and-report.ts";
 import { Interruption } from "../src/run/interruption.ts";
 
 export const bin: string = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
@@ -79,6 +79,7 @@ export const environment: NodeJS.ProcessEnv = {
   NO_COLOR: "1",
   // Generated tests check this variable, and must not mistake our test runner for the user's.
   VITEST: undefined,
+  GITHUB_ACTIONS: undefined,
   PATH: `${binFolder}:${process.env.PATH}`,
 };
 
@@ -90,7 +91,7 @@ export function glomers(directory: string, ...args: readonly string[]): Promise<
   return glomersWithEnv({}, directory, ...args);
 }
 
-/** Runs `glomers` in this process. Only the commands that look for Maelstrom see the overrides. */
+/** Runs `glomers` in this process. Only code that reads `context.env` sees the overrides. */
 export async function glomersWithEnv(
   overrides: EnvOverrides,
   directory: string,
@@ -121,7 +122,7 @@ export async function glomersWithEnv(
     drawSeed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     readFile: (path) => readInputFile(resolve(directory, path)),
   };
-  const code = await runProgram(args, context, (invocation) => invocation.run(context));
+  const code = await runAndReport(args, context);
   return { code, out: out.join(""), err: err.join("") };
 }
 

@@ -15,6 +15,7 @@ import {
   readReportedMetrics,
 } from "@gossip-glomers/engine";
 import type { DatumRecord } from "@gossip-glomers/history";
+import type { TestResult } from "@gossip-glomers/report/terminal";
 
 /**
  * Describes the run that decided a challenge: a hard run that failed, or else the official one. It must
@@ -37,6 +38,8 @@ export interface ChallengeReport {
   readonly store: string | null;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
+  /** The run, for `--json` and `--junit`. Absent on Maelstrom. */
+  readonly test?: TestResult;
 }
 
 /** Takes the place of a report if the challenge could not be run to its end. */

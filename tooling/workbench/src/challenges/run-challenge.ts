@@ -21,6 +21,7 @@ import { getTestArguments } from "./challenge-options.ts";
 import { type ChallengeReport, collectMetrics, gradeReport } from "./challenge-report.ts";
 import { explainFailure, listWarnings } from "./explain-challenge.ts";
 import { isNodesFault } from "./nodes-fault.ts";
+import { describeFailedRun, describePassedRuns } from "./report-challenges.ts";
 import { type CompletedHardRun, runHardRuns } from "./run-hard-runs.ts";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
@@ -87,7 +88,8 @@ export async function runChallenge(
     const store = displayPath(folder, directory);
     const grade = gradeReport(row, summary);
     const text = explainFailure(run, { grade, difference, folder, store, colours: task.colours });
-    return { ...summary, store, text, notes: [], isNodesFault: isNodesFault(run.outcome) };
+    const test = describeFailedRun(run, grade, folder, directory);
+    return { ...summary, store, text, test, notes: [], isNodesFault: isNodesFault(run.outcome) };
   }
 
   const isRealTime = subject.kind === "bin";
@@ -109,7 +111,13 @@ export async function runChallenge(
     return reportFailure(run, summary, run.folder ?? storeRun(run, storeConfig), null);
   }
   const folder = run.folder === null ? null : displayPath(run.folder, directory);
-  return { ...summary, store: folder, text: "", notes: listWarnings(run, completed) };
+  const test = describePassedRuns(
+    run,
+    completed.map((hard) => hard.run),
+    run.folder,
+    directory,
+  );
+  return { ...summary, store: folder, text: "", test, notes: listWarnings(run, completed) };
 }
 
 /** A solution must cope with the behaviour of Maelstrom's own seq-kv. */

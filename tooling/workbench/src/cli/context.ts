@@ -1,9 +1,12 @@
 import type { ReadFile } from "@gossip-glomers/engine";
+import type { ResultReporter } from "../result/reporter.ts";
 import type { Interruption } from "../run/interruption.ts";
 
 /** The process as a command sees it. `main.ts` supplies the real one, and tests supply their own. */
 export interface Context {
   readonly output: Output;
+  /** Collects the tests of the commands that have `--json` and `--junit`. */
+  readonly results?: Pick<ResultReporter, "add">;
   readonly interruption: Interruption;
   /** The working directory. Paths on the command line are relative to it. */
   readonly directory: string;

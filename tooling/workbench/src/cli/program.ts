@@ -35,12 +35,14 @@ type Dispatch = (
  *
  * @param args - the process's arguments, without `node` and the script
  * @param invoke - runs the command once its options are validated
+ * @param onRejected - receives the reason for exit code 254
  * @returns the command's exit code, or 254 after printing why the command line is invalid
  */
 export async function runProgram(
   args: readonly string[],
   { output, version, directory, readFile }: Pick<Context, "version" | "output" | "directory" | "readFile">,
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,
+  onRejected: (message: string) => void = () => {},
 ): Promise<ExitCode> {
   const [argv, programArgs] = splitAtTerminator(args);
   let code: ExitCode = exitCode.valid;
@@ -57,11 +59,14 @@ export async function runProgram(
   } catch (error) {
     if (error instanceof OptionError) {
       output.printError(error.message);
+      onRejected(error.message);
       return exitCode.badArguments;
     }
     if (!(error instanceof CommanderError)) throw error;
     // Commander has already printed its message. It also throws after --help and --version, with code 0.
-    return error.exitCode === 0 ? exitCode.valid : exitCode.badArguments;
+    if (error.exitCode === 0) return exitCode.valid;
+    onRejected(error.message);
+    return exitCode.badArguments;
   }
 }
 

@@ -16,6 +16,7 @@ import {
 } from "@gossip-glomers/engine";
 import { renderResults, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
 import { getWorkload, listNodes } from "../challenges/challenge-options.ts";
+import { describeChallenge } from "../challenges/report-challenges.ts";
 import { collectResults, exitCodeForResults } from "../challenges/results.ts";
 import { runSolutions } from "../challenges/run-solutions.ts";
 import {
@@ -31,6 +32,8 @@ import { exitCode } from "../cli/exit-code.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
 import { isGoProgram } from "../go/target.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
+import { createLocationResolver } from "../result/locate.ts";
+import { resultOptions } from "../result/options.ts";
 import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
 
@@ -66,6 +69,7 @@ export const challenges = defineCommand({
     }),
     store: textOption("--store <dir>", "where to keep runs", "store"),
   },
+  moreOptions: resultOptions,
   acceptsProgramArgs: ({ bin, module }) => bin !== undefined || module !== undefined,
   help: `Examples:
   glomers challenges 3d --bin ./my-node    run a row on your program, in any language
@@ -137,6 +141,10 @@ Exit codes:
     } as const;
     const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
     const results = collectResults(selected, attempts);
+    const resolveLocation = createLocationResolver(subject?.file ?? ".", directory);
+    for (const result of results.filter(({ outcome }) => outcome !== "not solved")) {
+      context.results?.add(() => describeChallenge(result, attempts.get(result.row.id), resolveLocation));
+    }
     output.print(`\n${renderResults(results, output)}`);
     output.print(renderResultsSummary(results));
     // Passing runs in virtual time are not stored, so this line is the only record of the seed.

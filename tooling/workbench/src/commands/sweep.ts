@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/engine";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { defineCommand } from "../cli/command.ts";
+import { resultOptions } from "../result/options.ts";
 import { forwardedArguments, forwardedOptions, workloadOption } from "../sweep/shared-options.ts";
 import { SWEEP_FAULTS } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
@@ -134,7 +135,7 @@ export const sweep = defineCommand({
     }),
     store: textOption("--store <dir>", "folder for failing runs", "store"),
   },
-  moreOptions: forwardedOptions,
+  moreOptions: [...forwardedOptions, ...resultOptions],
   acceptsProgramArgs: () => true,
   help: `Examples:
   glomers sweep -w broadcast --module packages/broadcast --seeds 2000

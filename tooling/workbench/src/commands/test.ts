@@ -20,6 +20,8 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
+import { describeRun } from "../result/describe-run.ts";
+import { resultOptions } from "../result/options.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
 import { createProgressObserver } from "../run/progress.ts";
@@ -48,7 +50,7 @@ export const test = defineCommand({
     "Arguments after -- are passed to the program.",
   usage: "--bin FILE -w WORKLOAD [options] [-- ARGUMENTS]",
   options: {},
-  moreOptions: testOptions,
+  moreOptions: [...testOptions, ...resultOptions],
   extraArguments: "pass-to-program",
   acceptsProgramArgs: () => true,
   help: `Examples:
@@ -133,6 +135,7 @@ async function testSeed(
   );
   output.status(null);
   printRun(run, run.folder, context, await chooseTimeNote(run, setup.subject.kind, context));
+  context.results?.add(() => describeRun(run, run.folder, directory));
   const note = warnOfLargeStore(root, options.store);
   if (note !== null) output.printError(note);
   return run.outcome;

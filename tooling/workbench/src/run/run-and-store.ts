@@ -18,6 +18,10 @@ export interface StoreConfig {
   readonly version: string;
 }
 
+export interface StoredRun extends CompletedRun {
+  readonly folder: string;
+}
+
 /**
  * Runs a test case and writes each event as it happens. After an interruption or a crash, the folder has
  * all events up to that point, and results.edn gives the reason.
@@ -26,7 +30,7 @@ export async function runAndStore(
   testCase: TestCase,
   config: SharedRunConfig & { readonly again: string },
   storeConfig: StoreConfig,
-): Promise<CompletedRun & { readonly folder: string }> {
+): Promise<StoredRun> {
   const store = openStore(withSubjectDefaults(testCase, config.subject), config.again, storeConfig);
   const write = (event: TraceEvent): void => {
     store.write(event);

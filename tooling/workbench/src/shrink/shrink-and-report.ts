@@ -5,7 +5,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import { printRun } from "../run/print-run.ts";
-import { storeRun } from "../run/run-and-store.ts";
+import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, isPreemptible, type SharedRunConfig } from "../run/run-case.ts";
 import { describeFailure, writeFailureRecord } from "../sweep/failure-record.ts";
 import { describeProgress } from "./describe-progress.ts";
@@ -39,7 +39,7 @@ export async function shrinkAndReport(
   budgetMs: number,
   root: string,
   context: Context,
-): Promise<CompletedRun> {
+): Promise<StoredRun> {
   const { output, directory, version } = context;
   const searchMs = setup.subject.kind === "bin" ? budgetMs * REAL_TIME_SEARCH_FRACTION : budgetMs;
   const trials = new Trials(found, setup, searchMs);
@@ -73,7 +73,7 @@ export async function shrinkAndReport(
     output.print(`${lines.join("\n")}\n`);
   }
   printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
-  return shrunk;
+  return { ...shrunk, folder };
 }
 
 function buildShrinkCommand(again: string, folder: string, budgetSeconds: number): string {

@@ -6,13 +6,14 @@ import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { offerVirtualTime } from "../guest/virtual-time-advice.ts";
 import { throttleProgress } from "../run/progress.ts";
-import { storeRun } from "../run/run-and-store.ts";
+import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, isPreemptible, noteIgnoredPreemption, type TestCase } from "../run/run-case.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { failureCause } from "./cause.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
+import { reportSweep } from "./report-sweep.ts";
 import { SweepResults } from "./results.ts";
 import { runSeeds } from "./run-seeds.ts";
 import { drawRun, type SweepRange } from "./swarm.ts";
@@ -62,8 +63,12 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
   const start = performance.now();
   const showProgress = throttleProgress(output);
   const shouldStop = (): boolean => interruption.cause !== null || tally.failures >= options.maxFailures;
-  const print = (run: CompletedRun, folder: string): void =>
+  const examplesByCause = new Map<string | null, StoredRun>();
+  const print = (run: CompletedRun, folder: string): void => {
+    const cause = failureCause(run.outcome, false);
+    if (!examplesByCause.has(cause)) examplesByCause.set(cause, { ...run, folder });
     output.print(failureText({ ...run, store: displayPath(folder, directory) }, output.colours));
+  };
 
   const record = (run: CompletedRun): void => {
     const disposition = results.add(run);
@@ -101,13 +106,14 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
   for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);
 
   const budgetMs = (options.budgetSeconds * 1000) / results.firstFailures.size;
-  for (const failure of results.firstFailures.values()) {
+  for (const [cause, failure] of results.firstFailures) {
     if (interruption.cause !== null || budgetMs === 0) break;
     // A run that crashed has no history to shrink.
     if (failure.outcome.kind === "crashed") continue;
     output.print("");
-    await shrinkAndReport(failure, setup, budgetMs, storage.root, context);
+    examplesByCause.set(cause, await shrinkAndReport(failure, setup, budgetMs, storage.root, context));
   }
+  reportSweep(options.workload, examplesByCause, results, context);
   const offer = tally.failures > 0 ? await offerVirtualTime(options.subject, context) : null;
   if (offer !== null) output.print(`\n${offer}`);
   return interruption.cause?.code ?? tally.code;

@@ -1,0 +1,133 @@
+/** Reduces findings and error messages to what a program or a coding agent needs, within a few kB. */
+import {
+  type Finding,
+  findLoggedError,
+  formatTime,
+  type Story,
+  type StoryStep,
+} from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
+import type { SourceLocation, TraceEvent } from "@gossip-glomers/history";
+import { formatSource, truncate } from "../format.ts";
+import type { ResolveLocation, ResultFinding } from "./result.ts";
+
+const MAX_FINDINGS = 5;
+const MAX_QUOTES = 20;
+const MAX_TEXT_LENGTH = 500;
+
+/** As compilers print a place: `./main.go:12:3: undefined: x`. */
+const FILE_AND_LINE = /(?<![^\s"'(])([^\s"'():]+):(\d+)/;
+
+export function listRunFindings(outcome: RunOutcome, resolve: ResolveLocation): readonly ResultFinding[] {
+  if (outcome.kind === "crashed") {
+    const location = resolveFirst(listErrorFrames(outcome.events), resolve);
+    return [{ ...describeMessage("crash", outcome.reason), ...toFields(location) }];
+  }
+  const { findings, interrupted } = outcome.judged;
+  const reduced = findings.slice(0, MAX_FINDINGS).map((finding) => reduceFinding(finding, resolve));
+  // Fixing the first finding often fixes the others, so only it keeps its steps.
+  const brief = reduced.map((finding, index) => (index === 0 ? finding : { ...finding, steps: [] }));
+  return interrupted === null
+    ? brief
+    : [describeMessage("interrupted", `The run was ${interrupted}.`), ...brief];
+}
+
+/** Describes why a command could not run. The message may quote a compiler. */
+export function describeError(message: string, resolve: ResolveLocation): ResultFinding {
+  const finding = describeMessage("cannot-run", message);
+  const location = resolveFirst([...finding.quotes, finding.headline].map(parseLocation), resolve);
+  return { ...finding, ...toFields(location) };
+}
+
+/** The first line of the message is the headline, and the others are quoted. */
+export function describeMessage(kind: string, message: string): ResultFinding {
+  const [headline = "", ...quotes] = message.trim().split("\n");
+  return {
+    kind,
+    severity: "error",
+    headline: shorten(headline),
+    cause: "",
+    ...toFields(null),
+    steps: [],
+    quotes: limitQuotes(quotes),
+  };
+}
+
+function reduceFinding({ kind, severity, story }: Finding, resolve: ResolveLocation): ResultFinding {
+  return {
+    kind,
+    severity,
+    headline: shorten(story.headline),
+    cause: shorten(story.because),
+    ...toFields(resolveFirst(listLocations(story), resolve)),
+    steps: story.steps.map((step) => formatStep(step, resolve)),
+    quotes: limitQuotes(story.quotes ?? []),
+  };
+}
+
+/** Best first: where an error was raised, a line that the story quotes, the root cause, the wrong reply. */
+function listLocations({
+  quotes = [],
+  phrases,
+  steps,
+}: Story): readonly (SourceLocation | null | undefined)[] {
+  const quotedLines = phrases.quotes.filter((phrase) => phrase.id === "detail-source-line");
+  return [
+    findLoggedError(quotes)?.frame,
+    ...quotedLines.map(({ params }) => parseLocation(params.line)),
+    steps.find(({ isGuilty }) => isGuilty)?.source,
+    steps.find(({ isWrong }) => isWrong)?.source,
+  ];
+}
+
+/** Returns, for each node, the author's line in the last error that it logged. */
+function listErrorFrames(events: readonly TraceEvent[]): readonly (SourceLocation | null | undefined)[] {
+  const logs = events.filter((event) => event.kind === "log");
+  return [...new Set(logs.map(({ node }) => node))].map((node) => {
+    const lines = logs.filter((log) => log.node === node).map(({ line }) => line);
+    return findLoggedError(lines)?.frame;
+  });
+}
+
+function parseLocation(text: string): SourceLocation | null {
+  const [, file, line] = FILE_AND_LINE.exec(text) ?? [];
+  return file === undefined ? null : { file, line: Number(line) };
+}
+
+function resolveFirst(
+  candidates: readonly (SourceLocation | null | undefined)[],
+  resolve: ResolveLocation,
+): SourceLocation | null {
+  for (const candidate of candidates) {
+    const location = candidate ? resolve(candidate) : null;
+    if (location !== null) return location;
+  }
+  return null;
+}
+
+function toFields(location: SourceLocation | null): Pick<ResultFinding, "file" | "line"> {
+  return { file: location?.file ?? null, line: location?.line ?? null };
+}
+
+/** `2.053 s: n1 tells n0, but the message is lost (main.go:38) [root cause]` */
+function formatStep(
+  { at, sentence, source, isGuilty, isWrong }: StoryStep,
+  resolve: ResolveLocation,
+): string {
+  const parts = [`${formatTime(at)}: ${shorten(sentence)}`];
+  if (source !== undefined) parts.push(`(${formatSource(resolve(source) ?? source)})`);
+  if (isGuilty === true) parts.push("[root cause]");
+  else if (isWrong === true) parts.push("[wrong]");
+  return parts.join(" ");
+}
+
+/** Keeps both ends of a long output: a compiler prints its cause first, and a runtime often last. */
+function limitQuotes(quotes: readonly string[]): readonly string[] {
+  if (quotes.length <= MAX_QUOTES) return quotes.map(shorten);
+  const half = MAX_QUOTES / 2;
+  return [...quotes.slice(0, half), "…", ...quotes.slice(-half)].map(shorten);
+}
+
+function shorten(text: string): string {
+  return truncate(text, MAX_TEXT_LENGTH);
+}

@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { describeError, describeMessage } from "./build-findings.ts";
+import { renderAnnotations, renderJunit, renderResultJson } from "./render.ts";
+import type { CommandResult, ResultFinding, TestResult } from "./result.ts";
+
+const NO_RUN = { page: null, store: null, again: null };
+
+function createResult(finding: ResultFinding, ...others: readonly TestResult[]): CommandResult {
+  const failed: TestResult = { name: "3b", verdict: "failed", findings: [finding], ...NO_RUN, again: "go" };
+  return { command: "challenges", verdict: "failed", exitCode: 1, tests: [failed, ...others] };
+}
+
+const LOST: ResultFinding = {
+  ...describeMessage("lost", "5 is lost."),
+  cause: "Send it again.",
+  file: "main.go",
+  line: 38,
+  steps: ["n0 tells n1"],
+};
+
+test("JUnit has a case per test, and counts an inconclusive one as an error", () => {
+  const result = createResult(
+    LOST,
+    { name: "3a", verdict: "passed", findings: [], ...NO_RUN },
+    { name: "3d", verdict: "unknown", findings: [], ...NO_RUN },
+  );
+  expect(renderJunit(result)).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+<testsuites name="glomers challenges" tests="3" failures="1" errors="1">
+  <testsuite name="glomers challenges" tests="3" failures="1" errors="1">
+    <testcase name="3b" classname="glomers challenges" file="main.go" line="38">
+      <failure message="5 is lost." type="lost">5 is lost. Send it again.
+  n0 tells n1
+
+Again: go</failure>
+    </testcase>
+    <testcase name="3a" classname="glomers challenges">
+      <system-out></system-out>
+    </testcase>
+    <testcase name="3d" classname="glomers challenges">
+      <error message="unknown" type="unknown"></error>
+    </testcase>
+  </testsuite>
+</testsuites>
+`);
+});
+
+test("an annotation names the line by its path in the repository", () => {
+  expect(renderAnnotations(createResult(LOST), (file) => `node/${file}`)).toEqual([
+    "::error file=node/main.go,line=38,title=glomers%3A 3b::5 is lost. Send it again.%0A  n0 tells n1%0AAgain: go",
+  ]);
+});
+
+test("a node's text stays text in every format", () => {
+  const text = '"/><x>&]]>\u001b[31m\u009b\u0000\ud800\uffff%0A\r\n::warning::x';
+  const result = createResult({ ...LOST, headline: text, file: `a,line=1::${text}`, quotes: [text] });
+
+  const json = renderResultJson(result);
+  expect(JSON.parse(json)).toEqual(result);
+  expect(json).not.toMatch(/[^\P{Cc}\n]/u);
+
+  const xml = renderJunit(result);
+  expect(xml.match(/[<>"]/g)).toEqual(renderJunit(createResult(LOST)).match(/[<>"]/g));
+  expect(xml).not.toMatch(/&(?!#\d+;)|[^\P{Cc}\n]|\p{Cs}|\uffff/u);
+
+  const [annotation] = renderAnnotations(result, String);
+  expect(annotation).toMatch(/^::error file=[^:,]*,line=38,title=[^:,]*::\P{Cc}*$/u);
+  expect(annotation).toContain("%250A");
+});
+
+test("an error is located at the first existing file that it names, and stays short", () => {
+  const output = [
+    "It does not compile:",
+    "at 12:30",
+    "./main.go:7:2: undefined: x",
+    ...Array(99).fill("more"),
+  ];
+  const finding = describeError(output.join("\n"), ({ file, line }) =>
+    file === "./main.go" ? { file: "node/main.go", line } : null,
+  );
+  expect(finding).toMatchObject({ headline: "It does not compile:", file: "node/main.go", line: 7 });
+  expect(finding.quotes).toHaveLength(21);
+});

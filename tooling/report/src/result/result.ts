@@ -1,0 +1,48 @@
+/**
+ * The result of `test`, `challenges` or `sweep`, for programs: as JSON, as JUnit XML, and as annotations.
+ *
+ * The JSON is this type verbatim, and docs/ci.md documents it. Fields may be added, but never changed.
+ */
+import type { SourceLocation } from "@gossip-glomers/history";
+
+/** `error` means that nothing could be judged: the options are bad, or the program does not compile. */
+export type ResultVerdict = "passed" | "failed" | "unknown" | "error";
+
+export interface CommandResult {
+  readonly command: string;
+  readonly verdict: ResultVerdict;
+  readonly exitCode: number;
+  readonly tests: readonly TestResult[];
+}
+
+/** A run, a challenge, or one cause of a sweep's failures. It is plain data, so a child process can send it. */
+export interface TestResult {
+  readonly name: string;
+  readonly verdict: ResultVerdict;
+  /** The most important one comes first. */
+  readonly findings: readonly ResultFinding[];
+  /** The path of the HTML report. */
+  readonly page: string | null;
+  /** The run's folder. */
+  readonly store: string | null;
+  /** The command that repeats the run. */
+  readonly again: string | null;
+}
+
+export interface ResultFinding {
+  readonly kind: string;
+  readonly severity: "error" | "warning";
+  readonly headline: string;
+  /** Empty if none is known. */
+  readonly cause: string;
+  /** An existing file, as a path from the working directory. Null together with `line`. */
+  readonly file: string | null;
+  readonly line: number | null;
+  /** What happened, in order. */
+  readonly steps: readonly string[];
+  /** Verbatim evidence, such as a stack trace or a compiler's output. */
+  readonly quotes: readonly string[];
+}
+
+/** Returns a location as a path from the working directory, or null if there is no such file. */
+export type ResolveLocation = (location: SourceLocation) => SourceLocation | null;

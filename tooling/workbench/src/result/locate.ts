@@ -1,0 +1,39 @@
+/** Finds the file that a trace, a stack trace or a compiler names. */
+import { statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import type { ResolveLocation } from "@gossip-glomers/report/terminal";
+import { displayPath } from "../files.ts";
+
+/**
+ * A name may be absolute, relative to the program or to its module's root, or begin with a Go module's name.
+ * So it is looked up in the program's folder and above, and then again without its first segment.
+ *
+ * @param program - a file or a folder, relative to the working directory
+ */
+export function createLocationResolver(program: string, directory: string): ResolveLocation {
+  const folders = [...listAncestors(resolve(directory, program)), directory];
+  return ({ file, line }) => {
+    const segments = file.split("/");
+    for (const start of segments.keys()) {
+      const name = segments.slice(start).join("/");
+      const path = folders.map((folder) => join(folder, name)).find(isFile);
+      if (path !== undefined) return { file: displayPath(path, directory), line };
+    }
+    return null;
+  };
+}
+
+/** Begins with the path itself. */
+function listAncestors(path: string): readonly string[] {
+  const parent = dirname(path);
+  return parent === path ? [path] : [path, ...listAncestors(parent)];
+}
+
+/** A node wrote the name, so it may be too long or otherwise no path at all. */
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

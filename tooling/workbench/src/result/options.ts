@@ -1,0 +1,49 @@
+/** The options that ask `test`, `challenges` and `sweep` for a result that programs can read. */
+import type { OptionEntry } from "@gossip-glomers/engine/data";
+
+const GROUP = "For CI, editors and coding agents:";
+
+/** For the help and for Commander. Their values are read by `readResultRequest`. */
+export const resultOptions: readonly OptionEntry[] = [
+  { flags: "--json", description: "print only the verdict and the findings, as JSON", group: GROUP },
+  { flags: "--junit <file>", description: "also write them to a file, as JUnit XML", group: GROUP },
+];
+
+const COMMANDS: readonly string[] = ["test", "challenges", "sweep"];
+
+export interface ResultRequest {
+  readonly command: string;
+  readonly isJson: boolean;
+  readonly junitFile: string | null;
+  /** The value of `--module` or `--bin`, or else the working directory. */
+  readonly program: string;
+  /** The arguments without these options, which do not belong in the command that repeats a run. */
+  readonly argv: readonly string[];
+}
+
+/**
+ * Reads the options without validating the rest, because a bad command line must get its result, too.
+ * Returns null for the other commands, and for the help.
+ *
+ * @param argv - the arguments before `--`
+ */
+export function readResultRequest(argv: readonly string[]): ResultRequest | null {
+  const command = argv.find((argument) => !argument.startsWith("-")) ?? "";
+  if (!COMMANDS.includes(command) || argv.includes("--help") || argv.includes("-h")) return null;
+  const isResultOption = (argument: string, index: number): boolean =>
+    /^--(json$|junit$|junit=)/.test(argument) || argv[index - 1] === "--junit";
+  return {
+    command,
+    isJson: argv.includes("--json"),
+    junitFile: findValue(argv, "--junit"),
+    program: findValue(argv, "--module") ?? findValue(argv, "--bin") ?? ".",
+    argv: argv.filter((argument, index) => !isResultOption(argument, index)),
+  };
+}
+
+/** If an option is repeated, its last value wins. */
+function findValue(argv: readonly string[], flag: string): string | null {
+  const index = argv.findLastIndex((argument) => argument === flag || argument.startsWith(`${flag}=`));
+  if (index < 0) return null;
+  return (argv[index] === flag ? argv[index + 1] : argv[index]?.slice(flag.length + 1)) ?? null;
+}

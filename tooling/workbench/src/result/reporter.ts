@@ -1,0 +1,107 @@
+/**
+ * Collects the tests of a command, and at its end writes them in the formats that were asked for.
+ *
+ * It lives outside of the command, so that there is a result however the command ends.
+ */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, relative, resolve } from "node:path";
+import { OptionError } from "@gossip-glomers/engine/data";
+import {
+  type CommandResult,
+  describeError,
+  type ResultVerdict,
+  renderAnnotations,
+  renderJunit,
+  renderResultJson,
+  type TestResult,
+} from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import { exitCode } from "../cli/exit-code.ts";
+import { createLocationResolver } from "./locate.ts";
+import type { ResultRequest } from "./options.ts";
+
+/** These options make no run that ends, or none at all. */
+const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list"];
+
+type Surroundings = Pick<Context, "output" | "directory" | "env">;
+
+export class ResultReporter {
+  readonly #request: ResultRequest;
+  readonly #surroundings: Surroundings;
+  readonly #tests: TestResult[] = [];
+  #isFinished = false;
+
+  constructor(request: ResultRequest, surroundings: Surroundings) {
+    this.#request = request;
+    this.#surroundings = surroundings;
+  }
+
+  /** @throws {OptionError} before a long run whose result could not be delivered */
+  validate(): void {
+    const { isJson, junitFile, argv } = this.#request;
+    const flag = INCOMPATIBLE_FLAGS.find((candidate) => argv.includes(candidate));
+    if (flag !== undefined && (isJson || junitFile !== null)) {
+      throw new OptionError(`Expected ${flag} or ${isJson ? "--json" : "--junit"}, not both`);
+    }
+    // This also removes the previous result, which must not survive a process that is killed.
+    const problem = this.#writeJunit("");
+    if (problem !== null) throw new OptionError(problem);
+  }
+
+  /** @param describe - is called only if a format was asked for, because explaining a run takes time */
+  add(describe: () => TestResult): void {
+    const { isJson, junitFile } = this.#request;
+    if (isJson || junitFile !== null || this.#annotates) this.#tests.push(describe());
+  }
+
+  /** Records why the command could not do its work. */
+  addError(message: string): void {
+    const resolveLocation = createLocationResolver(this.#request.program, this.#surroundings.directory);
+    const findings = [describeError(message, resolveLocation)];
+    this.add(() => ({ name: "setup", verdict: "error", findings, page: null, store: null, again: null }));
+  }
+
+  /** Only the first call has an effect. */
+  finish(code: number): void {
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    const { output, directory, env } = this.#surroundings;
+    const { command, isJson } = this.#request;
+    const tests = this.#tests;
+    const result: CommandResult = { command, verdict: findVerdict(code, tests), exitCode: code, tests };
+    const problem = this.#writeJunit(renderJunit(result));
+    if (problem !== null && code !== exitCode.badArguments) output.printError(problem);
+    if (this.#annotates) {
+      const toRepositoryPath = (file: string): string =>
+        relative(env.GITHUB_WORKSPACE ?? directory, resolve(directory, file));
+      // The runner reads workflow commands from both streams, and stdout may be parsed.
+      for (const line of renderAnnotations(result, toRepositoryPath)) output.printError(line);
+    }
+    if (isJson) output.print(renderResultJson(result));
+  }
+
+  get #annotates(): boolean {
+    return this.#surroundings.env.GITHUB_ACTIONS === "true";
+  }
+
+  /** Returns why the file could not be written, or null. */
+  #writeJunit(text: string): string | null {
+    const { junitFile } = this.#request;
+    if (junitFile === null) return null;
+    const path = resolve(this.#surroundings.directory, junitFile);
+    try {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text);
+      return null;
+    } catch (error) {
+      return `--junit ${junitFile} cannot be written: ${error instanceof Error ? error.message : error}`;
+    }
+  }
+}
+
+function findVerdict(code: number, tests: readonly TestResult[]): ResultVerdict {
+  if (code === exitCode.valid) return "passed";
+  const verdicts = new Set(tests.map(({ verdict }) => verdict));
+  if (verdicts.has("error")) return "error";
+  return verdicts.has("failed") ? "failed" : "unknown";
+}

@@ -1,0 +1,54 @@
+/** Runs a command line, and reports its result to programs if the command has one. */
+import type { Context, Output } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { runProgram } from "../cli/program.ts";
+import { readResultRequest } from "./options.ts";
+import type { ResultReporter } from "./reporter.ts";
+
+/** @param onStart - receives the reporter, so that a process which must end early can still finish it */
+export async function runAndReport(
+  args: readonly string[],
+  processContext: Context,
+  onStart: (results: ResultReporter, isJson: boolean) => void = () => {},
+): Promise<ExitCode> {
+  const request = readResultRequest(processContext.argv);
+  if (request === null)
+    return runProgram(args, processContext, (invocation) => invocation.run(processContext));
+
+  // Other commands start without the renderers.
+  const { ResultReporter } = await import("./reporter.ts");
+  const results = new ResultReporter(request, processContext);
+  onStart(results, request.isJson);
+  const output = request.isJson ? withoutStdout(processContext.output) : processContext.output;
+  const context = { ...processContext, argv: request.argv, output, results };
+  try {
+    const code = await runProgram(
+      args,
+      context,
+      (invocation) => {
+        results.validate();
+        return invocation.run(context);
+      },
+      (message) => results.addError(message),
+    );
+    results.finish(code);
+    return code;
+  } catch (error) {
+    results.addError(error instanceof Error ? error.message : String(error));
+    results.finish(context.interruption.cause?.code ?? exitCode.crashed);
+    throw error;
+  }
+}
+
+function withoutStdout({ columns, printError }: Output): Output {
+  const ignore = (): void => {};
+  return {
+    interactive: false,
+    columns,
+    colours: false,
+    print: ignore,
+    printError,
+    clearScreen: ignore,
+    status: ignore,
+  };
+}
