@@ -112,7 +112,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     step: "5a",
     mistake: "throws when it lists commits",
     edits: [["known.map", "knwon.map"]],
-    failure: /its handler failed/,
+    failure: /knwon is not defined/,
   },
   {
     step: "5b",
@@ -129,19 +129,25 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     step: "5c",
     mistake: "answers polls from its own logs",
     edits: [['answer("poll", request)', "keeper.poll(request)"]],
-    failure: /n1 answered a poll .* with nothing/,
+    failure: /The last polls at n1 lack/,
   },
   {
     step: "6a",
     mistake: "forgets writes after each transaction",
     edits: [["txn({ txn }) {", "txn({ txn }) {\nstore.clear();"]],
-    failure: /n0 showed nothing in key \d+, .* after n0 had acknowledged/,
+    failure: /n0 showed nothing in key \d+ after it had confirmed/,
   },
   {
     step: "6b",
     mistake: "never replicates",
     edits: [["node.send(other, news, { key, value });", ""]],
-    failure: /showed nothing in key \d+, .* had acknowledged a write/,
+    failure: /never send each other anything/,
+  },
+  {
+    step: "6b",
+    mistake: "ignores the writes that it is sent",
+    edits: [["store.set(key, value);\n  });", "});"]],
+    failure: /No node ever returned a value that was written at another node/,
   },
   {
     step: "6b",

@@ -82,7 +82,7 @@ browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
 });
 
-browserTest("a slow run hides the last result, and a failed grading scenario is shown unasked", async () => {
+browserTest("a slow run hides the last result, and a failed hard run is shown unasked", async () => {
   const step = getStep("3d");
   const { page, errors } = await openPage(`${PAGE_URL}#3d`);
   await waitForStatus(page, /the limit is 30/);
@@ -103,7 +103,7 @@ browserTest("a slow run hides the last result, and a failed grading scenario is 
   // The page ends a short run after 15 s of real time, which the step's own could exceed on a busy machine.
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
-  await page.locator(".grade", { hasText: "the network may also break, as in this run" }).waitFor();
+  await page.locator(".grade", { hasText: "A partition cuts n0 off" }).waitFor();
   await page.locator(".explanation h1", { hasText: "never heard of" }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
   await page.getByRole("button", { name: "Heal the network" }).click();

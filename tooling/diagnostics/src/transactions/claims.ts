@@ -96,6 +96,7 @@ const ANOMALY_CLAIMS = {
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.otherNode} showed ${formatReadResult(p.otherResult)} in key ${p.key}, but ${p.node} still showed ${formatReadResult(p.result)}.`,
   "txn-never-replicated": (): string => "The nodes never send each other anything.",
+  "txn-writes-never-cross": (): string => "No node ever returned a value that was written at another node.",
 } as const;
 
 const DEPENDENCY_CLAIMS = {

@@ -5,13 +5,15 @@
  *     unwritten-value       it returned a value that no client wrote, such as 0 for a missing key
  *     changed-answer        its reply changed a write of the request, or left out a step
  *     misused-state         it corrupts or ignores what it stores at a service (causes/misused-state.ts)
- *     not-replicated        it never sends anything to another node or to a service
+ *     not-replicated        it never sends anything to another node or a service, or no write ever shows there
  *     internal, G1a, G1b    a read missed its own write, or saw an aborted or intermediate one
  *     vanished-write        it lost a write that it had confirmed itself (vanished-writes.ts)
  *     diverged-replicas     replicas of a register stay different (divergence.ts)
  */
-import type { TransactionAnalysis } from "@gossip-glomers/checkers";
+import type { Transaction, TransactionAnalysis } from "@gossip-glomers/checkers";
+import { involvesClient } from "@gossip-glomers/history";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
+import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
@@ -72,15 +74,36 @@ function warnOfMisusedState(context: TransactionContext): readonly Finding[] {
   return buildFindings(context.run, "misused-state", "warning", [explained]);
 }
 
-function warnOfMissingReplication({ run }: TransactionContext): readonly Finding[] {
-  if (ValueFlow.of(run).nodes.length < 2 || !areNodesIsolated(run)) return [];
+function warnOfMissingReplication(context: TransactionContext): readonly Finding[] {
+  const { run } = context;
+  if (ValueFlow.of(run).nodes.length < 2) return [];
+  const isIsolated = areNodesIsolated(run);
+  if (!isIsolated && !doWritesStayLocal(context)) return [];
   const explained = buildCase({
-    headline: { kind: "txn-never-replicated" },
-    advice: phrase("advice-replicate-writes"),
+    headline: { kind: isIsolated ? "txn-never-replicated" : "txn-writes-never-cross" },
+    advice: phrase(isIsolated ? "advice-replicate-writes" : "advice-apply-replicated-writes"),
     details: [phrase("detail-allowed-by-model")],
     steps: [],
   });
   return buildFindings(run, "not-replicated", "warning", [explained]);
+}
+
+/** Whether no read returned a write of another node, although the run went on long after the nodes had talked. */
+function doWritesStayLocal(context: TransactionContext): boolean {
+  const { run } = context;
+  if (context.isList) return false;
+  const getNode = ({ completion }: Transaction) => run.operationEvents.get(completion.index)?.node;
+  const reads = context.listReads();
+  const hasCrossed = reads.some(({ transaction, step }) => {
+    const write = context.findWrite(step, step.value);
+    return write !== undefined && getNode(write.transaction) !== getNode(transaction);
+  });
+  if (hasCrossed || new Set(reads.map(({ transaction }) => getNode(transaction))).size < 2) return false;
+  const first = [...run.messages.values()].find(
+    (message) => !involvesClient(message) && run.deliveries.has(message.id),
+  );
+  const lastReadAt = reads.at(-1)?.transaction.invocation.time ?? 0;
+  return first !== undefined && lastReadAt - first.at > estimateSettlingTime(run);
 }
 
 function warnOfUnintendedAnomalies(

@@ -90,6 +90,7 @@ export const TRANSACTION_WORDING = {
     `Does a transaction start from what it read from ${p.service}, with keys of the same type as the client's?`,
   "advice-one-transaction-at-a-time":
     "Finish one transaction before the next begins, or lock every key that it reads or writes.",
+  "advice-apply-replicated-writes": "Does a node store the writes that the others send it?",
   "advice-replicate-writes": "Send each write to the other nodes, or let one node execute all transactions.",
   "advice-replicas-may-lag":
     "A replica may lag. Confirm a write only once every node that serves reads has it.",

@@ -58,9 +58,12 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
     // The code panel is hidden, and cannot take the focus, until the next render.
     requestAnimationFrame(() => codePanel.current?.focus());
   };
-  const showFailedRun = ({ run: { scenario, options, seed }, displayed }: GradingFailure): void => {
+  const showFailedRun = ({ run, displayed }: GradingFailure): void => {
+    const { options, seed } = run;
     if (displayed !== null) runState.display(displayed);
-    if (scenario === null) controls.startPreview({ options, seed });
+    // The learner keeps working in a short run. The official one is too long, and the smoke run too sparse for limits.
+    const isPreview = run.kind === "official" || (run.kind === "hard" && run.hardRun.name === "smoke");
+    if (isPreview) controls.startPreview({ options, seed });
     else controls.changeSettings({ options, seed });
   };
   // The run that failed grading is more useful than the short run that passed, so it is shown unasked.

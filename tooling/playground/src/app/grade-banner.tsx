@@ -1,6 +1,6 @@
 /** The progress or result of grading, above the explanation of the displayed run. */
 import type { JSX } from "preact";
-import { describeFailure } from "../lessons/grading.ts";
+import { describeFailure, type GradingRun } from "../lessons/grading.ts";
 import { getGuide } from "../lessons/guides.ts";
 import { getNextStep, type Step } from "../lessons/steps.ts";
 import { CheckMark } from "./check-mark.tsx";
@@ -19,10 +19,26 @@ interface Props {
   readonly onEndPreview: (() => void) | null;
 }
 
-const OFFICIAL_RUN = {
-  condition: "In the challenge’s own test",
-  introduction: "The short run went well, but not this longer one, the challenge’s own test.",
-};
+/** Returns the words before the headline of a failure, and those that introduce the run when it is shown. */
+function describeRun(run: GradingRun): { readonly condition: string; readonly introduction: string } {
+  switch (run.kind) {
+    case "short":
+      return {
+        condition: "With the step’s own settings",
+        introduction: "Your settings went well, but not those of the step, as in this run.",
+      };
+    case "hard":
+      return {
+        condition: `In the ${run.hardRun.name} run`,
+        introduction: `The short run went well, but not this one. ${run.hardRun.difference ?? ""}`.trim(),
+      };
+    case "official":
+      return {
+        condition: "In the challenge’s own test",
+        introduction: "The short run went well, but not this longer one, the challenge’s own test.",
+      };
+  }
+}
 
 export function GradeBanner(props: Props): JSX.Element {
   const { grading } = props;
@@ -31,7 +47,7 @@ export function GradeBanner(props: Props): JSX.Element {
   return (
     <p class="grade">
       <span>
-        The short run went well. Now the challenge’s own, longer test: {grading.passedRuns} of{" "}
+        The short run went well. Now harder runs, and the challenge’s own test: {grading.passedRuns} of{" "}
         {grading.totalRuns} runs done
       </span>
       <progress
@@ -45,8 +61,8 @@ export function GradeBanner(props: Props): JSX.Element {
 
 function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Element {
   const { failure, displayed, onShowFailure, onEndPreview } = props;
-  const { options, seed, scenario } = failure.run;
-  const { condition, introduction } = scenario ?? OFFICIAL_RUN;
+  const { options, seed } = failure.run;
+  const { condition, introduction } = describeRun(failure.run);
   const isDisplayed = displayed?.workspace.options === options && displayed.workspace.seed === seed;
   if (isDisplayed) {
     return (

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import {
   describeFailure,
+  describeGradingFailure,
   explainViolatedLimit,
   type GradingRun,
   listGradingRuns,
@@ -115,9 +116,9 @@ async function grade(
     if (response === null || signal.aborted) return;
 
     const isValid = response.kind === "finished" && response.data.valid === true;
-    const headline = describeFailure(response);
-    // A scenario that passes says nothing about the limits, which may not even apply to it.
-    const hasRelevantLimits = isValid && (run.scenario === null || headline !== null);
+    const headline = describeGradingFailure(run, response);
+    // A hard run that passes says nothing about the limits, which do not apply to it.
+    const hasRelevantLimits = isValid && (run.kind !== "hard" || headline !== null);
     if (hasRelevantLimits) grading = { ...grading, limits: response.limits };
     if (headline !== null) {
       const cause = explainViolatedLimit(response)?.because ?? "";

@@ -4,7 +4,7 @@ import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";
 import { createWorkspace } from "../workspace/workspace.ts";
-import { describeFailure, listGradingRuns } from "./grading.ts";
+import { describeGradingFailure, listGradingRuns } from "./grading.ts";
 import { getStep, STEPS } from "./steps.ts";
 
 /** Keeps the suite quick: about a tenth of an official run, or a thousand operations. */
@@ -12,14 +12,17 @@ function shorten(options: string): string {
   return withOption(options, "--time-limit", getNumberOption(options, "--rate", 0) >= 1000 ? "1" : "2");
 }
 
-/** Makes the short run, the scenario and one shortened official run. Returns the first failure, or null. */
+/** Makes the short run, the hard runs and one shortened official run. Returns the first failure, or null. */
 async function grade(stepId: string, code: string): Promise<string | null> {
   const step = getStep(stepId);
   const workspace = { ...createWorkspace(step), code };
-  const gradingRuns = listGradingRuns(step).filter(({ seed }) => seed === 1);
-  for (const { options, seed, scenario } of [{ ...workspace, scenario: "short run" }, ...gradingRuns]) {
-    const settings = { options: scenario === null ? shorten(options) : options, seed };
-    const failure = describeFailure(await runWorkspace({ ...workspace, ...settings }, { isGrading: true }));
+  for (const run of listGradingRuns(step).slice(0, -1)) {
+    const settings = {
+      options: run.kind === "official" ? shorten(run.options) : run.options,
+      seed: run.seed,
+    };
+    const response = await runWorkspace({ ...workspace, ...settings }, { isGrading: true });
+    const failure = describeGradingFailure(run, response);
     if (failure !== null) return failure;
   }
   return null;

@@ -1,94 +1,50 @@
 /**
  * Decides whether a step is solved.
  *
- * A short run can pass by luck, so grading repeats the challenge's official run with several seeds. Some steps
- * first run a scenario that exposes a mistake which the official run lets pass.
+ * The displayed run can pass by luck, or because its settings were changed. So grading makes the step's own
+ * short run, then the hard runs of `glomers challenges`, and then the official run with several seeds.
  */
+import {
+  CHALLENGES,
+  type HardRun,
+  hasMalformedReply,
+  listHardRuns,
+  shellQuote,
+} from "@gossip-glomers/engine";
 import type { RunResponse } from "../worker/messages.ts";
-import { withOption } from "../workspace/options.ts";
-import type { RunSettings } from "../workspace/workspace.ts";
+import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
 import { getOfficialOptions, type Step } from "./steps.ts";
 
-export interface GradingRun extends RunSettings {
-  /** Null for an official run. */
-  readonly scenario: Scenario | null;
-}
+export type GradingRun = RunSettings &
+  ({ readonly kind: "short" | "official" } | { readonly kind: "hard"; readonly hardRun: HardRun });
 
-/** A harder variant of the step's short run. It is still short, so the learner can keep working in it. */
-interface Scenario {
-  /** The options to change, by flag. Null removes an option. */
-  readonly changes: Readonly<Record<string, string | null>>;
-  /** Precedes the headline of a failure. */
-  readonly condition: string;
-  /** Introduces the failed run when it is shown. */
-  readonly introduction: string;
-}
-
-/** A node can meet the limits by never retrying. */
-const PARTITION: Scenario = {
-  changes: { "--at": "0.5-2.5s cut n0" },
-  condition: "When the network breaks",
-  introduction: "Your node is fast enough, but the network may also break, as in this run.",
-};
-
-/** The counter's official run has no latency, so its adds never overlap. */
-const SLOW_NETWORK: Scenario = {
-  changes: { "--latency": "100" },
-  condition: "When adds overlap",
-  introduction: "The short run went well, but on a slower network adds overlap, as in this run.",
-};
-
-/** The log's official run has no latency either. */
-const CONCURRENT_SENDS: Scenario = {
-  changes: { "--latency": "20", "--rate": "50" },
-  condition: "When sends overlap",
-  introduction: "The short run went well, but on a slower network sends overlap, as in this run.",
-};
-
-/** Writes that are sent during a partition may be lost, so replication is tested without one. */
-const WHOLE_NETWORK: Scenario = {
-  changes: { "--at": null },
-  condition: "When the network is whole",
-  introduction: "The short run went well, but not this one, in which the network stays whole.",
-};
-
-/** A fractured read needs messages that arrive at different times, and keys that are still empty. */
-const REORDERING: Scenario = {
-  changes: {
-    "--latency": "20",
-    "--rate": "200",
-    "--max-txn-length": "8",
-    "--key-count": "20",
-    "--max-writes-per-key": "2",
-  },
-  condition: "When messages overtake each other",
-  introduction: "The short run went well, but not this one, in which more messages overtake each other.",
-};
-
-const SCENARIO_BY_STEP: Readonly<Record<string, Scenario>> = {
-  "3d": PARTITION,
-  "3e": PARTITION,
-  "4": SLOW_NETWORK,
-  "5b": CONCURRENT_SENDS,
-  "5c": CONCURRENT_SENDS,
-  "6b": WHOLE_NETWORK,
-  "6c": REORDERING,
-};
+/** These lessons ask for every number even after a partition, or a node could meet their limits by never retrying. */
+const ROWS_WITH_PARTITIONS: Readonly<Record<string, string>> = { "3d": "3d+f", "3e": "3e+f" };
 
 const OFFICIAL_SEEDS = [1, 2];
-const SCENARIO_SEED = 1;
+const HARD_SEED = 1;
 
 export function listGradingRuns(step: Step): readonly GradingRun[] {
-  const official = OFFICIAL_SEEDS.map((seed) => ({
-    options: getOfficialOptions(step),
-    seed,
-    scenario: null,
-  }));
-  const scenario = SCENARIO_BY_STEP[step.id];
-  if (scenario === undefined) return official;
-  let { options } = step;
-  for (const [flag, value] of Object.entries(scenario.changes)) options = withOption(options, flag, value);
-  return [{ options, seed: SCENARIO_SEED, scenario }, ...official];
+  const { options, seed } = createWorkspace(step);
+  const runs: GradingRun[] = [{ kind: "short", options, seed }];
+  const rowId = ROWS_WITH_PARTITIONS[step.id] ?? step.id;
+  for (const hardRun of CHALLENGES.filter(({ id }) => id === rowId).flatMap(listHardRuns)) {
+    runs.push({ kind: "hard", hardRun, options: hardRun.args.map(shellQuote).join(" "), seed: HARD_SEED });
+  }
+  for (const seed of OFFICIAL_SEEDS) runs.push({ kind: "official", options: getOfficialOptions(step), seed });
+  return runs;
+}
+
+/** Says in one sentence why a run fails the grading. Returns null if it does not. */
+export function describeGradingFailure(run: GradingRun, response: RunResponse): string | null {
+  if (response.kind === "stopped") return response.headline;
+  const { valid, findings } = response.data;
+  const malformed = findings.find((finding) => hasMalformedReply([finding]));
+  if (valid === true && malformed !== undefined) return malformed.story.headline;
+  if (run.kind !== "hard") return describeFailure(response);
+  if (valid !== true) return response.hardRunVerdict === "failed" ? describeFailure(response) : null;
+  // The limits are meant for the official rate, but the lesson's rules hold at any.
+  return describeFailure({ ...response, limits: response.limits.filter(({ metric }) => metric === null) });
 }
 
 /** Says in one sentence why a run does not pass. Returns null if it passes. */

@@ -1,6 +1,7 @@
 /**
  * The promises in a step's text that its workload's checker does not enforce. Without them, a node that never
- * replicates would solve 6b, because read uncommitted allows that. `worker/rules.ts` checks them.
+ * replicates would solve 6b, because read uncommitted allows that. `worker/rules.ts` looks them up in the engine's findings
+ * and metrics.
  */
 import type { LimitResult } from "../worker/messages.ts";
 
@@ -8,10 +9,10 @@ export const RULE_TEXTS = {
   "no-resends": "no number is sent again to a node that has had it for a second",
   "stored-before-ack": "every add is in seq-kv before it is acknowledged",
   "no-crashes": "no request makes a handler throw",
-  "polls-complete": "a message can be polled from every node within a second",
+  "polls-complete": "every message can be polled from every node",
   "commits-kept": "committed offsets are remembered",
   "complete-replies": "every reply repeats the steps of its transaction",
-  "writes-visible": "a write shows on every connected node within a second",
+  "writes-visible": "a node keeps its writes, and they show on the other nodes",
   "atomic-visibility": "a transaction that sees one write of another one sees all of them",
 } as const;
 

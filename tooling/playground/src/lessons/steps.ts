@@ -24,7 +24,10 @@ const BROADCAST_OPTIONS = "-w broadcast --time-limit 10 --rate 5 --latency 20 --
 const LARGE_BROADCAST_OPTIONS = "-w broadcast --node-count 25 --time-limit 3 --latency 100 --recovery 3";
 const KAFKA_OPTIONS = "-w kafka --time-limit 5 --rate 20 --concurrency 2n --latency 5 --recovery 2";
 const TXN_OPTIONS =
-  "-w txn-rw-register --time-limit 5 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --availability total";
+  "-w txn-rw-register --time-limit 6 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --availability total";
+/** A fractured read needs long transactions whose writes arrive at different times, and keys that are still empty. */
+const OVERTAKING_TXN_OPTIONS =
+  "-w txn-rw-register --time-limit 2 --rate 200 --concurrency 2n --latency 20 --latency-dist exponential --availability total --max-txn-length 8 --key-count 20 --max-writes-per-key 2";
 
 export const STEPS: readonly [Step, ...Step[]] = [
   {
@@ -179,7 +182,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "On one node, this code runs a transaction without interruption. Why can a client of the other node see half of it?",
     ],
     relevantApi: ["node.send", "node.on"],
-    options: `${TXN_OPTIONS} --consistency-models read-committed --node-count 2`,
+    options: `${OVERTAKING_TXN_OPTIONS} --consistency-models read-committed --node-count 2`,
   },
 ];
 

@@ -3,7 +3,7 @@
  * sends the same responses, so they must survive JSON.
  */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
-import type { MetricName } from "@gossip-glomers/engine";
+import type { HardRunVerdict, MetricName } from "@gossip-glomers/engine";
 import type { PageData } from "@gossip-glomers/report";
 
 /** Runs a learner's node in the simulator, and checks the run. */
@@ -65,6 +65,8 @@ export interface FinishedRun {
   /** The source line of each step of an explanation, by `getStepKey`. */
   readonly stepLines: Readonly<Record<string, number>>;
   readonly limits: readonly LimitResult[];
+  /** What the run proves if it is a hard one. Only grading runs have it. */
+  readonly hardRunVerdict?: HardRunVerdict;
   /** The first uncaught error. If the run failed, this may also be a likely slip, such as a misspelt field. */
   readonly error: LineNote | null;
   /** The line that the explanation blames. Null if it blames none, or the source is not available. */

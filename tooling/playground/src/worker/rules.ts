@@ -1,20 +1,21 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
 import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, type FindingKind, traceValueRoutes } from "@gossip-glomers/diagnostics";
-import { deriveMetrics, type RunResult } from "@gossip-glomers/engine";
-import { findPartitions, isClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
+import { type Finding, type FindingKind, renderFinding, traceValueRoutes } from "@gossip-glomers/diagnostics";
+import { deriveMetrics, judgeRun, type RunResult, selectWorkload } from "@gossip-glomers/engine";
+import { findPartitions, isClient, type Nanoseconds } from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
-import { findEmptyPoll } from "./log-rules.ts";
 import type { LimitResult } from "./messages.ts";
-import { findFracturedRead, findMissedWrite } from "./transaction-rules.ts";
 
 interface RuleContext {
   readonly run: Run;
   readonly nodes: readonly string[];
   /** In a valid run, these are warnings. */
   readonly findings: readonly Finding[];
+  readonly wording: Wording;
 }
+
+type Wording = Parameters<typeof renderFinding>[1];
 
 /** Returns the first violation, or null if the rule holds. */
 type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applicable";
@@ -22,31 +23,52 @@ type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applic
 const CHECKS: { readonly [Id in RuleId]: RuleCheck } = {
   "no-resends": findResend,
   "stored-before-ack": findUnstoredAdds,
-  "no-crashes": findCrashedRequest,
-  "polls-complete": ({ run }) => findEmptyPoll(run),
-  "commits-kept": ({ findings }) => findWarning(findings, "lost-commit"),
-  "complete-replies": ({ findings }) => findWarning(findings, "changed-answer"),
-  "writes-visible": ({ run, nodes }) => findMissedWrite(run, nodes),
-  "atomic-visibility": ({ run }) => findFracturedRead(run),
+  "no-crashes": forbid("repeated-error", "rejected-type"),
+  "polls-complete": forbid("stale-poll"),
+  "commits-kept": forbid("lost-commit"),
+  "complete-replies": forbid("changed-answer"),
+  "writes-visible": forbid("vanished-write", "not-replicated"),
+  "atomic-visibility": findReadAtomicAnomaly,
 };
 
 export function evaluateRules(
   stepId: string | null,
-  { run, header, valid }: RunResult,
-  findings: readonly Finding[],
+  result: RunResult,
+  wording: Wording,
 ): readonly LimitResult[] {
+  const { run, header, valid, findings } = result;
+  const context = { run, nodes: header.nodes, findings, wording };
   return listRules(stepId).map((id) => {
     const unchecked = createUncheckedRule(id);
-    const violation = valid === true ? CHECKS[id]({ run, nodes: header.nodes, findings }) : "not-applicable";
+    const violation = valid === true ? CHECKS[id](context) : "not-applicable";
     if (violation === "not-applicable") return unchecked;
     if (violation === null) return { ...unchecked, value: "yes" };
     return { ...unchecked, value: "no", violation: violation.headline, cause: violation.because };
   });
 }
 
-function findWarning(findings: readonly Finding[], kind: FindingKind): LimitExplanation | null {
-  const story = findings.find((finding) => finding.kind === kind)?.story;
-  return story === undefined ? null : { headline: story.headline, because: story.because };
+/** Turns warnings, which `glomers challenges` only prints, into a rule. */
+function forbid(...kinds: readonly FindingKind[]): RuleCheck {
+  return ({ findings, wording }) => {
+    const finding = findings.find(({ kind }) => kinds.includes(kind));
+    return finding === undefined ? null : explain(finding, wording);
+  };
+}
+
+/** Atomic visibility is the guarantee of the model read atomic (Bailis et al. 2014). */
+function findReadAtomicAnomaly({ run, wording }: RuleContext): LimitExplanation | null {
+  const options = { consistencyModels: ["read-atomic"], availability: null, maelstromCompat: false };
+  const verdict = judgeRun(run, selectWorkload("txn-rw-register"), options);
+  const finding = verdict.valid === false ? verdict.findings[0] : undefined;
+  return finding === undefined ? null : explain(finding, wording);
+}
+
+function explain(finding: Finding, wording: Wording): LimitExplanation {
+  const { headline, because } = renderFinding(
+    { ...finding, story: { ...finding.story, others: [] } },
+    wording,
+  ).story;
+  return { headline, because };
 }
 
 /** Long enough for any acknowledgement, so that a retry in good faith does not count. */
@@ -86,19 +108,4 @@ function findUnstoredAdds({ run, nodes }: RuleContext): LimitExplanation | null 
     because:
       "If the node crashed at that moment, an acknowledged add would be lost. Does add await the store?",
   };
-}
-
-/** Maelstrom's error code for an exception in a handler. */
-const CRASH = 13;
-
-/** The checker of logs never looks at the replies about committed offsets, not even at errors. */
-function findCrashedRequest({ run }: RuleContext): LimitExplanation | null {
-  for (const { src, dest, body } of run.messages.values()) {
-    if (!isClient(dest) || !isExactRecord(body) || body.type !== "error" || body.code !== CRASH) continue;
-    return {
-      headline: `${src} answered ${dest} with an error, because its handler failed.`,
-      because: String(body.text ?? ""),
-    };
-  }
-  return null;
 }

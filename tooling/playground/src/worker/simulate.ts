@@ -3,6 +3,7 @@ import { type Finding, renderFinding, type Story } from "@gossip-glomers/diagnos
 import {
   buildRepeatCommand,
   inVirtualTime,
+  judgeHardRun,
   OptionError,
   parseTestArguments,
   type RunOutcome,
@@ -93,7 +94,10 @@ export async function simulate(
     if (!(error instanceof OptionError)) throw error;
     return createStoppedRun("These options cannot be run.", error.message);
   }
-  if (outcome.kind !== "crashed") return explainRun(request, outcome.judged, outcome.events, trackers);
+  if (outcome.kind !== "crashed") {
+    const explained = await explainRun(request, outcome.judged, outcome.events, trackers);
+    return request.isGrading ? { ...explained, hardRunVerdict: judgeHardRun(outcome) } : explained;
+  }
   if (startupErrors.length > 0) return explainCrash(startupErrors[0]);
   const { uncaught } = trackers.errors;
   if (uncaught !== null) return createCodeErrorRun(uncaught);
@@ -137,7 +141,7 @@ async function explainRun(
   const findings = data.findings.map((finding) => renderFinding(limitCases(finding), wording));
 
   const officialLimits = await evaluateLimits(request, result);
-  const limits = [...officialLimits, ...evaluateRules(request.challengeId, result, findings)];
+  const limits = [...officialLimits, ...evaluateRules(request.challengeId, result, wording)];
   const violations = limits.filter(({ violation }) => violation !== null);
   const error = isValid && violations.length === 0 ? errors.uncaught : errors.failureNote;
 

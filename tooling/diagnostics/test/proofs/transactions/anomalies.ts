@@ -15,6 +15,7 @@ import {
   isSameResult,
   listElements,
   listReads,
+  listTransactions,
   listWriters,
   listWrites,
   missesWriteOf,
@@ -199,4 +200,13 @@ export const ANOMALY_PROOFS: ProofsOf<AnomalyClaims> = {
   },
 
   "txn-never-replicated": (_, raw) => raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
+
+  "txn-writes-never-cross": (_, raw) =>
+    listTransactions(raw).every((reader) =>
+      listReads(reader).every(({ key, result }) =>
+        listElements(result)
+          .flatMap((value) => listWriters(raw, key, value))
+          .every((writer) => writer.request.dest === reader.request.dest),
+      ),
+    ),
 };
