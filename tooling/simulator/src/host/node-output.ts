@@ -91,6 +91,14 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
   return checkEnvelope(schemaView(hasBody ? { ...value, body: {} } : value));
 }
 
+/** Sends a message that was never a line. Returns false if it may have a fault, whose report needs the line. */
+export function sendIfFaultless(value: ExactJson, network: SimulatedNetwork): boolean {
+  if (!isEnvelope(value) || !network.isAttached(value.src) || !network.isAttached(value.dest)) return false;
+  const { src, dest, body = null } = value;
+  network.send({ src, dest, body });
+  return true;
+}
+
 /** Sends the message on a line of output, and reports any faults. */
 export function sendOutputLine(
   line: string,

@@ -17,8 +17,9 @@ import type { Random } from "../../random/random.ts";
 import { milliseconds } from "../../vocabulary.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
-import { sendOutputLine } from "../node-output.ts";
+import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
 import { drawStartWallTime } from "../start-time.ts";
+import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 
 /**
@@ -186,9 +187,10 @@ class InProcessNode implements HostedNode, Runtime {
   send(message: Message): void {
     const { network, faults } = this.#context;
     if (this.#isKilled || faults.isMuted) return;
-    // Serialize, so that nodes share no memory. On a real network, a sender cannot change a message after
-    // sending it.
-    sendOutputLine(JSON.stringify(message), network, faults);
+    // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
+    const copy = copyPlainJson(message);
+    const isSent = copy !== undefined && sendIfFaultless(copy, network);
+    if (!isSent) sendOutputLine(JSON.stringify(message), network, faults);
   }
 
   /** Formats like the log of a process, but without a timestamp, which the trace event has. */

@@ -1,0 +1,43 @@
+/**
+ * Copies a message as printing and parsing it would, but without the text. Those two steps are a fifth of the
+ * work of a run in virtual time.
+ */
+import { type ExactJson, setOwn } from "@gossip-glomers/history";
+
+/** Deeper than any usual message. It also ends the descent into a cycle. */
+const MAX_DEPTH = 32;
+
+/**
+ * Returns what `readExactJson(JSON.stringify(value))` would. Returns undefined for anything that JSON changes
+ * or rejects, such as a Date, NaN or a bigint, so that the caller can take the long way.
+ */
+export function copyPlainJson(value: unknown, depth = 0): ExactJson | undefined {
+  if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
+  // Adding 0 turns −0 into 0, as JSON does.
+  if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? value + 0 : undefined;
+  if (typeof value !== "object" || depth > MAX_DEPTH || "toJSON" in value) return undefined;
+  if (Array.isArray(value)) return copyList(value, depth + 1);
+  return Object.getPrototypeOf(value) === Object.prototype ? copyRecord(value, depth + 1) : undefined;
+}
+
+function copyList(list: readonly unknown[], depth: number): ExactJson | undefined {
+  // An array that grows by `push` reserves room for 17 items, and the trace keeps every message.
+  const copy = new Array<ExactJson>(list.length);
+  for (let index = 0; index < list.length; index++) {
+    const item = copyPlainJson(list[index], depth);
+    if (item === undefined) return undefined;
+    copy[index] = item;
+  }
+  return copy;
+}
+
+function copyRecord(record: object, depth: number): ExactJson | undefined {
+  const copy: { [key: string]: ExactJson } = {};
+  for (const [key, original] of Object.entries(record)) {
+    if (original === undefined) continue;
+    const item = copyPlainJson(original, depth);
+    if (item === undefined) return undefined;
+    setOwn(copy, key, item);
+  }
+  return copy;
+}
