@@ -135,12 +135,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/history':
-        specifier: workspace:*
-        version: link:../../tooling/history
-      '@gossip-glomers/simulator':
-        specifier: workspace:*
-        version: link:../../tooling/simulator
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

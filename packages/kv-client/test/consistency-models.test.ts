@@ -2,7 +2,7 @@
  * Checks the in-memory services against their consistency models by brute force. A history is sequentially
  * consistent if some interleaving of the clients' requests explains every reply (Lamport 1979).
  *
- * The reference model is deliberately independent of `key-value.ts`, so that a bug there cannot hide itself.
+ * The reference model is deliberately independent of the services, so that a bug there cannot hide itself.
  */
 import type { Json } from "@gossip-glomers/protocol";
 import fc from "fast-check";

@@ -2,7 +2,9 @@
  * Units and option values. This is a separate entry point, so that option parsers need not load the
  * simulator.
  */
+
 import type { Nanoseconds } from "@gossip-glomers/history";
+import type { SeqKvPolicy } from "@gossip-glomers/protocol/services";
 
 /** Converts seconds to whole nanoseconds. */
 export function seconds(count: number): Nanoseconds {
@@ -23,18 +25,4 @@ export const LATENCY_DISTRIBUTIONS = ["constant", "uniform", "exponential"] as c
 
 export type LatencyDistribution = (typeof LATENCY_DISTRIBUTIONS)[number];
 
-/**
- * The state that `seq-kv` serves when the one it drew has been evicted.
- *
- * - `clamped`: the oldest retained state, which keeps the store sequentially consistent.
- * - `wrapping`: as in Maelstrom, the newer state in slot i mod 32. After 200 writes, a new client may read
- *   the 198th value, then the 185th, then the 169th. That breaks nodes that rely on sequential consistency.
- */
-export const LOST_STATES = ["clamped", "wrapping"] as const;
-
-export type LostStates = (typeof LOST_STATES)[number];
-
-/** `stalest` draws no state and evicts none: it always serves the oldest that sequential consistency allows. */
-export const SEQ_KV_POLICIES = ["clamped", "wrapping", "stalest"] as const;
-
-export type SeqKvPolicy = (typeof SEQ_KV_POLICIES)[number];
+export const SEQ_KV_POLICIES: readonly SeqKvPolicy[] = ["clamped", "wrapping", "stalest"];

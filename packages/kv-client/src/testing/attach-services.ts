@@ -1,10 +1,16 @@
 /** Connects in-memory services to the network of a test. */
+
+import type { Draw } from "@gossip-glomers/protocol/services";
 import { TestRuntime, type World } from "@gossip-glomers/protocol/testing";
-import type { Draw, Service, ServiceBody } from "./key-value.ts";
-import { linKvInMemory } from "./lin-kv.ts";
-import { linTsoInMemory } from "./lin-tso.ts";
-import { lwwKvInMemory } from "./lww-kv.ts";
-import { type LostStates, seqKvInMemory } from "./seq-kv.ts";
+import {
+  type LostStates,
+  linKvInMemory,
+  linTsoInMemory,
+  lwwKvInMemory,
+  type Service,
+  type ServiceBody,
+  seqKvInMemory,
+} from "./services.ts";
 
 export interface ServicesOptions {
   /** Seeds the services' random choices. Default: 0. */

@@ -1,24 +1,27 @@
 /**
  * Attaches Maelstrom's services to the network. As in Maelstrom, they exist in every run. Their messages have
  * the same latency as those between nodes, but partitions never affect them.
- *
- * `kv-client/testing` has a second implementation, which is published, uses JavaScript numbers and needs no
- * simulator. This one keeps numbers exact and words its errors as Maelstrom does. kv-client's
- * `agreement.test.ts` compares the two.
  */
-import { isExactRecord, printExactJson, withField } from "@gossip-glomers/history";
-import type { ServiceName } from "@gossip-glomers/protocol";
-import { type SimulatedNetwork, UnknownAddressError } from "../network/simulated-network.ts";
-import type { Random } from "../random/random.ts";
-import type { SeqKvPolicy } from "../vocabulary.ts";
+import {
+  type ExactJson,
+  type ExactRecord,
+  isExactRecord,
+  printExactJson,
+  withField,
+} from "@gossip-glomers/history";
+import { type ServiceName, serviceContracts } from "@gossip-glomers/protocol";
 import {
   createLinKv,
   createLinTso,
   createLwwKv,
   createSeqKv,
-  type RandomInteger,
+  type Draw,
+  type SeqKvPolicy,
   type Service,
-} from "./services.ts";
+} from "@gossip-glomers/protocol/services";
+import { type SimulatedNetwork, UnknownAddressError } from "../network/simulated-network.ts";
+import type { Random } from "../random/random.ts";
+import { EXACT_VALUES } from "./exact-values.ts";
 
 export interface ServiceOptions {
   readonly network: SimulatedNetwork;
@@ -33,16 +36,16 @@ export interface ServiceOptions {
 /** Attaches all services. Call this before starting the nodes, which may use them immediately. */
 export function attachServices(options: ServiceOptions): void {
   const { lostStates = "clamped" } = options;
-  attachService("lin-kv", createLinKv, options);
-  attachService("seq-kv", (randomInteger) => createSeqKv(randomInteger, lostStates), options);
-  attachService("lww-kv", createLwwKv, options);
+  attachService("lin-kv", () => createLinKv(EXACT_VALUES), options);
+  attachService("seq-kv", (draw) => createSeqKv(EXACT_VALUES, draw, lostStates), options);
+  attachService("lww-kv", (draw) => createLwwKv(EXACT_VALUES, draw), options);
   attachService("lin-tso", createLinTso, options);
 }
 
 /** Attaches one service. As in Maelstrom, a request of unknown type has no effect and gets no reply. */
 function attachService(
   name: ServiceName,
-  createService: (randomInteger: RandomInteger) => Service,
+  createService: (draw: Draw) => Service<ExactJson>,
   { network, random, warn }: ServiceOptions,
 ): void {
   const stream = random.split(name);
@@ -50,12 +53,18 @@ function attachService(
   network.attach(name, ({ src, body }) => {
     try {
       if (!isExactRecord(body)) throw new TypeError("its body is no object; send one with a type");
-      const reply = withField(service(src, body), "in_reply_to", body.msg_id ?? null);
-      network.send({ src: name, dest: src, body: reply });
+      const reply = service(src, body);
+      if (reply === undefined) throw new TypeError(describeUnknownType(name, body));
+      network.send({ src: name, dest: src, body: withField(reply, "in_reply_to", body.msg_id ?? null) });
     } catch (error) {
       warn(name, `did not answer ${printExactJson(body)} of ${src}: ${describeError(error)}`);
     }
   });
+}
+
+function describeUnknownType(name: ServiceName, { type }: ExactRecord): string {
+  const actual = type === undefined ? "missing" : printExactJson(type);
+  return `the request's type is ${actual}; send one of ${Object.keys(serviceContracts[name]).join(", ")}`;
 }
 
 function describeError(error: unknown): string {

@@ -1,10 +1,9 @@
-import type { ExactRecord } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { connect } from "./service-client.fixture.ts";
-import { createSeqKv } from "./services.ts";
+import { connect, type Reply } from "../../test/service-client.ts";
+import { createSeqKv } from "./seq-kv.ts";
 
-const connectStalest = () => connect((randomInteger) => createSeqKv(randomInteger, "stalest"));
+const connectStalest = () => connect((values, draw) => createSeqKv(values, draw, "stalest"));
 
 type Request =
   | { readonly type: "read"; readonly key: string }
@@ -13,7 +12,7 @@ type Request =
 
 interface Call {
   readonly request: Request;
-  readonly reply: ExactRecord;
+  readonly reply: Reply;
 }
 
 type State = { readonly [key: string]: number };

@@ -1,5 +1,16 @@
-/** Equality of keys and values as the services define it (MAELSTROM.md 11.1). */
-import { type ExactJson, Float, isExactList, isExactRecord, printExactJson } from "@gossip-glomers/history";
+/** Keys and values as Maelstrom's services compare and print them (MAELSTROM.md 11.1). */
+import {
+  type Datum,
+  type ExactJson,
+  Float,
+  isExactList,
+  isExactRecord,
+  printEdn,
+  printExactJson,
+} from "@gossip-glomers/history";
+import type { ValueType } from "@gossip-glomers/protocol/services";
+
+export const EXACT_VALUES: ValueType<ExactJson> = { areEqual, encode: toCanonicalJson, format: formatAsEdn };
 
 /** Structural equality: 1, 1.0 and "1" all differ, and the order of object keys is irrelevant. */
 export function areEqual(a: ExactJson, b: ExactJson): boolean {
@@ -28,4 +39,16 @@ export function toCanonicalJson(value: ExactJson): string {
     .sort()
     .map((name) => `${JSON.stringify(name)}:${toCanonicalJson(value[name] ?? null)}`);
   return `{${entries.join(",")}}`;
+}
+
+/** Formats a value as Maelstrom's error texts do: `{"v" [1 2]}`, `nil`. */
+function formatAsEdn(value: ExactJson): string {
+  return printEdn(objectsToMaps(value));
+}
+
+/** Converts objects to maps, so that their keys print as strings rather than keywords. */
+function objectsToMaps(value: ExactJson): Datum {
+  if (isExactList(value)) return value.map(objectsToMaps);
+  if (!isExactRecord(value)) return value;
+  return new Map(Object.entries(value).map(([name, item]) => [name, objectsToMaps(item)]));
 }

@@ -1,0 +1,60 @@
+/** Maelstrom's services, holding the values that `JSON.parse` returns. */
+import type { Json } from "@gossip-glomers/protocol";
+import {
+  createLinKv,
+  createLinTso,
+  createLwwKv,
+  createSeqKv,
+  type Draw,
+  type ValueType,
+} from "@gossip-glomers/protocol/services";
+import { isJsonEqual } from "../json-equal.ts";
+
+/** A request or reply without `msg_id` and `in_reply_to`. An undefined field counts as absent. */
+export type ServiceBody = { readonly [field: string]: Json | undefined };
+
+/** Handles a request from `src`. Returns the reply, or undefined to send none. */
+export type Service = (src: string, request: ServiceBody) => ServiceBody | undefined;
+
+/**
+ * Which state seq-kv serves in place of one that is more than 31 changes old, and has been dropped.
+ *
+ * - `wrapping`: as in Maelstrom, the newer state that has taken its slot in the ring buffer.
+ * - `clamped`: the oldest retained state, which makes the store truly sequentially consistent.
+ */
+export type LostStates = "wrapping" | "clamped";
+
+const JSON_VALUES: ValueType<Json> = {
+  areEqual: isJsonEqual,
+  encode: toCanonicalJson,
+  format: (value) => JSON.stringify(value),
+};
+
+/** Creates an in-memory `lin-kv`. */
+export function linKvInMemory(): Service {
+  return createLinKv(JSON_VALUES);
+}
+
+/** Creates an in-memory `seq-kv`. `draw` picks the state for each request. */
+export function seqKvInMemory(draw: Draw, lostStates: LostStates): Service {
+  return createSeqKv(JSON_VALUES, draw, lostStates);
+}
+
+/** Creates an in-memory `lww-kv`. `draw` picks the replicas that merge, and the one that replies. */
+export function lwwKvInMemory(draw: Draw): Service {
+  return createLwwKv(JSON_VALUES, draw);
+}
+
+/** Creates an in-memory `lin-tso`, which issues the timestamps 0, 1, 2, … */
+export function linTsoInMemory(): Service {
+  return createLinTso<Json>();
+}
+
+/** Serializes with sorted object keys, so that structurally equal values have the same text. */
+function toCanonicalJson(json: Json): string {
+  return JSON.stringify(json, (_name, value: unknown) => {
+    if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+    const sortedEntries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+    return Object.fromEntries(sortedEntries);
+  });
+}

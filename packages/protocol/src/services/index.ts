@@ -1,0 +1,4 @@
+export { createLinKv, createLinTso } from "./linearizable.ts";
+export { createLwwKv } from "./lww-kv.ts";
+export { createSeqKv, type SeqKvPolicy } from "./seq-kv.ts";
+export type { Draw, Service, ServiceReply, ServiceRequest, ValueType } from "./service.ts";
