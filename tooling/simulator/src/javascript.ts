@@ -6,5 +6,6 @@ export {
   type CompiledModule,
   type JavaScriptProgram,
   MODULE_HELPERS,
+  PROGRAM_DIRECTORY,
 } from "./host/guest/javascript/program.ts";
 export { ThreadedGuest } from "./host/guest/javascript/threaded-guest.ts";

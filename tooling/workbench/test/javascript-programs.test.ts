@@ -1,5 +1,5 @@
 /** Plain JavaScript and TypeScript programs with `--module`. */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
@@ -193,6 +193,59 @@ describe("Node's API", () => {
     });
     const { logs } = await runEcho(directory, "main.mjs", "--at", "0.5-1s kill n0");
     expect(logs).toEqual(["empty ENOENT", "a kept!"]);
+  });
+
+  it("errors and other values pass instanceof between the program and Node's modules", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`import fs from "node:fs"; import assert from "node:assert";
+        import { EventEmitter } from "node:events"; import { setTimeout } from "node:timers/promises";
+        class Own extends Error {}
+        const thrown = async (task) => { try { await task(); } catch (error) { return error; } };
+        const missing = await thrown(() => fs.readFileSync("none"));
+        const own = new Own();
+        console.error(missing.code, missing.errno, missing.syscall, missing.path);
+        console.error([
+          missing instanceof Error && !(missing instanceof Own) && !(missing instanceof TypeError),
+          (await thrown(() => assert.equal(1, 2))) instanceof Error,
+          (await thrown(() => setTimeout(1, 0, { signal: AbortSignal.abort() }))) instanceof Error,
+          (await thrown(() => new URL("?"))) instanceof TypeError,
+          (await thrown(() => new EventEmitter().emit("error", own))) === own,
+          fs.readdirSync(".") instanceof Array,
+          setTimeout(1) instanceof Promise,
+          fs.statSync(".").mtime instanceof Date,
+          new Int32Array(1).buffer instanceof ArrayBuffer,
+        ].indexOf(false));`),
+    });
+    expect((await runEcho(directory, "main.mjs")).logs).toEqual(["ENOENT -2 open none", "-1"]);
+  });
+
+  it("AsyncLocalStorage follows timers, files and promises, and does not leak into the next message", async () => {
+    const setup = `import { AsyncLocalStorage } from "node:async_hooks"; import fs from "node:fs";
+      const storage = new AsyncLocalStorage();
+      for (const name of ["a", "b"]) storage.run(name, async () => {
+        const log = (step) => console.error(step, storage.getStore());
+        setTimeout(log, 1, "timeout");
+        fs.stat(".", () => log("file"));
+        await 0;
+        log("promise");
+      });`;
+    const onEcho = 'if (storage.getStore()) console.error("leaked"); storage.enterWith("message");';
+    const { logs } = await runEcho(writeFiles({ "main.mjs": echoNode(setup, onEcho) }), "main.mjs");
+    expect(logs).toEqual(["promise a", "promise b", "file a", "file b", "timeout a", "timeout b"]);
+  });
+
+  it("a package reads its own WebAssembly, which compiles in no time", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`import load from "engine"; import fs from "node:fs";
+        console.error((await load()).instance instanceof WebAssembly.Instance, Math.round(performance.now()));
+        fs.writeFileSync(import.meta.filename, "only the copy changes");
+        console.error(fs.readdirSync("/app/node_modules/engine").join());`),
+      "node_modules/engine/index.js": `const bytes = require("fs").readFileSync(__dirname + "/empty.wasm");
+        module.exports = () => WebAssembly.instantiate(bytes);`,
+      "node_modules/engine/empty.wasm": "\0asm\x01\0\0\0",
+    });
+    expect((await runEcho(directory, "main.mjs")).logs).toEqual(["true 0", "empty.wasm,index.js"]);
+    expect(readFileSync(join(directory.path, "main.mjs"), "utf8")).toContain("import load");
   });
 
   it("an uncaught error ends the node, and names the author's line", async () => {

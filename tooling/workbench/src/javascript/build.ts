@@ -4,12 +4,13 @@
  */
 import { readFileSync, realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { relative, sep } from "node:path";
+import { posix, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";
 import {
   type CompiledModule,
   compileModule,
   type JavaScriptProgram,
+  PROGRAM_DIRECTORY,
 } from "@gossip-glomers/simulator/javascript";
 import { ImportType } from "es-module-lexer";
 import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
@@ -61,6 +62,7 @@ export async function buildJavaScriptProgram(
     language: "javascript",
     modules,
     args,
+    packageFolders: mapPackageFolders(graph),
     mayBlock: modules.some(({ code }) => SYNCHRONOUS_READ.test(code) && STDIN_AS_FILE.test(code)),
   };
 }
@@ -90,6 +92,15 @@ class ModuleGraph {
     }
     return links;
   }
+}
+
+function mapPackageFolders(graph: ModuleGraph): Map<string, string> {
+  const folders = new Map<string, string>();
+  for (const realFolder of new Set(graph.files.map(findProgramFolder))) {
+    const path = relative(graph.folder, realFolder).replaceAll(sep, "/");
+    folders.set(posix.join(PROGRAM_DIRECTORY, path), realFolder);
+  }
+  return folders;
 }
 
 async function buildModule(file: string, graph: ModuleGraph): Promise<CompiledModule> {

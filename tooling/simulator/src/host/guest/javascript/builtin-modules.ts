@@ -1,4 +1,5 @@
 /** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
 import { createCryptoModule, createWebCrypto, type WebCrypto } from "./crypto.ts";
 import { createFileSystem, type FileSystemModules } from "./file-system.ts";
@@ -9,7 +10,7 @@ import { REASONS } from "./unsupported.ts";
 
 /** These depend on neither time nor chance, and reach nothing outside. All nodes share them. */
 const PURE_MODULES =
-  /^(_stream_\w+|assert|async_hooks|buffer|constants|diagnostics_channel|events|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
+  /^(_stream_\w+|assert|buffer|constants|diagnostics_channel|events|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
 
 const NETWORK_MODULES = /^(dgram|dns|http|http2|https|net|tls)(\/|$)/;
 
@@ -26,6 +27,7 @@ export class BuiltinModules {
   readonly #timerPromises: object;
   readonly #createRequire: (from: string | URL) => unknown;
   readonly #cache = new Map<string, unknown>();
+  readonly #storages: AsyncLocalStorage<unknown>[] = [];
   #fileSystem: FileSystemModules | null = null;
 
   /** @param argv - the program's path and its arguments */
@@ -48,6 +50,11 @@ export class BuiltinModules {
     const name = specifier.replace(/^node:/, "");
     if (!this.#cache.has(name)) this.#cache.set(name, this.#create(name));
     return this.#cache.get(name);
+  }
+
+  /** The thread would otherwise keep every storage of every run up to date, at each `await`. */
+  dispose(): void {
+    for (const storage of this.#storages) storage.disable();
   }
 
   #create(name: string): unknown {
@@ -73,6 +80,8 @@ export class BuiltinModules {
         return this.#createPath();
       case "util":
         return this.#createUtil();
+      case "async_hooks":
+        return this.#createAsyncHooks();
       case "perf_hooks":
         return unsupported.completeModule(name, REASONS.missing, { performance: this.globals.performance });
       case "module":
@@ -105,6 +114,21 @@ export class BuiltinModules {
   #getFileSystem(): FileSystemModules {
     this.#fileSystem ??= createFileSystem(this.#parts);
     return this.#fileSystem;
+  }
+
+  /** A hook would see the simulator and the other nodes. */
+  #createAsyncHooks(): object {
+    const storages = this.#storages;
+    class TrackedStorage extends AsyncLocalStorage<unknown> {
+      constructor(...args: ConstructorParameters<typeof AsyncLocalStorage>) {
+        super(...args);
+        storages.push(this);
+      }
+    }
+    return overrideReal("async_hooks", {
+      AsyncLocalStorage: TrackedStorage,
+      createHook: this.#parts.unsupported.createFunction("async_hooks.createHook", REASONS.missing),
+    });
   }
 
   /** The real functions would start from the real working directory. */

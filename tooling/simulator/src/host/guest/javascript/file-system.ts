@@ -3,9 +3,12 @@
  * completes in a later turn of the event loop, so other handlers can run in between, as they can in Node.
  */
 import { constants, createReadStream, createWriteStream } from "node:fs";
+import { constants as osConstants } from "node:os";
 import { promisify } from "node:util";
+import { DiskError } from "../memory-disk.ts";
+import { PackageFiles } from "./package-files.ts";
 import type { ProcessParts } from "./process.ts";
-import { SyncFileSystem } from "./sync-file-system.ts";
+import { isPath, SyncFileSystem, toText } from "./sync-file-system.ts";
 import { REASONS } from "./unsupported.ts";
 
 type Call = (...args: unknown[]) => unknown;
@@ -23,6 +26,14 @@ const HANDLE_METHODS = {
   datasync: "fdatasync",
 } as const;
 
+/** The system call that an error names, where that is not the function's own name. */
+const SYSTEM_CALLS: Readonly<Record<string, string>> = {
+  readFile: "open",
+  writeFile: "open",
+  appendFile: "open",
+  readdir: "scandir",
+};
+
 const DEFAULT_READ_BYTES = 16_384;
 
 export interface FileSystemModules {
@@ -33,11 +44,12 @@ export interface FileSystemModules {
 export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const { unsupported, streams } = parts;
   const sync = new SyncFileSystem(parts);
+  const packageFiles = new PackageFiles(parts.packageFolders, parts.system.files, sync);
   const functions: Record<string, unknown> = {};
   const asyncCalls: Record<string, AsyncCall> = {};
   for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
     if (name === "constructor") continue;
-    const call: Call = Reflect.get(sync, name).bind(sync);
+    const call = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
     const asyncCall = toAsync(name, call, parts);
     asyncCalls[name] = asyncCall;
     functions[`${name}Sync`] = call;
@@ -67,6 +79,21 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   });
   const fs = unsupported.completeModule("fs", REASONS.missing, { ...functions, ...fileStreams, promises });
   return { fs, promises };
+}
+
+function toSync(name: string, call: Call, packageFiles: PackageFiles): Call {
+  return (...args) => {
+    const path = isPath(args[0]) ? toText(args[0]) : undefined;
+    try {
+      if (path !== undefined) packageFiles.copy(path);
+      if (path !== undefined && name === "readdir") packageFiles.copyEntries(path);
+      return call(...args);
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      const syscall = SYSTEM_CALLS[name] ?? name;
+      throw Object.assign(error, { errno: -osConstants.errno[error.code], syscall, path });
+    }
+  };
 }
 
 function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): AsyncCall {

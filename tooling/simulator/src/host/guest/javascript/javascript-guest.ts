@@ -6,6 +6,7 @@
  *
  * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
  */
+import { AsyncResource } from "node:async_hooks";
 import type { Guest } from "../guest.ts";
 import { DiskError } from "../memory-disk.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
@@ -15,6 +16,7 @@ import type { ProcessParts } from "./process.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { JavaScriptProgram } from "./program.ts";
 import { Realm } from "./realm.ts";
+import { acceptRealmValues, isThreadError } from "./shared-types.ts";
 import { SourceLocator } from "./source-locator.ts";
 import { StandardStreams } from "./standard-streams.ts";
 import { Unsupported } from "./unsupported.ts";
@@ -35,17 +37,17 @@ export interface LoadedJavaScript {
 export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   const scripts = program.modules.map(compileModule);
   const locator = new SourceLocator(program.modules);
-  const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
+  acceptRealmValues();
   // Node uses this for every context that does not have its own.
   Error.prepareStackTrace = (error, sites) => {
     const ownFrames = locator.formatFrames(sites);
     // An error of the simulator or of a workload keeps its frames.
-    const isForeign = ownFrames.length === 0 && error instanceof Error && !(error instanceof DiskError);
+    const isForeign = ownFrames.length === 0 && isThreadError(error) && !(error instanceof DiskError);
     const frames = isForeign ? sites : ownFrames.slice(0, MAX_PRINTED_FRAMES);
     return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
   };
   return {
-    createGuest: (system) => new JavaScriptGuest(system, scripts, locator, argv),
+    createGuest: (system) => new JavaScriptGuest(system, program, scripts, locator),
     describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
   };
 }
@@ -55,13 +57,15 @@ class JavaScriptGuest implements JavaScriptProcess {
   readonly #streams: StandardStreams;
   readonly #loop: EventLoop;
   readonly #loader: ModuleLoader;
+  readonly #builtins: BuiltinModules;
 
   constructor(
     system: ProcessSystem,
+    program: JavaScriptProgram,
     scripts: readonly ModuleScript[],
     locator: SourceLocator,
-    argv: readonly string[],
   ) {
+    const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
     const streams = new StandardStreams(system, locator);
     const loop = new EventLoop(system, () => streams.isReading);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
@@ -69,11 +73,20 @@ class JavaScriptGuest implements JavaScriptProcess {
       const caller = locator.locateCaller();
       return caller === undefined ? "" : ` at ${caller.file}:${caller.line}`;
     });
-    const parts: ProcessParts = { system, loop, streams, unsupported, startedAt: system.now() };
+    const { packageFolders } = program;
+    const parts: ProcessParts = {
+      system,
+      loop,
+      streams,
+      unsupported,
+      packageFolders,
+      startedAt: system.now(),
+    };
     const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));
     this.#realm.install(parts, builtins.timers, builtins.globals);
     this.#streams = streams;
     this.#loop = loop;
+    this.#builtins = builtins;
     this.#loader = new ModuleLoader(scripts, {
       realm: this.#realm,
       getBuiltin: (name) => builtins.get(name),
@@ -81,15 +94,21 @@ class JavaScriptGuest implements JavaScriptProcess {
   }
 
   start(): void {
-    this.#loop.enter(() => this.#loader.runEntryPoint());
+    this.#enter(() => this.#loader.runEntryPoint());
   }
 
   input(line: string): void {
-    this.#loop.enter(() => this.#streams.receive(line));
+    this.#enter(() => this.#streams.receive(line));
   }
 
   dispose(): void {
     this.#loop.dispose();
+    this.#builtins.dispose();
     this.#realm.dispose();
+  }
+
+  /** Without a resource of its own, a store that the turn enters would leak into the simulator, and later turns. */
+  #enter(task: () => void): void {
+    new AsyncResource("Turn").runInAsyncScope(() => this.#loop.enter(task));
   }
 }

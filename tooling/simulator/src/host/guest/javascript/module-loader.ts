@@ -8,9 +8,8 @@
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { Script } from "node:vm";
-import { type CompiledModule, MODULE_HELPERS } from "./program.ts";
+import { type CompiledModule, MODULE_HELPERS, PROGRAM_DIRECTORY } from "./program.ts";
 import type { Realm } from "./realm.ts";
-import { PROGRAM_DIRECTORY } from "./source-locator.ts";
 
 /** A module's code, compiled once for all processes. */
 export interface ModuleScript {

@@ -3,6 +3,7 @@ import { Console } from "node:console";
 import { DATA_DIRECTORY } from "../memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { ProcessSystem } from "./process-system.ts";
+import type { JavaScriptProgram } from "./program.ts";
 import type { StandardStreams } from "./standard-streams.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
@@ -12,6 +13,7 @@ export interface ProcessParts {
   readonly loop: EventLoop;
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
+  readonly packageFolders: JavaScriptProgram["packageFolders"];
   /** The time at which the process started, on the run's clock. */
   readonly startedAt: number;
 }

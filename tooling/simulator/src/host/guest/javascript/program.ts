@@ -1,10 +1,15 @@
 /** A JavaScript program as its builder hands it over: every module that it can load, compiled to CommonJS. */
 
+/** The directory in which a program sees its modules. It is the same on every machine, as a trace must be. */
+export const PROGRAM_DIRECTORY = "/app";
+
 export interface JavaScriptProgram {
   readonly language: "javascript";
   /** The first module is the entry point. */
   readonly modules: readonly CompiledModule[];
   readonly args: readonly string[];
+  /** The folders of the modules' packages: from the path that the program sees, to the real one. */
+  readonly packageFolders: ReadonlyMap<string, string>;
   /** Whether it reads stdin synchronously. Each of its processes then needs a thread, which is much slower. */
   readonly mayBlock: boolean;
 }

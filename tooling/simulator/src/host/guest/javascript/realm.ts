@@ -9,7 +9,9 @@ import {
   moveMessagePortToContext,
   receiveMessageOnPort,
 } from "node:worker_threads";
+import type { EventLoop } from "./event-loop.ts";
 import type { ProcessParts } from "./process.ts";
+import { acceptThreadValues } from "./shared-types.ts";
 import type { Timers } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
 
@@ -64,6 +66,8 @@ export class Realm {
   install(parts: ProcessParts, timers: Timers, nodeGlobals: object): void {
     const { system, loop, streams, unsupported } = parts;
     const { global } = this;
+    acceptThreadValues(global);
+    compileWebAssemblyInline(Object(Reflect.get(global, "WebAssembly")), loop);
     for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
     Object.assign(global, timers, nodeGlobals, {
       global,
@@ -117,6 +121,31 @@ function defineLazily(target: object, name: string, load: () => unknown): void {
     return value;
   };
   Object.defineProperty(target, name, { get: () => set(load()), set, configurable: true });
+}
+
+interface WebAssemblyApi {
+  readonly Module: new (bytes: unknown) => object;
+  readonly Instance: new (module: object, imports: unknown) => object;
+  compile(bytes: unknown): Promise<object>;
+  instantiate(source: unknown, imports: unknown): Promise<object>;
+}
+
+/** V8 would compile in the background, and so finish at a virtual time that depends on the machine. */
+function compileWebAssemblyInline(api: WebAssemblyApi, loop: EventLoop): void {
+  const waitForNextTurn = () => new Promise<void>((resolve) => loop.defer(resolve));
+  api.compile = async (bytes) => {
+    const module = new api.Module(bytes);
+    await waitForNextTurn();
+    return module;
+  };
+  api.instantiate = async (source, imports) => {
+    if (source instanceof api.Module) {
+      await waitForNextTurn();
+      return new api.Instance(source, imports);
+    }
+    const module = await api.compile(source);
+    return { module, instance: new api.Instance(module, imports) };
+  };
 }
 
 function createDate(original: DateConstructor, now: () => number): DateConstructor {

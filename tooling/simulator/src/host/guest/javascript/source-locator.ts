@@ -7,9 +7,6 @@
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { CompiledModule } from "./program.ts";
 
-/** The directory in which a program sees its modules. It is the same on every machine, as a trace must be. */
-export const PROGRAM_DIRECTORY = "/app";
-
 /** Enough to get from a write through Node's console and streams, and a library, to the author's code. */
 const MAX_FRAMES = 24;
 

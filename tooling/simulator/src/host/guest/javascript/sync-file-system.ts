@@ -217,10 +217,15 @@ export class SyncFileSystem {
   }
 }
 
-function toText(path: Path): string {
+export function isPath(value: unknown): value is Path {
+  return typeof value === "string" || value instanceof URL || Buffer.isBuffer(value);
+}
+
+export function toText(path: Path): string {
   if (path instanceof URL) return decodeURIComponent(path.pathname);
   if (typeof path === "string" || Buffer.isBuffer(path)) return path.toString();
-  throw new TypeError(`The "path" argument must be a string, a Buffer or a URL. Received ${typeof path}`);
+  const message = `The "path" argument must be a string, a Buffer or a URL. Received ${typeof path}`;
+  throw Object.assign(new TypeError(message), { code: "ERR_INVALID_ARG_TYPE" });
 }
 
 function readOptions(options: FileOptions | BufferEncoding | undefined): FileOptions {

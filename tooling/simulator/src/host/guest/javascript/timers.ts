@@ -1,4 +1,5 @@
 /** `node:timers` and `node:timers/promises` on the simulator's clock. */
+import { AsyncResource } from "node:async_hooks";
 import { promisify } from "node:util";
 import type { Scheduled } from "../../../clock/clock.ts";
 import { milliseconds } from "../../../vocabulary.ts";
@@ -16,6 +17,8 @@ class Timer {
   readonly #task: () => void;
   readonly #repeats: boolean;
   readonly #ids: TimerIds;
+  /** Carries the stores of `AsyncLocalStorage` from the timer's creator to its callback. */
+  readonly #context = new AsyncResource("Timeout");
   #id: number | null = null;
   #pending: Scheduled | null = null;
   #hasRef = true;
@@ -79,7 +82,7 @@ class Timer {
     // Rearm first, so that the task can clear its own interval.
     if (this.#repeats) this.refresh();
     else this.#disarm();
-    this.#task();
+    this.#context.runInAsyncScope(this.#task);
   }
 
   #disarm(): void {
@@ -119,7 +122,8 @@ export function createTimers(loop: EventLoop): { readonly timers: Timers; readon
     repeats: boolean,
   ): Timer => {
     if (typeof callback !== "function") {
-      throw new TypeError(`The "callback" argument must be of type function. Received ${typeof callback}`);
+      const message = `The "callback" argument must be of type function. Received ${typeof callback}`;
+      throw Object.assign(new TypeError(message), { code: "ERR_INVALID_ARG_TYPE" });
     }
     const timer: Timer = new Timer(loop, ids, schedule, () => callback.apply(timer, args), repeats);
     return timer;
