@@ -415,6 +415,49 @@ importers:
         specifier: 'catalog:'
         version: 9.0.0(jiti@2.7.0)(postcss@8.5.33)(typescript@7.0.2)(yaml@2.9.1)
 
+  tooling/guests:
+    dependencies:
+      '@gossip-glomers/engine':
+        specifier: workspace:*
+        version: link:../engine
+      '@gossip-glomers/history':
+        specifier: workspace:*
+        version: link:../history
+      '@gossip-glomers/maelstrom':
+        specifier: workspace:*
+        version: link:../maelstrom
+      '@gossip-glomers/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+      acorn:
+        specifier: ^8.19.0
+        version: 8.19.0
+      cjs-module-lexer:
+        specifier: ^2.3.0
+        version: 2.3.0
+      enhanced-resolve:
+        specifier: ^5.27.3
+        version: 5.27.3
+      es-module-lexer:
+        specifier: ^2.3.2
+        version: 2.3.2
+      sucrase:
+        specifier: ^3.35.1
+        version: 3.35.1
+    devDependencies:
+      '@gossip-glomers/config':
+        specifier: workspace:*
+        version: link:../config
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.11.0
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
+
   tooling/history:
     dependencies:
       '@gossip-glomers/protocol':
@@ -682,6 +725,9 @@ importers:
       '@gossip-glomers/engine':
         specifier: workspace:*
         version: link:../engine
+      '@gossip-glomers/guests':
+        specifier: workspace:*
+        version: link:../guests
       '@gossip-glomers/history':
         specifier: workspace:*
         version: link:../history
@@ -703,24 +749,12 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
-      acorn:
-        specifier: ^8.19.0
-        version: 8.19.0
       axe-core:
         specifier: ^4.14.1
         version: 4.14.1
-      cjs-module-lexer:
-        specifier: ^2.3.0
-        version: 2.3.0
       commander:
         specifier: ^14.0.3
         version: 14.0.3
-      enhanced-resolve:
-        specifier: ^5.27.3
-        version: 5.27.3
-      es-module-lexer:
-        specifier: ^2.3.2
-        version: 2.3.2
       fast-check:
         specifier: 'catalog:'
         version: 4.11.0

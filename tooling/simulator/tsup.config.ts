@@ -5,7 +5,7 @@ export default defineConfig(
   library({
     index: "src/index.ts",
     node: "src/node.ts",
-    javascript: "src/javascript.ts",
+    host: "src/host.ts",
     vocabulary: "src/vocabulary.ts",
     workloads: "src/workloads.ts",
   }),

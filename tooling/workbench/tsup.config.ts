@@ -34,8 +34,8 @@ export default defineConfig({
   // The command line, the guests' worker threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
-    "guest-worker": "src/guest/worker.ts",
-    "process-thread": "src/guest/process-thread.ts",
+    "guest-worker": "src/run/guest-worker.ts",
+    "process-thread": "src/run/process-thread.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),

@@ -8,7 +8,6 @@
 export { simulatedGlobals } from "@gossip-glomers/simulator";
 export * from "./data.ts";
 export {
-  asGuests,
   type CreateEnvironment,
   type Environment,
   inVirtualTime,

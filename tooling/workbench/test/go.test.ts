@@ -1,133 +1,55 @@
-/** Go programs in virtual time. All tests share one build of fixtures/go-node. */
+/** The commands, with the Go programs of the package `guests`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { asGuests, parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
-import { traceLine } from "@gossip-glomers/history";
-import { type GoProgram, loadGoProgram } from "@gossip-glomers/simulator";
-import { beforeAll, describe, expect, test } from "vitest";
+import { parseTrace } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { buildGoProgram } from "../src/go/build.ts";
-import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { glomers, useTempDirectories } from "./glomers.ts";
 
-const FOLDER = fixture("go-node");
+const FIXTURES = join(import.meta.dirname, "../../guests/test/fixtures");
+const FOLDER = join(FIXTURES, "go-node");
+const PROGRAM = join(FIXTURES, "go-races");
 const TEST = ["-w", "unique-ids", "--module", FOLDER, "--node-count", "1", "--time-limit", "2"];
+const QUIET = "--node-count 1 --rate 1 --time-limit 7";
 
 const createDirectory = useTempDirectories();
 
-/** Returns the number of the line in main.go that is marked `// at: name`. */
-function findLine(name: string): number {
-  const lines = readFileSync(join(FOLDER, "main.go"), "utf8").split("\n");
+/** Returns the number of the line that is marked `// at: name`. */
+function findLine(file: string, name: string): number {
+  const lines = readFileSync(file, "utf8").split("\n");
   return lines.findIndex((line) => line.endsWith(`// at: ${name}`)) + 1;
 }
 
-/** Collects the lines that the node logged as `name: value`. */
-function readReports({ events }: RunOutcome): Record<string, string> {
-  const lines = events.flatMap((event) => (event.kind === "log" ? [event.line] : []));
-  return Object.fromEntries(lines.map((line) => line.split(": ")));
-}
-
-describe.skipIf(!hasGo)("a Go program in virtual time", () => {
-  let program: GoProgram;
-
-  beforeAll(async () => {
-    program = await buildGoProgram(FOLDER, []);
-  }, GO_BUILD_TIMEOUT_MS);
-
-  function run(args: readonly string[], flags: readonly string[] = [], seed = 1): Promise<RunOutcome> {
-    const options = parseTestArguments([...TEST, ...flags]);
-    const environment = asGuests(loadGoProgram({ ...program, args }));
-    return runAndJudge({ options, seed, again: "", environment });
-  }
-
-  test("repeats its trace for a seed, and every source of chance changes with the seed", async () => {
-    const first = await run(["chance"]);
-    const again = await run(["chance"]);
-    expect(again.events.map(traceLine)).toEqual(first.events.map(traceLine));
-
-    const reports = readReports(first);
-    const otherReports = readReports(await run(["chance"], [], 2));
-    expect(Object.keys(reports)).toEqual(["map", "select", "math/rand", "crypto/rand", "time"]);
-    for (const [name, value] of Object.entries(reports)) expect(otherReports[name], name).not.toBe(value);
+describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
+  test("is preempted by default, and the stored trace says so", async () => {
+    const directory = createDirectory();
+    const args = ["-w", "unique-ids", "--module", PROGRAM, ...QUIET.split(" "), "--seed", "1", "--", "mutex"];
+    expect((await glomers(directory.path, "test", ...args)).code).toBe(0);
+    const { header, events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
+    expect(header.options.preempt).toBe(20);
+    expect(events.some(({ kind }) => kind === "preempt")).toBe(true);
   });
 
-  test("gets its arguments and a virtual clock, and nothing of the real machine", async () => {
-    expect(readReports(await run(["world", FOLDER, "two words", "ü"]))).toEqual({
-      arguments: `["${FOLDER}" "two words" "ü"]`,
-      "real file is missing": "true",
-      PATH: '""',
-      Function: "<undefined> <undefined>",
-      slept: "1.5s",
-      split: "é",
-    });
-  });
-
-  test("can create, change, list and remove files", async () => {
-    expect(readReports(await run(["files"]))).toEqual({
-      mkdir: "<nil>",
-      write: "<nil>",
-      rename: "<nil>",
-      sync: "<nil> <nil>",
-      content: "jelly!",
-      "entry b": "true",
-      "entry state": "false",
-      exclusive: "true",
-      remove: "<nil>",
-      removed: "true",
-    });
-  });
-
-  test("computes the same after its jumps are optimized, also where goroutines resume in loops", async () => {
-    expect(readReports(await run(["control-flow"]))).toEqual({
-      nested: "[11 21 22 31 32 33 41 42 43 44]",
-      irreducible: "babab ababab",
-      recovered: "[3 -1]",
-    });
-  });
-
-  test("keeps its data directory across a kill, and sends nothing during a pause", async () => {
-    const faults = [
-      "--rate",
-      "50",
-      "--concurrency",
-      "4",
-      "--at",
-      "0.5-0.8s pause n0",
-      "--at",
-      "1.2-1.3s kill n0",
+  test("shows its race in a sweep without any option for it", async () => {
+    const args = [
+      "-w",
+      "unique-ids",
+      "--module",
+      PROGRAM,
+      "--seeds",
+      "3",
+      "--time-limit",
+      "3",
+      "--budget",
+      "0",
     ];
-    // The clients whose requests the kill has lost go on after their timeout of 5 s.
-    const outcome = await run(["plain"], [...faults, "--time-limit", "8"]);
-    expect(outcome).toMatchObject({ judged: { valid: true } });
-    const replyTimesMs = outcome.events.flatMap((event) =>
-      event.kind === "send" && event.source !== undefined ? [event.at / 1e6] : [],
+    const { code, out } = await glomers(createDirectory().path, "sweep", ...args, "--", "missing-lock");
+    expect(code).toBe(1);
+    expect(out).toContain(
+      `Data race on s.next: two goroutines write it at faulty.go:${findLine(join(PROGRAM, "faulty.go"), "unlocked-increment")}.`,
     );
-    expect(replyTimesMs.filter((at) => at > 550 && at < 750)).toEqual([]);
-    expect(replyTimesMs.some((at) => at < 500)).toBe(true);
-    expect(replyTimesMs.some((at) => at > 1_300)).toBe(true);
-  });
-
-  test("marks each message with the author's line, and the library's own replies with none", async () => {
-    const { events } = await run(["plain"]);
-    const [initReply, ...replies] = events.flatMap((event) =>
-      event.kind === "send" && event.src === "n0" ? [event.source] : [],
-    );
-    expect(initReply).toBeUndefined();
-    expect(new Set(replies)).toEqual(new Set([{ file: "main.go", line: findLine("reply") }]));
-  });
-
-  test("exits as a native program does when all goroutines are asleep", async () => {
-    const trace = (await run(["deadlock"])).events.map(traceLine).join("\n");
-    expect(trace).toContain("all goroutines are asleep");
-    expect(trace).toContain(`"\\tmain.go:${findLine("deadlock")}`);
-  });
-
-  test.each([
-    ["dial", 'opened a socket to "peer.invalid:7000"'],
-    ["recursion", "overflowed the stack"],
-  ])("ends the run at the author's line for a %s", async (name, problem) => {
-    const reason = expect.stringContaining(`n0 ${problem} at main.go:${findLine(name)}.`);
-    expect(await run([name])).toMatchObject({ kind: "crashed", reason });
+    expect(out).toMatch(/--preempt \d+/);
   });
 
   test(
@@ -137,7 +59,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       const { code, out } = await glomers(directory.path, "test", ...TEST, "--", "panic");
       expect(code).toBe(exitCode.crashed);
       expect(out).toContain("assignment to entry in nil map");
-      expect(out).toContain(`main.go:${findLine("panic")}`);
+      expect(out).toContain(`main.go:${findLine(join(FOLDER, "main.go"), "panic")}`);
       const trace = directory.readCurrentRun("trace.jsonl");
       expect(trace).toContain("goroutine ");
       expect(trace).not.toMatch(/"\\t\//);

@@ -174,7 +174,7 @@ async function checkGlomers(project: string): Promise<void> {
   await expectOutput("challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
   await expectOutput("demo", "file://");
   if (hasGo) {
-    cpSync(join(root, "tooling/workbench/test/fixtures/go-node"), join(project, "go-node"), {
+    cpSync(join(root, "tooling/guests/test/fixtures/go-node"), join(project, "go-node"), {
       recursive: true,
     });
     await expectOutput("test -w unique-ids --module go-node --seed 1 -- plain", "Everything looks good!");

@@ -3,8 +3,6 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type Clock,
-  type CreateGuest,
-  GuestHost,
   type Host,
   InProcessHost,
   type NodeGuard,
@@ -46,19 +44,5 @@ export function inVirtualTime(server: Server, guard?: NodeGuard): CreateEnvironm
       ...(guard !== undefined && { guard }),
     });
     return { clock, host };
-  };
-}
-
-/**
- * Runs each node as a whole program, in this thread and in virtual time.
- * @param onStep - called whenever a node is about to run
- */
-export function asGuests(
-  createGuest: CreateGuest,
-  onStep: (node: string) => void = () => {},
-): (options: EnvironmentOptions) => Environment & { readonly host: GuestHost } {
-  return ({ random, muteOnFault, beforeTimePasses }) => {
-    const clock = new VirtualClock(beforeTimePasses);
-    return { clock, host: new GuestHost({ clock, random, muteOnFault, createGuest, onStep }) };
   };
 }

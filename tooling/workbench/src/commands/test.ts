@@ -19,7 +19,7 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
-import { offerVirtualTime, REAL_TIME_NOTE } from "../guest/virtual-time-advice.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { describeRun } from "../result/describe-run.ts";
 import { resultOptions } from "../result/options.ts";
 import { createEventLogger } from "../run/event-logger.ts";

@@ -8,9 +8,9 @@ import {
   type Workload,
 } from "@gossip-glomers/engine";
 import { type CheckedRun, parseStoredFlag } from "@gossip-glomers/engine/stored";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context } from "../cli/context.ts";
-import { isGoProgram } from "../go/target.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findWorkloadFile, splitStoredCommand } from "../shrink/stored-command.ts";
 import { resolveBin } from "../subject/resolve-subject.ts";

@@ -1,6 +1,7 @@
 /** Checks the requirements of `glomers` itself: a recent version of Node, two writable folders, and perhaps Go. */
+
+import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/guests/node";
 import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
-import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "../go/toolchain.ts";
 
 /** Must match `engines` in package.json. */
 const MIN_NODE_MAJOR = 20;

@@ -11,10 +11,10 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
-import { exploreGuests } from "../guest/run-guests.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { isPreemptible, noteIgnoredPreemption, runCase, type TestCase } from "../run/run-case.ts";
+import { exploreGuests } from "../run/run-guests.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";

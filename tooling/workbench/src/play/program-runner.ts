@@ -9,12 +9,11 @@ import {
   type TestOptions,
 } from "@gossip-glomers/engine";
 import { printTrace } from "@gossip-glomers/engine/stored";
+import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import { evaluateLimits } from "@gossip-glomers/playground/limits";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/playground/messages";
 import { buildPageData } from "@gossip-glomers/report";
 import { getCliName } from "../cli/cli-name.ts";
-import { isGoProgram } from "../go/target.ts";
-import { isJavaScriptProgram } from "../guest/guest-program.ts";
 import { type ResolvedSubject, runCase } from "../run/run-case.ts";
 import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
 import { snapshotFiles, waitForChange } from "../watch/program-files.ts";

@@ -15,12 +15,12 @@ import {
   withDefaultLatency,
   withDefaultPreemption,
 } from "@gossip-glomers/engine";
+import type { GuestPool } from "@gossip-glomers/guests/node";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
-import type { GuestPool } from "../guest/guest-worker.ts";
-import { runGuests } from "../guest/run-guests.ts";
 import { LoadMonitor } from "./machine-load.ts";
+import { runGuests } from "./run-guests.ts";
 import { StormLimit } from "./storm-limit.ts";
 import { watchRun } from "./watchdog.ts";
 

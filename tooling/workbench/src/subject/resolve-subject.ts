@@ -16,17 +16,30 @@ import {
   type Server,
   type Subject,
 } from "@gossip-glomers/engine";
+import {
+  buildGuestProgram,
+  GuestPool,
+  GuestWorker,
+  isGoProgram,
+  readGuestLimits,
+} from "@gossip-glomers/guests/node";
+import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveProgram } from "@gossip-glomers/simulator/node";
-import { isGoProgram } from "../go/target.ts";
-import { buildGuestProgram } from "../guest/guest-program.ts";
-import { GuestPool, GuestWorker } from "../guest/guest-worker.ts";
-import { readGuestLimits } from "../guest/limits.ts";
 import type { ResolvedSubject } from "../run/run-case.ts";
 import { createModuleServer } from "./module-server.ts";
 import { findBin, findMainModule } from "./package-manifest.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
 const GENERATED_NODES = ["node.mjs", "node.ts"];
+
+/** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */
+const WORKER_URL = new URL(
+  import.meta.url.endsWith(".ts") ? "../../dist/guest-worker.js" : "./guest-worker.js",
+  import.meta.url,
+);
+
+/** After this long without output, a person at the terminal may think that the command hangs. */
+const SLOW_BUILD_MS = 5_000;
 
 /**
  * Finds the executable, builds the guest, or imports the module.
@@ -37,22 +50,29 @@ export async function resolveSubject(subject: Subject, directory: string): Promi
   const { kind, file, args } = subject;
   if (kind === "bin") return { kind, file: await resolveBin(file, directory), args };
   const path = resolveModule(file, directory);
+  const workerOptions = { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
   // A thread takes about as long to start as `go` takes to tell that the cached build is current.
-  const spareWorker = isGoProgram(path)
-    ? new GuestWorker({ directory, limits: readGuestLimits(process.env) })
-    : undefined;
+  const spareWorker = isGoProgram(path) ? new GuestWorker(workerOptions) : undefined;
+  const slowBuildTimer = setTimeout(() => {
+    if (spareWorker !== undefined && process.stderr.isTTY) {
+      printNotice("still building; the first build also compiles Go's standard library");
+    }
+  }, SLOW_BUILD_MS);
   try {
-    const program = await buildGuestProgram(path, args);
+    const program = await buildGuestProgram(path, args, printNotice);
     if (program === null) return { kind, server: await importServer(path, args) };
-    return {
-      kind: "guest",
-      pool: new GuestPool({ program, directory, limits: readGuestLimits(process.env), spareWorker }),
-    };
+    return { kind: "guest", pool: new GuestPool({ ...workerOptions, program, spareWorker }) };
   } catch (error) {
     spareWorker?.end();
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
     throw error;
+  } finally {
+    clearTimeout(slowBuildTimer);
   }
+}
+
+function printNotice(text: string): void {
+  process.stderr.write(`note: ${escapeControls(text)}\n`);
 }
 
 /**

@@ -2,9 +2,9 @@
 import { availableParallelism } from "node:os";
 import { buildTestCommand } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
-import { screenGuests } from "../guest/run-guests.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "../run/run-case.ts";
+import { screenGuests } from "../run/run-guests.ts";
 import type { PassedRun } from "./results.ts";
 
 /** Processes in real time are mostly idle. */

@@ -2,9 +2,13 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import { isGoProgram } from "../go/target.ts";
-import { isJavaScriptProgram } from "../guest/guest-program.ts";
-import { findFolderWith, findProgramFolder } from "../javascript/program-folder.ts";
+import {
+  findFolderWith,
+  findProgramFolder,
+  isGoProgram,
+  isJavaScriptProgram,
+  listGoWatchPaths,
+} from "@gossip-glomers/guests/node";
 import { resolveSubjectPath } from "../subject/resolve-subject.ts";
 import { choosePathToWatch } from "./program-files.ts";
 
@@ -32,6 +36,5 @@ export async function findWatchedPath(subject: Subject, directory: string): Prom
 export async function listWatchedDependencies(subject: Subject, directory: string): Promise<string[]> {
   const path = resolve(directory, subject.file);
   if (subject.kind === "bin" || !existsSync(path) || !isGoProgram(path)) return [];
-  const { listGoWatchPaths } = await import("../go/watch.ts");
   return listGoWatchPaths(path);
 }

@@ -6,13 +6,13 @@
  * worker interrupts the main thread through V8's inspector, without opening a port. The interrupt runs on top
  * of the stuck function, so its stack has the line of the loop.
  *
- * A workload that runs in a guest's thread is watched by ../guest/guest-worker.ts instead.
+ * A workload that runs in a guest's thread is watched by its `GuestWorker` instead.
  */
 import { closeSync } from "node:fs";
 import { createRequire } from "node:module";
 import { Worker } from "node:worker_threads";
 import { explainStuckWorkload, publishRunningCall, runUnguarded } from "@gossip-glomers/engine/data";
-import { readGuestLimits } from "../guest/limits.ts";
+import { readGuestLimits } from "@gossip-glomers/guests/node";
 import { runningWorkloadCall } from "../run/watchdog.ts";
 
 /** Prints the message and exits. The stuck function resumes if this returns. */

@@ -1,0 +1,198 @@
+/**
+ * Builds a Go program for virtual time: with the user's `go`, for WebAssembly, and without writing to their
+ * folder. Our changes to the source reach the compiler through an overlay.
+ */
+import { createHash } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import type { GoProgram } from "../run/go-guest.ts";
+import { compileWasm, type WasmModule } from "../run/webassembly.ts";
+import { BuildCache, findGoCacheFolder } from "./build-cache.ts";
+import {
+  describeGoFailure,
+  explainBuildFailure,
+  requireGoFiles,
+  requireMainPackage,
+} from "./build-failure.ts";
+import { optimizeGoBinary } from "./optimize/optimize.ts";
+import { type Overlay, writeOverlay } from "./overlay.ts";
+import {
+  COMMAND_LINE_PACKAGE,
+  type GoPackage,
+  type GoProject,
+  isOwnPackage,
+  listInputFiles,
+  listPackages,
+  mapOwnFiles,
+  openProject,
+} from "./project.ts";
+import { patchStandardLibrary } from "./standard-library.ts";
+import { resolveTarget } from "./target.ts";
+import { GoCommandError, runGo } from "./toolchain.ts";
+
+/** The settings of `go env` that can change a binary. */
+const BUILD_SETTINGS = ["GOVERSION", "GOROOT", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "GOWASM"];
+
+/** Increase this with any change to the build that `hashInputs` does not see, such as one to the optimizer. */
+const CACHE_VERSION = 1;
+
+/** Rewrites the program's source before it is compiled. */
+export interface Instrumenter {
+  /** Part of the key in the cache, so it must change whenever the rewriting does. */
+  readonly version: string;
+  /**
+   * Called only if the cache does not have the program.
+   *
+   * @param packages - all but those of the standard library; see `isOwnPackage`
+   * @param base - the patches of the standard library. A file in the result replaces the same one here.
+   * @throws {GoCommandError} if the source has errors. The compiler's own message is then shown.
+   */
+  createOverlay(project: GoProject, packages: readonly GoPackage[], base: Overlay): Promise<Overlay>;
+  /** Called if the program compiles only as the author wrote it. It then runs like that. */
+  reportFailure(reason: string): void;
+}
+
+/** Everything that determines a binary. */
+interface Build {
+  readonly project: GoProject;
+  readonly packages: readonly GoPackage[];
+  readonly patches: Overlay;
+  readonly instrumenter: Instrumenter | undefined;
+}
+
+/**
+ * @param path - a folder or a file for which `isGoProgram` holds
+ * @throws {InvalidValue} with the reason and a remedy
+ */
+export function buildGoProgram(
+  path: string,
+  args: readonly string[],
+  instrumenter?: Instrumenter,
+): Promise<GoProgram> {
+  return withProject(path, async (project, packages) => {
+    requireMainPackage(project, packages);
+    const module = await loadOrCompile({
+      project,
+      packages,
+      patches: patchStandardLibrary(project),
+      instrumenter,
+    });
+    return { module, args, ownFiles: mapOwnFiles(project, packages) };
+  });
+}
+
+/** Calls `use` while the project's scratch folder exists. */
+export async function withProject<Result>(
+  path: string,
+  use: (project: GoProject, packages: readonly GoPackage[]) => Promise<Result>,
+): Promise<Result> {
+  const target = resolveTarget(path);
+  if (target.files === null) requireGoFiles(target.directory);
+  const scratchFolder = mkdtempSync(join(tmpdir(), "glomers-go-"));
+  let project: GoProject | undefined;
+  try {
+    project = await openProject(target, scratchFolder);
+    return await use(project, await listPackages(project));
+  } catch (error) {
+    if (!(error instanceof GoCommandError)) throw error;
+    const { message } = error;
+    throw new InvalidValue(
+      project === undefined ? `go failed:\n${message}` : describeGoFailure(project, message),
+    );
+  } finally {
+    rmSync(scratchFolder, { recursive: true, force: true });
+  }
+}
+
+async function loadOrCompile(build: Build): Promise<WasmModule> {
+  const cache = new BuildCache(findGoCacheFolder());
+  const key = hashInputs(build);
+  const cached = cache.read(key);
+  try {
+    if (cached !== null) return compileWasm(cached);
+  } catch {
+    // The entry is damaged, and is replaced below.
+  }
+  const { binary: compiled, isFallback } = await compile(build);
+  const binary = optimizeGoBinary(compiled);
+  // If a file was saved meanwhile, nobody knows which version of it the compiler read.
+  const packages = await listPackages(build.project);
+  // A fallback is not cached, so that every command gives the notice.
+  if (!isFallback && hashInputs({ ...build, packages }) === key) cache.write(key, binary);
+  return compileWasm(binary);
+}
+
+function hashInputs({ project, packages, patches, instrumenter }: Build): string {
+  const hash = createHash("sha256");
+  const settings = BUILD_SETTINGS.map((name) => project.toolchain.settings[name]);
+  const compilerFlags = listCompilerFlags(project, packages);
+  hash.update(
+    JSON.stringify([
+      CACHE_VERSION,
+      settings,
+      compilerFlags,
+      packages,
+      [...patches.values()],
+      instrumenter?.version,
+    ]),
+  );
+  for (const file of packages.flatMap(listInputFiles)) {
+    const content = readIfPresent(file);
+    hash.update(`${content.length}\n`).update(content);
+  }
+  return `${hash.digest("hex")}.wasm`;
+}
+
+/** Some editors delete a file for a moment while they save it. */
+function readIfPresent(path: string): Uint8Array {
+  try {
+    return readFileSync(path);
+  } catch {
+    return new Uint8Array(0);
+  }
+}
+
+function listCompilerFlags({ toolchain }: GoProject, packages: readonly GoPackage[]): string[] {
+  // An inlined call has no frame, so a message's line would be that of the library. See `SymbolTable`.
+  const noInlining = packages
+    .filter(isOwnPackage)
+    .map(({ ImportPath }) =>
+      ImportPath === COMMAND_LINE_PACKAGE ? "-gcflags=-l" : `-gcflags=${ImportPath}=-l`,
+    );
+  // Since Go 1.21, a default.pgo in the folder would recompile everything for a profile of another target.
+  const noProfile = toolchain.minorVersion >= 21 ? ["-pgo=off"] : [];
+  return ["-buildmode=exe", ...noProfile, ...noInlining];
+}
+
+interface Compilation {
+  readonly binary: Uint8Array;
+  /** Whether the program had to be built without its instrumentation. */
+  readonly isFallback: boolean;
+}
+
+/** Errors are reported for the source as the author wrote it, not as it was instrumented. */
+async function compile(build: Build): Promise<Compilation> {
+  const { project, packages, patches, instrumenter } = build;
+  try {
+    const instrumented = (await instrumenter?.createOverlay(project, packages, patches)) ?? [];
+    return { binary: await runCompiler(build, new Map([...patches, ...instrumented])), isFallback: false };
+  } catch (error) {
+    if (!(error instanceof GoCommandError)) throw error;
+    if (instrumenter === undefined) {
+      throw new InvalidValue(await explainBuildFailure(project, packages, error.message));
+    }
+    const { binary } = await compile({ ...build, instrumenter: undefined });
+    instrumenter.reportFailure(error.message);
+    return { binary, isFallback: true };
+  }
+}
+
+async function runCompiler({ project, packages }: Build, overlay: Overlay): Promise<Uint8Array> {
+  const output = join(project.scratchFolder, "node.wasm");
+  const flags = [...project.flags, ...listCompilerFlags(project, packages)];
+  const overlayFlag = writeOverlay(overlay, project.scratchFolder);
+  await runGo(["build", "-o", output, overlayFlag, ...flags, ...project.patterns], project.invocation);
+  return readFileSync(output);
+}

@@ -1,0 +1,221 @@
+/**
+ * Adapts Go's standard library to the simulator, through an overlay. The installed files stay as they are.
+ *
+ * Each patch inserts one statement at the start of a function. It goes on the line of the opening brace, so
+ * that the line numbers in stack traces still hold.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { HOST_CALLS, HOST_EVENTS } from "../run/host-calls.ts";
+import type { Overlay } from "./overlay.ts";
+import type { GoProject } from "./project.ts";
+
+interface Patch {
+  /** Relative to GOROOT/src. */
+  readonly file: string;
+  /** The start of the function's first line. */
+  readonly declaration: string;
+  readonly statement: string;
+  /** Whether programs still run if a release of Go lacks the function. */
+  readonly isOptional?: boolean;
+}
+
+/** Go 1.21 added `go:wasmimport`, and made the event handler tell whether there was an event. */
+const WASMIMPORT_MINOR_VERSION = 21;
+
+/**
+ * A handler that decodes JSON outgrows Go's 2 KiB several times, and each time its stack is copied and its
+ * frames are looked up. That took a sixth of a typical node's time.
+ */
+const STARTING_STACK_BYTES = 16 * 1_024;
+
+const STACK_SIZE_SOURCE = `package runtime
+
+func init() {
+	startingStackSize = ${STARTING_STACK_BYTES}
+}
+`;
+
+function listPatches(minorVersion: number): Patch[] {
+  const result = minorVersion >= WASMIMPORT_MINOR_VERSION ? "event != eventTimer" : "";
+  return [
+    {
+      file: "syscall/js/func.go",
+      declaration: "func handleEvent(",
+      statement: `if event := takeEvent(); event != eventCallback { return ${result} }`,
+    },
+    {
+      file: "syscall/fs_js.go",
+      declaration: "func Read(fd int, b []byte)",
+      statement: "if fd == Stdin { return js.ReadStdin(b), nil }",
+    },
+    {
+      file: "syscall/fs_js.go",
+      declaration: "func Write(fd int, b []byte)",
+      statement:
+        `if fd == Stdout { return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
+        `if fd == Stderr { return js.CallHost(${HOST_CALLS.writeStderr}, b), nil }`,
+    },
+    {
+      file: "runtime/stack.go",
+      declaration: "func gcComputeStartingStackSize(",
+      statement: `if startingStackSize == ${STARTING_STACK_BYTES} { return }`,
+    },
+    // Go refuses O_SYNC on this target, but on the simulated disk every write is durable.
+    {
+      file: "syscall/fs_js.go",
+      declaration: "func Open(path string, openmode int,",
+      statement: "openmode &^= O_SYNC",
+    },
+    // On this target Go pretends that every connection is refused, which would look like the node's mistake.
+    // Listening is harmless, and programs do it for profiles and metrics.
+    {
+      file: "net/dial.go",
+      declaration: "func (d *Dialer) DialContext(ctx context.Context, network, address string)",
+      statement: "reportDial(address)",
+    },
+    {
+      file: "net/net_fake.go",
+      declaration: "func socket(",
+      statement: "if raddr != nil { reportDial(raddr.String()) }",
+    },
+  ];
+}
+
+/** Lets the race check see which maps and slices these packages read. See instrumenter/hooks/reflection.go. */
+const READ_HOOKS: readonly Patch[] = [
+  {
+    file: "encoding/json/encode.go",
+    declaration: "func (me mapEncoder) encode(e *encodeState, v reflect.Value,",
+    statement: 'reflect.GlomersBeforeRead("encoding/json", v)',
+    isOptional: true,
+  },
+  {
+    file: "encoding/json/encode.go",
+    declaration: "func (se sliceEncoder) encode(e *encodeState, v reflect.Value,",
+    statement: 'reflect.GlomersBeforeRead("encoding/json", v)',
+    isOptional: true,
+  },
+  {
+    file: "internal/fmtsort/sort.go",
+    declaration: "func Sort(mapValue reflect.Value)",
+    statement: 'reflect.GlomersBeforeRead("fmt", mapValue)',
+    isOptional: true,
+  },
+];
+
+/** The hook is in `reflect`, which all of its callers import. Only an instrumented program replaces it. */
+const READ_HOOK_SOURCE = `package reflect
+
+var GlomersBeforeRead = func(reader string, container Value) {}
+`;
+
+function createHostSource(minorVersion: number): string {
+  const directive =
+    minorVersion >= WASMIMPORT_MINOR_VERSION ? "//go:wasmimport gojs syscall/js.callHost\n" : "";
+  return `package js
+
+const (
+	eventTimer    = ${HOST_EVENTS.timer}
+	eventInput    = ${HOST_EVENTS.input}
+	eventCallback = ${HOST_EVENTS.callback}
+)
+
+${directive}//go:noescape
+func callHost(call int, buffer []byte) int
+
+// CallHost calls the simulator, which may read and change the buffer. No other goroutine runs meanwhile.
+func CallHost(call int, buffer []byte) int {
+	return callHost(call, buffer)
+}
+
+var inputArrived = make(chan struct{}, 1)
+
+// ReadStdin blocks until there is input. Stdin never ends.
+func ReadStdin(buffer []byte) int {
+	for len(buffer) > 0 {
+		if count := callHost(${HOST_CALLS.readStdin}, buffer); count > 0 {
+			return count
+		}
+		<-inputArrived
+	}
+	return 0
+}
+
+// takeEvent returns the reason why the program was resumed, and wakes the reader if there is input.
+func takeEvent() int {
+	event := callHost(${HOST_CALLS.getEvent}, nil)
+	if event == eventInput {
+		select {
+		case inputArrived <- struct{}{}:
+		default:
+		}
+	}
+	return event
+}
+`;
+}
+
+const HOST_IMPORT_ASSEMBLY = `#include "textflag.h"
+
+TEXT ·callHost(SB), NOSPLIT, $0
+	CallImport
+	RET
+`;
+
+const DIAL_SOURCE = `package net
+
+import "syscall/js"
+
+func reportDial(address string) {
+	js.CallHost(${HOST_CALLS.dial}, []byte(address))
+}
+`;
+
+/** Signals that programs commonly wait for, and that this target does not declare. None is ever sent. */
+const SIGNALS = ["SIGHUP", "SIGABRT", "SIGPIPE", "SIGALRM", "SIGUSR1", "SIGUSR2", "SIGCONT", "SIGTSTP"];
+
+function createSignalSource(existingSource: string): string {
+  const missing = SIGNALS.filter((name) => !existingSource.includes(name));
+  const constants = missing.map((name, index) => `const ${name} = SIGTERM + ${index + 1}\n`);
+  return `package syscall\n\n${constants.join("")}`;
+}
+
+/** @throws {InvalidValue} if this release of Go lacks a function that must be patched */
+export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay {
+  const { version, minorVersion } = toolchain;
+  const overlay = new Map<string, string>();
+  const locate = (file: string): string => join(goroot, "src", file);
+  const read = (file: string): string => overlay.get(locate(file)) ?? readOrEmpty(locate(file));
+
+  for (const { file, declaration, statement, isOptional } of [...listPatches(minorVersion), ...READ_HOOKS]) {
+    const lines = read(file).split("\n");
+    const index = lines.findIndex((line) => line.startsWith(declaration) && line.endsWith("{"));
+    if (index < 0 && isOptional) continue;
+    if (index < 0) {
+      throw new InvalidValue(
+        `This version of glomers cannot run ${version} in virtual time: ${locate(file)} has no ` +
+          `"${declaration}". Update glomers, or build the program with go build and pass it to --bin.`,
+      );
+    }
+    overlay.set(locate(file), lines.with(index, `${lines[index]} ${statement}`).join("\n"));
+  }
+
+  overlay.set(locate("syscall/js/glomers.go"), createHostSource(minorVersion));
+  if (minorVersion < WASMIMPORT_MINOR_VERSION)
+    overlay.set(locate("syscall/js/glomers.s"), HOST_IMPORT_ASSEMBLY);
+  overlay.set(locate("syscall/glomers.go"), createSignalSource(read("syscall/syscall_js.go")));
+  overlay.set(locate("runtime/glomers.go"), STACK_SIZE_SOURCE);
+  overlay.set(locate("reflect/glomers.go"), READ_HOOK_SOURCE);
+  overlay.set(locate("net/glomers.go"), DIAL_SOURCE);
+  return overlay;
+}
+
+function readOrEmpty(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}

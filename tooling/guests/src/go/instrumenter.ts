@@ -1,0 +1,149 @@
+/**
+ * Instruments a Go program for the checks of races and locks. The work is done by the Go code in the folder
+ * `instrumenter`: `instrument` rewrites the author's files, and `hooks` and `runtime` are added to the build.
+ */
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Instrumenter } from "./build/build.ts";
+import { BuildCache, findGoCacheFolder } from "./build/build-cache.ts";
+import { type Overlay, writeOverlay } from "./build/overlay.ts";
+import { type GoPackage, type GoProject, isOwnPackage, mapOwnFiles } from "./build/project.ts";
+import { GoCommandError, runGo } from "./build/toolchain.ts";
+
+/** The build copies this folder to the same place beside the bundle. */
+const SOURCE_FOLDER = fileURLToPath(new URL("instrumenter", import.meta.url));
+
+const MAX_OUTPUT_BYTES = 256 * 2 ** 20;
+
+/** The text of each file in a folder, by its name. */
+type Sources = readonly (readonly [name: string, text: string])[];
+
+/** @param notify - shows the user a notice */
+export function createInstrumenter(notify: (text: string) => void): Instrumenter {
+  const tool = readSources("instrument");
+  const hooks = readSources("hooks");
+  const runtime = readSources("runtime");
+  return {
+    version: hash([tool, hooks, runtime]),
+    reportFailure(reason) {
+      const [firstError = ""] = reason.split("\n").filter((line) => !line.startsWith("#"));
+      notify(`the program could not be instrumented, so races and deadlocks are not checked: ${firstError}`);
+    },
+    async createOverlay(project, packages, base) {
+      const runtimeFolder = join(project.goroot, "src", "runtime");
+      const hooksFolder = join(runtimeFolder, "race");
+      const runtimeFiles = placeSources(runtime, runtimeFolder);
+      // One step may fail while the other still needs the scratch folder.
+      const steps = [
+        buildTool(project, tool),
+        listExportData(project, new Map([...base, ...runtimeFiles])),
+      ] as const;
+      await Promise.allSettled(steps);
+      const [executable, exports] = await Promise.all(steps);
+      const rewritten = runTool(executable, {
+        tablesPath: join(hooksFolder, "glomers_tables.go"),
+        exports,
+        packages: packages.filter(isOwnPackage).map((ownPackage) => describePackage(project, ownPackage)),
+      });
+      return new Map([...runtimeFiles, ...placeSources(hooks, hooksFolder), ...rewritten]);
+    },
+  };
+}
+
+function readSources(folder: string): Sources {
+  const names = readdirSync(join(SOURCE_FOLDER, folder)).sort();
+  return names.map((name) => [name, readFileSync(join(SOURCE_FOLDER, folder, name), "utf8")]);
+}
+
+/** The prefix keeps our files from replacing those of the standard library. */
+function placeSources(sources: Sources, folder: string): Overlay {
+  return new Map(sources.map(([name, text]) => [join(folder, `glomers_${name}`), text]));
+}
+
+function hash(value: unknown): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("hex");
+}
+
+/** Builds the tool for this machine, with the program's toolchain, whose export data no other one can read. */
+async function buildTool(
+  { toolchain, invocation, scratchFolder }: GoProject,
+  sources: Sources,
+): Promise<string> {
+  const { GOROOT = "", GOHOSTOS, GOHOSTARCH, GOEXPERIMENT } = toolchain.settings;
+  const folder = join(scratchFolder, "instrument");
+  const executable = join(folder, "instrument.exe");
+  mkdirSync(folder);
+  const cache = new BuildCache(findGoCacheFolder());
+  const key = `${hash([toolchain.version, GOHOSTOS, GOHOSTARCH, GOEXPERIMENT, sources])}.exe`;
+  const cached = cache.read(key);
+  if (cached !== null) {
+    writeFileSync(executable, cached, { mode: 0o700 });
+    return executable;
+  }
+
+  for (const [name, text] of sources) writeFileSync(join(folder, name), text);
+  // With an older version here, go/types would imitate that version's behaviour.
+  writeFileSync(join(folder, "go.mod"), `module instrument\n\ngo 1.${toolchain.minorVersion}\n`);
+  const env = {
+    ...invocation.env,
+    GOROOT,
+    GOOS: GOHOSTOS,
+    GOARCH: GOHOSTARCH,
+    GOFLAGS: "-buildvcs=false",
+    GOTOOLCHAIN: "local",
+    GOWORK: "off",
+    GO111MODULE: "on",
+  };
+  const command = join(GOROOT, "bin", "go");
+  await runGo(["build", "-ldflags=-s -w", "-o", executable, "."], { directory: folder, env, command });
+  cache.write(key, readFileSync(executable));
+  return executable;
+}
+
+/** Compiles all packages, and returns the file with each one's types. The build reuses the dependencies. */
+async function listExportData(project: GoProject, overlay: Overlay): Promise<Record<string, string>> {
+  const { flags, patterns, invocation, scratchFolder, toolchain } = project;
+  const noProfile = toolchain.minorVersion >= 21 ? ["-pgo=off"] : [];
+  const args = ["list", "-export", "-deps", "-f={{.ImportPath}} {{.Export}}", ...noProfile, ...flags];
+  const output = await runGo([...args, writeOverlay(overlay, scratchFolder), ...patterns], invocation);
+  const lines = output.trimEnd().split(/\r?\n/);
+  // An import path has no spaces, but a file's path may.
+  return Object.fromEntries(
+    lines.map((line) => [line.slice(0, line.indexOf(" ")), line.slice(line.indexOf(" ") + 1)]),
+  );
+}
+
+/** The type `request` in instrument/main.go. */
+interface Request {
+  readonly tablesPath: string;
+  readonly exports: Readonly<Record<string, string>>;
+  readonly packages: readonly OwnPackage[];
+}
+
+interface OwnPackage {
+  readonly importPath: string;
+  readonly files: readonly { absolutePath: string; path: string; compiledPath: string }[];
+}
+
+function describePackage(project: GoProject, ownPackage: GoPackage): OwnPackage {
+  const files = [...mapOwnFiles(project, [ownPackage])].map(([compiledPath, path]) => ({
+    absolutePath: join(project.invocation.directory, path),
+    path,
+    compiledPath,
+  }));
+  return { importPath: ownPackage.ImportPath, files };
+}
+
+function runTool(executable: string, request: Request): Overlay {
+  const { error, status, stdout, stderr } = spawnSync(executable, {
+    input: JSON.stringify(request),
+    encoding: "utf8",
+    maxBuffer: MAX_OUTPUT_BYTES,
+  });
+  if (error !== undefined || status !== 0) throw new GoCommandError(error?.message ?? stderr.trim());
+  const files: Record<string, string> = JSON.parse(stdout);
+  return new Map(Object.entries(files));
+}

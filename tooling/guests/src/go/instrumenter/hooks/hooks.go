@@ -1,0 +1,199 @@
+// The hooks are the run-time half of the checks for races and locks. The instrumenter inserts calls of them into
+// the author's packages.
+//
+// The build adds these files to the standard package runtime/race, which is empty on WebAssembly. Unlike a new
+// package, that one can be imported from any module, workspace or single file.
+
+package race
+
+import (
+	"encoding/json"
+	"runtime"
+	"strings"
+	"sync"
+	"syscall/js"
+	"unsafe"
+)
+
+// The calls of the host. Keep them in step with run/hooks-host.ts.
+const (
+	callAttach           = 16 // The buffer is Host.
+	callBeginPause       = 17 // Returns for how many milliseconds to preempt the goroutine.
+	callEndPause         = 18
+	callReportFault      = 19 // The buffer is JSON, as in trace/concurrency.ts of the history package.
+	callReportPreemption = 20 // Likewise.
+	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
+)
+
+const noMessage = -1
+
+// Host is memory that the host updates whenever it resumes the program. Reading it costs no call, and unlike
+// time.Now, it does not advance the clock. hooks-host.ts depends on the layout.
+var Host struct {
+	// The virtual time in nanoseconds since the run began.
+	now int64
+	// The id of the message that has just been delivered, until a goroutine claims it.
+	message int64
+	// Increases with each resumption in which a goroutine may be preempted.
+	round uint32
+	// A goroutine is preempted when either of these falls below 0. They count sites, and calls of Lock by a
+	// goroutine that has locked before.
+	siteCountdown int32
+	lockCountdown int32
+	// The number of sites, and the id of the callback that calls inspect. The hooks write these two.
+	siteCount       uint32
+	inspectCallback uint32
+	// Whether the program has to call At: a goroutine may be preempted, or one is.
+	IsWatching bool
+}
+
+// guard protects the state of this package. There is only one thread, but the garbage collector can switch
+// goroutines at any allocation or call.
+var guard sync.Mutex
+
+// Site is a place in the author's code that calls a hook. The instrumenter generates the table `sites`.
+type Site struct {
+	file int
+	line int
+	// For a Lock or an Unlock: the mutex as the source names it.
+	mutex string
+	// For a Lock: whether some function unlocks this mutex without having locked it.
+	mayBeHandedOver bool
+
+	visits visitCounter
+	// The visits that were points of preemption, in all rounds.
+	totalVisits uint
+	// The goroutine that is listing its accesses, or nil if they are only sampled.
+	visitor *goroutine
+	loop    loopState
+}
+
+// sourceFile is an entry of the generated table `files`.
+type sourceFile struct {
+	// The path that reports show.
+	path string
+	// The path that the compiler records.
+	compiledPath string
+	text         string
+}
+
+// sourceLine is the JSON of a line of the author's code.
+type sourceLine struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+	Text string `json:"text"`
+}
+
+const maxQuotedRunes = 120
+
+func init() {
+	callback := js.FuncOf(func(js.Value, []js.Value) any {
+		inspect()
+		return nil
+	})
+	Host.message = noMessage
+	Host.siteCount = uint32(len(sites))
+	Host.inspectCallback = uint32(callback.Int())
+	js.CallHost(callAttach, (*[unsafe.Sizeof(Host)]byte)(unsafe.Pointer(&Host))[:])
+}
+
+// The id of the goroutine that is encoding a report, or 0. Those reads must not call the hooks again.
+var reportingGoroutine uint64
+
+// The caller holds the guard.
+func report(call int, value any) {
+	reportingGoroutine = runtime.GlomersCurrentGoroutine().ID
+	// The values are this package's own structs, which always have an encoding.
+	encoded, _ := json.Marshal(value)
+	reportingGoroutine = 0
+	js.CallHost(call, encoded)
+}
+
+func (s *Site) source() sourceLine {
+	return quoteLine(s.file, s.line)
+}
+
+// findFile returns the index of the author's file that the compiler has recorded under a path.
+func findFile(compiledPath string) (index int, isOwn bool) {
+	for index, file := range files {
+		if file.compiledPath == compiledPath {
+			return index, true
+		}
+	}
+	return 0, false
+}
+
+func quoteLine(file, line int) sourceLine {
+	quote := sourceLine{File: files[file].path, Line: line}
+	// A //line directive can make the compiler record a line that the file does not have.
+	if lines := strings.SplitN(files[file].text, "\n", line+1); line >= 1 && line <= len(lines) {
+		quote.Text = strings.TrimSpace(lines[line-1])
+	}
+	if runes := []rune(quote.Text); len(runes) > maxQuotedRunes {
+		quote.Text = string(runes[:maxQuotedRunes]) + "…"
+	}
+	return quote
+}
+
+// goroutine is what the hooks know about a goroutine that has called one of them.
+type goroutine struct {
+	runtime.GlomersGoroutine
+	// The message for which the goroutine was started. That makes it the message's handler.
+	message int64
+	// When it last ran. It has been in its current wait at least since then.
+	lastActiveAt int64
+	// The mutex that it is waiting for, if any.
+	awaited    *lockRequest
+	hasLocked  bool
+	lastUnlock unlockCall
+	polling    pollingState
+}
+
+func (g *goroutine) handledMessage() *int64 {
+	if g.message == noMessage {
+		return nil
+	}
+	return &g.message
+}
+
+var (
+	// The latest goroutine of each descriptor, so the map grows only with the number of concurrent goroutines.
+	goroutines = map[unsafe.Pointer]*goroutine{}
+	// Saves a lookup while one goroutine keeps running.
+	lastGoroutine = &goroutine{}
+	// The number of calls of Step, by all goroutines.
+	stepCount uint64
+)
+
+// Step precedes each statement that can block. It returns false, so that it can also precede a condition.
+func Step() bool {
+	stepCount++
+	current()
+	return false
+}
+
+// current returns the calling goroutine, and notes that it is active. The caller must not hold the guard.
+func current() *goroutine {
+	identity := runtime.GlomersCurrentGoroutine()
+	g := lastGoroutine
+	if g.ID != identity.ID {
+		g = findOrRegister(identity)
+		lastGoroutine = g
+	}
+	g.lastActiveAt = Host.now
+	return g
+}
+
+// The program runs until it is idle after each message, so the first new goroutine is that message's handler.
+// Goroutines that the handler starts come later, and may wait forever by design.
+func findOrRegister(identity runtime.GlomersGoroutine) *goroutine {
+	guard.Lock()
+	defer guard.Unlock()
+	g := goroutines[identity.Descriptor]
+	if g == nil || g.ID != identity.ID {
+		g = &goroutine{GlomersGoroutine: identity, message: Host.message}
+		Host.message = noMessage
+		goroutines[identity.Descriptor] = g
+	}
+	return g
+}

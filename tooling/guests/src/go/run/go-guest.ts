@@ -1,0 +1,293 @@
+/**
+ * Runs a Go program that was compiled to WebAssembly (GOOS=js), as a guest in virtual time.
+ *
+ * On this target Go has one thread and no preemption, and reaches the world only through imports. It runs
+ * until all goroutines wait, and is resumed for each event: input, a timer, or a finished file operation.
+ * Its runtime seeds the order of maps and of `select` from the host's random bytes. So a run is a function of
+ * the seed and the binary.
+ */
+import type { SourceLocation } from "@gossip-glomers/history";
+import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
+import type { CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
+import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
+import { writeCommandLine } from "./command-line.ts";
+import { GoMemory, wordAt } from "./go-memory.ts";
+import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
+import { createJsImports } from "./js-bridge.ts";
+import { createJsGlobals, fillRandomly } from "./js-globals.ts";
+import { SourceLines } from "./source-lines.ts";
+import { StdinQueue } from "./stdin-queue.ts";
+import { type StackFrame, SymbolTable } from "./symbol-table.ts";
+import { Utf8Stream } from "./utf8-stream.ts";
+import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
+
+const NS_PER_MS = 1e6;
+const NS_PER_SECOND = 1e9;
+
+/** The monotonic clock's reading when the run begins. Go takes 0 for a broken clock. */
+const UPTIME_AT_START_NS = NS_PER_SECOND;
+
+const MAX_MEMORY_MIB = 1_024;
+
+/** The callback with this id makes Go report that all goroutines are asleep. */
+const DEADLOCK_CALLBACK_ID = 0;
+
+const ENVIRONMENT = { GLOMERS_DATA_DIR: DATA_DIRECTORY, HOME: DATA_DIRECTORY, PWD: DATA_DIRECTORY };
+
+/** A built program. It survives `structuredClone`. */
+export interface GoProgram {
+  readonly module: WasmModule;
+  /** The arguments after the program's name. */
+  readonly args: readonly string[];
+  /** The author's files: from the name that the compiler recorded, to the path within the program's folder. */
+  readonly ownFiles: ReadonlyMap<string, string>;
+}
+
+/** The host's half of the code that an instrumenter has inserted into the program. */
+export interface Instrumentation {
+  /** Called before the program is resumed, with the id of the message that it is resumed for, if any. */
+  beforeEntry(message: number | null): void;
+  /**
+   * Answers `js.CallHost(call, buffer)`, from `FIRST_INSTRUMENTATION_CALL` on.
+   * @param buffer - a view of Go's memory, valid during this call
+   */
+  handleCall(call: number, buffer: Uint8Array): number;
+  /** See `Guest.inspect`. */
+  inspect?(): void;
+}
+
+/** What an `Instrumentation` may use of its process. */
+export interface GoProcess {
+  readonly system: GuestSystem;
+  readonly memory: GoMemory;
+  /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
+  invokeCallback(id: number): void;
+  /** Returns the author's line that has led to the current call of the host, if any has. */
+  findCallerLine(): SourceLocation | undefined;
+}
+
+export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
+
+/** The parts that all processes of one program share. */
+interface SharedState {
+  readonly program: GoProgram;
+  readonly sourceLines: SourceLines;
+  /** Read from the memory of the first process that needs it. */
+  symbols?: SymbolTable;
+}
+
+/** A call of a Go function that was passed to `syscall/js`. The field names are Go's. */
+interface CallbackEvent {
+  readonly id: unknown;
+  readonly args: readonly unknown[];
+}
+
+export function loadGoProgram(program: GoProgram, instrument?: CreateInstrumentation): CreateGuest {
+  const shared: SharedState = { program, sourceLines: new SourceLines(program.ownFiles) };
+  return (system) => new GoGuest(system, shared, instrument);
+}
+
+class GoGuest implements Guest, GoProcess {
+  readonly system: GuestSystem;
+  readonly #shared: SharedState;
+  readonly #random: Random;
+  readonly #memory = new GoMemory();
+  readonly #exports: GoExports;
+  readonly #instrumentation: Instrumentation | undefined;
+  readonly #stdin = new StdinQueue();
+  readonly #stdoutDecoder = new Utf8Stream();
+  readonly #stderrDecoder = new Utf8Stream();
+  readonly #timers = new Map<number, Scheduled>();
+  readonly #dueCallbacks: CallbackEvent[] = [];
+  /** `syscall/js` expects these two names. A wrapped function is only ever passed back as a callback. */
+  readonly #jsRuntime: { _pendingEvent: CallbackEvent | null; _makeFuncWrapper(id: number): number } = {
+    _pendingEvent: null,
+    _makeFuncWrapper: (id) => id,
+  };
+  #event: number = HOST_EVENTS.timer;
+  #lastTimerId = 0;
+  #isWaitingForInput = false;
+  #hasExited = false;
+
+  constructor(system: GuestSystem, shared: SharedState, instrument: CreateInstrumentation | undefined) {
+    this.system = system;
+    this.#shared = shared;
+    this.#random = system.random.split("go");
+    const globals = createJsGlobals(system.files, this.#random, (id, args) => {
+      this.#dueCallbacks.push({ id, args });
+    });
+    this.#exports = instantiateGo(shared.program.module, {
+      ...createJsImports(this.#memory, globals, this.#jsRuntime),
+      ...this.#createRuntimeImports(),
+    });
+    this.#memory.attach(this.#exports.mem.buffer);
+    this.#instrumentation = instrument?.(this);
+  }
+
+  start(): void {
+    const args = ["node", ...this.#shared.program.args];
+    const argv = writeCommandLine(this.#memory, args, ENVIRONMENT);
+    if (argv === null) this.system.abortRun("has more arguments than Go allows in WebAssembly, about 8 KB.");
+    this.#runUntilIdle(() => this.#exports.run(args.length, argv));
+  }
+
+  input(line: string, message: number): void {
+    this.#stdin.push(line);
+    if (!this.#isWaitingForInput) return;
+    this.#isWaitingForInput = false;
+    this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input), message);
+  }
+
+  inspect(): void {
+    this.#instrumentation?.inspect?.();
+  }
+
+  dispose(): void {
+    // A pending timer would keep the instance's memory alive.
+    for (const timer of this.#timers.values()) timer.cancel();
+  }
+
+  get memory(): GoMemory {
+    return this.#memory;
+  }
+
+  invokeCallback(id: number): void {
+    this.#runUntilIdle(() => this.#deliverCallback({ id, args: [] }));
+  }
+
+  /** Returns the author's innermost line in the goroutine that is calling the host. */
+  findAuthorLine(): SourceLocation | undefined {
+    return this.#shared.sourceLines.findAuthorLine(this.#walkStack());
+  }
+
+  findCallerLine(): SourceLocation | undefined {
+    return this.#shared.sourceLines.findCallerLine(this.#walkStack());
+  }
+
+  #walkStack(): StackFrame[] {
+    this.#shared.symbols ??= new SymbolTable(this.#memory);
+    return this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
+  }
+
+  /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
+  #runUntilIdle(enter: () => void, message: number | null = null): void {
+    this.#instrumentation?.beforeEntry(message);
+    try {
+      enter();
+      while (!this.#hasExited) {
+        const callback = this.#dueCallbacks.shift();
+        if (callback === undefined) break;
+        this.#deliverCallback(callback);
+      }
+      const isDeadlocked = !this.#hasExited && !this.#isWaitingForInput && this.#timers.size === 0;
+      if (isDeadlocked) this.#deliverCallback({ id: DEADLOCK_CALLBACK_ID, args: [] });
+    } catch (error) {
+      // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
+      if (error instanceof RangeError) this.#abortRun("overflowed the stack", "Is a recursion endless?");
+      if (isTrap(error)) this.system.abortRun(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
+      throw error;
+    }
+  }
+
+  #deliverCallback(callback: CallbackEvent): void {
+    this.#jsRuntime._pendingEvent = callback;
+    this.#resume(HOST_EVENTS.callback);
+  }
+
+  #resume(event: number): void {
+    this.#event = event;
+    this.#exports.resume();
+  }
+
+  #abortRun(problem: string, advice: string): never {
+    const source = this.findAuthorLine();
+    const place = source === undefined ? "" : ` at ${source.file}:${source.line}`;
+    this.system.abortRun(`${problem}${place}.\n${advice}`);
+  }
+
+  #createRuntimeImports(): GoImports {
+    const { system } = this;
+    const memory = this.#memory;
+    return {
+      "syscall/js.callHost": (sp) => {
+        const result = this.#handleHostCall(
+          memory.readUint32(wordAt(sp, 0)),
+          memory.readSlice(wordAt(sp, 1)),
+        );
+        memory.writeInt64(wordAt(sp, 4), result);
+      },
+      "runtime.wasmExit": (sp) => {
+        this.#hasExited = true;
+        // As on Unix, only the lowest byte of the code survives.
+        system.exit(memory.readUint32(wordAt(sp, 0)) & 0xff);
+      },
+      "runtime.wasmWrite": (sp) => {
+        const start = memory.readUint32(wordAt(sp, 1));
+        const bytes = memory.bytes.subarray(start, start + memory.readUint32(wordAt(sp, 2)));
+        const text = this.#stderrDecoder.decode(bytes);
+        // In a stack trace, the runtime prints each file name with a call of its own.
+        system.writeStderr(this.#shared.program.ownFiles.get(text) ?? text);
+      },
+      "runtime.resetMemoryDataView": () => {
+        memory.attach(this.#exports.mem.buffer);
+        if (memory.bytes.length > MAX_MEMORY_MIB * 2 ** 20) {
+          system.abortRun(`needs more than ${MAX_MEMORY_MIB} MiB of memory, the limit in virtual time.`);
+        }
+      },
+      "runtime.nanotime1": (sp) => memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + system.readClock()),
+      "runtime.walltime": (sp) => {
+        // Nanoseconds since 1970 would exceed the precision of a number.
+        const ns = (system.startWallTimeMs % 1_000) * NS_PER_MS + system.readClock();
+        const seconds = Math.floor(system.startWallTimeMs / 1_000) + Math.floor(ns / NS_PER_SECOND);
+        memory.writeInt64(wordAt(sp, 0), seconds);
+        memory.writeUint32(wordAt(sp, 1), ns % NS_PER_SECOND);
+      },
+      "runtime.scheduleTimeoutEvent": (sp) =>
+        memory.writeUint32(wordAt(sp, 1), this.#startTimer(memory.readInt64(wordAt(sp, 0)))),
+      "runtime.clearTimeoutEvent": (sp) => {
+        const id = memory.readUint32(wordAt(sp, 0));
+        this.#timers.get(id)?.cancel();
+        this.#timers.delete(id);
+      },
+      "runtime.getRandomData": (sp) => fillRandomly(memory.readSlice(wordAt(sp, 0)), this.#random),
+      // Go up to 1.20 imports this, but calls it only while its own developers debug the compiler.
+      debug: () => {},
+    };
+  }
+
+  #startTimer(delayMs: number): number {
+    const id = ++this.#lastTimerId;
+    const timer = this.system.setTimer(delayMs * NS_PER_MS, () => {
+      this.#timers.delete(id);
+      this.#runUntilIdle(() => this.#resume(HOST_EVENTS.timer));
+    });
+    this.#timers.set(id, timer);
+    return id;
+  }
+
+  #handleHostCall(call: number, buffer: Uint8Array): number {
+    if (call >= FIRST_INSTRUMENTATION_CALL) return this.#instrumentation?.handleCall(call, buffer) ?? 0;
+    switch (call) {
+      case HOST_CALLS.readStdin: {
+        const count = this.#stdin.read(buffer);
+        this.#isWaitingForInput = count === 0;
+        return count;
+      }
+      case HOST_CALLS.writeStdout:
+        this.system.writeStdout(this.#stdoutDecoder.decode(buffer), this.findAuthorLine());
+        return buffer.length;
+      case HOST_CALLS.writeStderr:
+        this.system.writeStderr(this.#stderrDecoder.decode(buffer));
+        return buffer.length;
+      case HOST_CALLS.getEvent:
+        return this.#event;
+      case HOST_CALLS.dial:
+        return this.#abortRun(
+          `opened a socket to ${JSON.stringify(new TextDecoder().decode(buffer))}`,
+          "Virtual time has no sockets. Build the program with go build, and run it with --bin.",
+        );
+      default:
+        return 0;
+    }
+  }
+}

@@ -1,0 +1,42 @@
+import { Random } from "@gossip-glomers/simulator/host";
+import { expect, test } from "vitest";
+import { PreemptionSchedule } from "./preemption-schedule.ts";
+
+const NS_PER_MS = 1e6;
+const SITE_COUNT = 30;
+
+const createSchedule = (maxPauseMs: number) => new PreemptionSchedule(maxPauseMs, Random.fromSeed(1));
+
+test("nothing is preempted with a limit of 0, or during the setup at time 0", () => {
+  expect(createSchedule(0).plan(NS_PER_MS, SITE_COUNT)).toBeNull();
+  expect(createSchedule(20).plan(0, SITE_COUNT)).toBeNull();
+});
+
+test("the plan for an instant does not depend on earlier ones", () => {
+  const used = createSchedule(20);
+  for (let ms = 1; ms < 100; ms++) used.plan(ms * NS_PER_MS, SITE_COUNT);
+  expect(used.plan(100 * NS_PER_MS, SITE_COUNT)).toEqual(
+    createSchedule(20).plan(100 * NS_PER_MS, SITE_COUNT),
+  );
+});
+
+test("every step and every length of pause is chosen at times", () => {
+  const schedule = createSchedule(5);
+  const plans = Array.from({ length: 2_000 }, (_, index) => schedule.plan(index + 1, SITE_COUNT));
+  expect(new Set(plans.map((plan) => plan?.steps)).size).toBe(SITE_COUNT);
+  expect(new Set(plans.map((plan) => plan?.pauseMs))).toEqual(new Set([1, 2, 3, 4, 5]));
+});
+
+test("a busy node is preempted for at most a quarter of the time", () => {
+  const schedule = createSchedule(50);
+  const runMs = 10_000;
+  let pausedMs = 0;
+  for (let ms = 1; ms <= runMs; ms++) {
+    const pause = schedule.plan(ms * NS_PER_MS, SITE_COUNT);
+    if (pause === null) continue;
+    schedule.notePause(ms * NS_PER_MS, pause.pauseMs);
+    pausedMs += pause.pauseMs;
+  }
+  expect(pausedMs).toBeGreaterThan(runMs / 5);
+  expect(pausedMs).toBeLessThanOrEqual(runMs / 4 + 50);
+});

@@ -1,0 +1,59 @@
+/**
+ * Decides where a Go program is preempted, and for how long.
+ *
+ * As in PCT (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with Probabilistic
+ * Guarantees of Finding Bugs", ASPLOS 2010), the choice is a random number of steps, whatever those steps do.
+ * It is drawn from the seed and the time alone. So when the shrinker removes other operations or nodes, the
+ * remaining ones are still preempted at the same lines.
+ */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Random } from "@gossip-glomers/simulator/host";
+
+/**
+ * After each pause, the node runs undisturbed for this many times as long. A goroutine may be preempted while
+ * it holds a lock, and without this bound, requests would queue up behind it until a correct node timed out.
+ */
+const REST_PER_PAUSE = 3;
+
+/** Most handlers take few steps, so step `k` is chosen with a probability proportional to `1 / (k + this)`. */
+const STEP_BIAS = 4;
+
+/** One of a round's first few repeated locks is chosen. */
+const LOCK_CHOICES = 4;
+
+/** The pause comes after `steps` or after `locks`, whichever is reached first, if either is. */
+export interface PlannedPause {
+  /** The number of sites that the program passes first. */
+  readonly steps: number;
+  /** The number of calls of `Lock` that it passes first, not counting each goroutine's first. */
+  readonly locks: number;
+  readonly pauseMs: number;
+}
+
+export class PreemptionSchedule {
+  readonly #maxPauseMs: number;
+  readonly #random: Random;
+  /** Nodes start and are set up at time 0. A pause then would shift the times of all operations. */
+  #restsUntil: Nanoseconds = 0;
+
+  /** @param random - the same stream for all nodes of a run */
+  constructor(maxPauseMs: number, random: Random) {
+    this.#maxPauseMs = maxPauseMs;
+    this.#random = random;
+  }
+
+  /** Plans the pause for a program that is resumed now. Returns null if there must be none. */
+  plan(now: Nanoseconds, siteCount: number): PlannedPause | null {
+    if (this.#maxPauseMs === 0 || now <= this.#restsUntil) return null;
+    const random = this.#random.split(String(now));
+    // Rejection sampling, because `Math.pow` may round differently in another engine.
+    let steps: number;
+    do steps = random.integer(Math.max(siteCount, 1));
+    while (random.integer(steps + STEP_BIAS) >= STEP_BIAS);
+    return { steps, locks: random.integer(LOCK_CHOICES), pauseMs: 1 + random.integer(this.#maxPauseMs) };
+  }
+
+  notePause(start: Nanoseconds, pauseMs: number): void {
+    this.#restsUntil = start + (1 + REST_PER_PAUSE) * pauseMs * 1e6;
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * The languages whose programs run as guests, in virtual time. Each has two steps:
+ *
+ * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
+ * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
+ */
+import { extname } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { readHead } from "./files.ts";
+import { isGoProgram } from "./go/build/target.ts";
+import type { GoProgram } from "./go/run/go-guest.ts";
+import type { JavaScriptProgram } from "./javascript/run/program.ts";
+
+/**
+ * A built program. It must survive `structuredClone`: plain data, typed arrays and a `WebAssembly.Module` do,
+ * functions and instances of classes do not.
+ */
+export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram;
+
+/** Enough of a file for its shebang, or to see that it is an executable. */
+const HEAD_BYTES = 200;
+
+/**
+ * Builds the program at `path`. Returns null for a JavaScript or TypeScript module that exports a server:
+ * such a module is imported as it is, and does not run as a guest.
+ *
+ * @param path - the absolute path of a file, or of the folder of a Go package
+ * @param args - the arguments after `--`
+ * @param notify - shows the user a notice, which may quote their code
+ * @throws {InvalidValue} with the reason and a remedy, if the program cannot be built
+ */
+export async function buildGuestProgram(
+  path: string,
+  args: readonly string[],
+  notify: (text: string) => void,
+): Promise<GuestProgram | null> {
+  if (isGoProgram(path)) return buildGo(path, args, notify);
+  if (!(await isJavaScriptProgram(path))) return null;
+  const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
+  return buildJavaScriptProgram(path, args);
+}
+
+async function buildGo(
+  path: string,
+  args: readonly string[],
+  notify: (text: string) => void,
+): Promise<GuestProgram> {
+  const { buildGoProgram } = await import("./go/build/build.ts");
+  const { createInstrumenter } = await import("./go/instrumenter.ts");
+  return { language: "go", ...(await buildGoProgram(path, args, createInstrumenter(notify))) };
+}
+
+/** Lists the folders and files in which an edit can change a Go program. */
+export async function listGoWatchPaths(path: string): Promise<string[]> {
+  const watch = await import("./go/build/watch.ts");
+  return watch.listGoWatchPaths(path);
+}
+
+/**
+ * Whether the file is a plain program, as opposed to a module that exports a server.
+ * @throws {InvalidValue} if it is neither JavaScript nor TypeScript
+ */
+export async function isJavaScriptProgram(path: string): Promise<boolean> {
+  if (!mayBeJavaScript(path)) {
+    throw new InvalidValue(
+      "Must be source code in Go, JavaScript or TypeScript. Any other program runs in real time, with --bin",
+    );
+  }
+  const { exportsServer } = await import("./javascript/build/exports-server.ts");
+  return !(await exportsServer(path));
+}
+
+/** Judges by the extension, or else by the shebang. Node also imports a text file that has neither. */
+export function mayBeJavaScript(path: string): boolean {
+  if (/\.[cm]?[jt]sx?$/.test(path)) return true;
+  const head = readHead(path, HEAD_BYTES);
+  if (head.startsWith("#!")) return /^.*\b(node|tsx|deno|bun)\b/.test(head);
+  return extname(path) === "" && !head.includes("\0");
+}

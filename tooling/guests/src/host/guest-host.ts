@@ -1,0 +1,304 @@
+/** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
+import {
+  type Nanoseconds,
+  type NodeFault,
+  nodeFolderName,
+  type Preemption,
+  printExactJson,
+  type SavedFile,
+  type SourceLocation,
+} from "@gossip-glomers/history";
+import {
+  type Clock,
+  classifyOverlongLine,
+  drawStartWallTime,
+  type Envelope,
+  FaultReporter,
+  type Host,
+  type HostEvents,
+  type HostedNode,
+  PauseGate,
+  quoteLine,
+  type Random,
+  type Scheduled,
+  type SimulatedNetwork,
+  sendOutputLine,
+} from "@gossip-glomers/simulator/host";
+import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
+import { GuestLog } from "./guest-log.ts";
+import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
+import { MemoryDisk } from "./memory-disk.ts";
+import { ProcessFiles } from "./process-files.ts";
+
+const MAX_QUOTED_CHARS = 200;
+
+/** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
+const CLOCK_READING_NS = 41;
+
+export interface GuestHostOptions {
+  /** The run's clock, which must be virtual. */
+  readonly clock: Clock;
+  /** The parent of each node's random stream, and of the stream for the time of day. */
+  readonly random: Random;
+  /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
+  readonly muteOnFault?: boolean;
+  readonly createGuest: CreateGuest;
+  /** Called before each step, in which a node runs until it waits. A watchdog can tell from it who is stuck. */
+  readonly onStep?: (node: string) => void;
+}
+
+/** The state that all nodes of a run share. */
+interface Machine {
+  readonly clock: Clock;
+  readonly startWallTimeMs: number;
+  /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
+  lastReading: Nanoseconds;
+  readonly stdoutQuota: OutputQuota;
+  readonly stderrQuota: OutputQuota;
+  readonly onStep: (node: string) => void;
+}
+
+export class GuestHost implements Host {
+  readonly #options: GuestHostOptions;
+  readonly #machine: Machine;
+  readonly #startCounts = new Map<string, number>();
+  readonly #disks = new Map<string, MemoryDisk>();
+
+  constructor(options: GuestHostOptions) {
+    const { clock, random, onStep = () => {} } = options;
+    this.#options = options;
+    this.#machine = {
+      clock,
+      startWallTimeMs: drawStartWallTime(random),
+      lastReading: 0,
+      stdoutQuota: new OutputQuota(),
+      stderrQuota: new OutputQuota(),
+      onStep,
+    };
+  }
+
+  async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
+    const { random, muteOnFault = false, createGuest } = this.#options;
+    const startCount = (this.#startCounts.get(name) ?? 0) + 1;
+    this.#startCounts.set(name, startCount);
+    const context: NodeContext = {
+      name,
+      machine: this.#machine,
+      network,
+      events,
+      // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
+      random: random.split(name).split(`start ${startCount}`),
+      sharedRandom: random.split("shared by all nodes"),
+      files: new ProcessFiles(this.#getDisk(name)),
+      faults: new FaultReporter(name, events, muteOnFault),
+    };
+    const node = new GuestNode(context, createGuest);
+    network.attach(name, (message) => node.deliver(message));
+    return node;
+  }
+
+  /** Copies the nodes' data directories. Each path begins with the folder of its node. */
+  listDataFiles(): SavedFile[] {
+    return [...this.#disks].flatMap(([node, disk]) =>
+      disk.listDataFiles().map(({ path, content }) => ({ path: `${nodeFolderName(node)}/${path}`, content })),
+    );
+  }
+
+  #getDisk(node: string): MemoryDisk {
+    const { clock, startWallTimeMs } = this.#machine;
+    const disk = this.#disks.get(node) ?? new MemoryDisk(() => startWallTimeMs + clock.now() / 1e6);
+    this.#disks.set(node, disk);
+    return disk;
+  }
+}
+
+interface NodeContext {
+  readonly name: string;
+  readonly machine: Machine;
+  readonly network: SimulatedNetwork;
+  readonly events: HostEvents;
+  readonly random: Random;
+  readonly sharedRandom: Random;
+  readonly files: ProcessFiles;
+  readonly faults: FaultReporter;
+}
+
+/** Both sides of a node: the `HostedNode` that the run controls, and the `GuestSystem` that the guest uses. */
+class GuestNode implements HostedNode, GuestSystem {
+  readonly name: string;
+  readonly node: string;
+  readonly random: Random;
+  readonly sharedRandom: Random;
+  readonly startWallTimeMs: number;
+  readonly files: ProcessFiles;
+  readonly #context: NodeContext;
+  /** Holds back input and timers during a pause. */
+  readonly #gate: PauseGate;
+  readonly #stdout: GuestOutput;
+  readonly #stderr: GuestLog;
+  /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
+  #guest: Guest | null;
+  #state: "running" | "inspected" | "ended" = "running";
+  /** The source of the current write to stdout, and that of the line which it continues. */
+  #writeSource: SourceLocation | undefined;
+  #lineSource: SourceLocation | undefined;
+  #abort: RunAborted | null = null;
+
+  constructor(context: NodeContext, createGuest: CreateGuest) {
+    const { name, machine, events, faults } = context;
+    this.name = name;
+    this.node = name;
+    this.random = context.random;
+    this.sharedRandom = context.sharedRandom;
+    this.startWallTimeMs = machine.startWallTimeMs;
+    this.files = context.files;
+    this.#context = context;
+    this.#gate = new PauseGate(machine.clock);
+    this.#stdout = new GuestOutput(
+      (line) => this.#sendLine(line),
+      (prefix) => faults.report(classifyOverlongLine("stdout", prefix, MAX_LINE_LENGTH)),
+    );
+    this.#stderr = new GuestLog(
+      machine.stderrQuota,
+      (line) => events.log(name, line),
+      (fault) => faults.report(fault),
+    );
+    this.#guest = createGuest(this);
+    this.setTimer(0, () => this.#guest?.start());
+  }
+
+  get unfinishedLine(): string | undefined {
+    const { unfinished } = this.#stdout;
+    return unfinished === "" ? undefined : quoteLine(unfinished);
+  }
+
+  deliver({ id, src, dest, body }: Envelope): void {
+    // The keys are in Maelstrom's order.
+    this.#dispatch(() => this.#guest?.input(`${printExactJson({ id, src, dest, body })}\n`, id));
+  }
+
+  pause(): void {
+    this.#gate.close();
+  }
+
+  resume(): void {
+    if (!this.#gate.isClosed) return;
+    this.#context.faults.tolerateLateReplies(this.#context.machine.clock);
+    this.#gate.open();
+  }
+
+  inspect(): void {
+    if (this.#state !== "running") return;
+    this.#state = "inspected";
+    this.#context.machine.onStep(this.name);
+    this.#guest?.inspect?.();
+  }
+
+  async kill(): Promise<void> {
+    const guest = this.#guest;
+    if (guest === null) return;
+    this.#guest = null;
+    this.#state = "ended";
+    this.#context.network.detach(this.name);
+    this.#context.faults.finish();
+    guest.dispose?.();
+    this.files.closeAll();
+  }
+
+  now(): Nanoseconds {
+    return this.#context.machine.clock.now();
+  }
+
+  readClock(): Nanoseconds {
+    const { machine } = this.#context;
+    machine.lastReading = Math.max(Math.ceil(this.now()), machine.lastReading + CLOCK_READING_NS);
+    return machine.lastReading;
+  }
+
+  setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
+    const { clock, lastReading } = this.#context.machine;
+    let isCancelled = false;
+    const fire = (): void => {
+      if (!isCancelled) callback();
+    };
+    const at = delay > 0 ? Math.max(clock.now(), lastReading) + delay : clock.now();
+    const scheduled = clock.schedule(at, () => this.#dispatch(fire));
+    return {
+      cancel() {
+        // A timer that fired during a pause waits in the gate, possibly behind the input that cancels it.
+        isCancelled = true;
+        scheduled.cancel();
+      },
+    };
+  }
+
+  writeStdout(text: string, source?: SourceLocation): void {
+    if (this.#abort !== null) throw this.#abort;
+    if (this.#state !== "running") return;
+    this.#writeSource = source;
+    if (this.#stdout.unfinished === "") this.#lineSource = source;
+    else this.#lineSource ??= source;
+    const { stdoutQuota } = this.#context.machine;
+    stdoutQuota.use(this.#stdout.write(text, this.now()), text.length);
+    // A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends.
+    const flood =
+      this.#stdout.flood === null ? stdoutQuota.violation : `${this.#stdout.flood} of virtual time`;
+    if (flood !== null) this.#abortForFlood("stdout", this.#stdout, flood);
+  }
+
+  writeStderr(text: string): void {
+    if (this.#abort !== null) throw this.#abort;
+    if (this.#state === "ended") return;
+    const flood = this.#stderr.write(text, this.now());
+    if (flood !== null) this.#abortForFlood("stderr", this.#stderr.output, flood);
+  }
+
+  exit(code: number): void {
+    if (this.#state !== "running") return;
+    this.#stdout.end();
+    this.#stderr.output.end();
+    this.#state = "ended";
+    const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.output.tail };
+    this.#context.faults.report({ fault: "exited", code, signal: null, ...tails });
+  }
+
+  reportFault(fault: NodeFault): void {
+    if (this.#state !== "ended") this.#context.faults.report(fault);
+  }
+
+  reportPreemption(preemption: Preemption): void {
+    if (this.#state === "running") this.#context.events.preemption?.(this.name, preemption);
+  }
+
+  abortRun(problem: string): never {
+    const abort = this.#abort ?? new RunAborted(`${this.name} ${problem}`);
+    this.#abort = abort;
+    this.#state = "ended";
+    // The program may catch what is thrown below, or be in a microtask. It cannot intercept this event.
+    this.#context.machine.clock.schedule(this.now(), () => {
+      throw abort;
+    });
+    throw abort;
+  }
+
+  #abortForFlood(stream: "stdout" | "stderr", output: GuestOutput, flood: string): never {
+    const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, MAX_QUOTED_CHARS));
+    return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
+  }
+
+  #sendLine(line: string): void {
+    const { network, faults } = this.#context;
+    if (!faults.isMuted) sendOutputLine(line, network, faults, this.#lineSource);
+    this.#lineSource = this.#writeSource;
+  }
+
+  /** Runs `task` after any pause, unless the process has ended by then. */
+  #dispatch(task: () => void): void {
+    this.#gate.runWhenOpen(() => {
+      if (this.#state !== "running") return;
+      this.#context.machine.onStep(this.name);
+      this.#stderr.beginStep();
+      task();
+    });
+  }
+}

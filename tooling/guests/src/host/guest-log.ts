@@ -1,0 +1,51 @@
+/**
+ * The stderr of a guest. A node that logs too much is not wrong, and as a process it would only be slowed down.
+ * A guest cannot be, so its excess lines are left out of the trace instead, with a warning.
+ */
+import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
+import { classifyOverlongLine } from "@gossip-glomers/simulator/host";
+import { GuestOutput, MAX_LINE_LENGTH, type OutputQuota } from "./guest-output.ts";
+
+/** More lines than this in one step come from an endless loop. */
+const MAX_LINES_PER_STEP = 500_000;
+
+export class GuestLog {
+  readonly output: GuestOutput;
+  readonly #quota: OutputQuota;
+  readonly #reportFault: (fault: NodeFault) => void;
+  #isDropping = false;
+  #hasWarned = false;
+  #linesInStep = 0;
+
+  /** @param quota - shared by the logs of all nodes */
+  constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
+    this.#quota = quota;
+    this.#reportFault = reportFault;
+    this.output = new GuestOutput(
+      (line) => {
+        if (!this.#isDropping) onLine(line);
+      },
+      (prefix) => reportFault(classifyOverlongLine("stderr", prefix, MAX_LINE_LENGTH)),
+    );
+  }
+
+  beginStep(): void {
+    this.#linesInStep = 0;
+  }
+
+  /** Returns a description of the flood if the node seems to log in an endless loop, and otherwise null. */
+  write(text: string, now: Nanoseconds): string | null {
+    const { output } = this;
+    const reason = output.isThrottled(now) ? output.flood : this.#quota.violation;
+    this.#isDropping = reason !== null;
+    if (reason !== null && !this.#hasWarned) {
+      this.#hasWarned = true;
+      this.#reportFault({ fault: "flood", stream: "stderr", line: output.tail.at(-1) ?? "", reason });
+    }
+    const lines = output.write(text, now);
+    if (!this.#isDropping) this.#quota.use(lines, text.length);
+    this.#linesInStep += lines;
+    if (this.#linesInStep <= MAX_LINES_PER_STEP) return null;
+    return `more than ${MAX_LINES_PER_STEP} lines without waiting`;
+  }
+}

@@ -1,0 +1,84 @@
+/** One output stream of a guest: splits it into lines, and detects a flood. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { DEFAULT_RATE_LIMIT, LineSplitter, quoteLine, RateLimiter } from "@gossip-glomers/simulator/host";
+
+/** The number of lines that an `exited` fault includes, as for a process. */
+const MAX_TAIL_LINES = 32;
+
+/** The limit on a line, in UTF-16 code units, as for a process. */
+export const MAX_LINE_LENGTH: number = 2 ** 25;
+
+/** Limits on stdout, and again on stderr, for all nodes together, because the whole trace is kept in memory. */
+const MAX_LINES_PER_RUN = 1_500_000;
+const MAX_MEGABYTES_PER_RUN = 256;
+
+export class OutputQuota {
+  #lines = 0;
+  #characters = 0;
+
+  /** Describes the limit that has been exceeded. Null if there is none. */
+  get violation(): string | null {
+    const scope = "in one run, counting all nodes";
+    if (this.#lines > MAX_LINES_PER_RUN) return `more than ${MAX_LINES_PER_RUN} lines ${scope}`;
+    if (this.#characters > MAX_MEGABYTES_PER_RUN * 2 ** 20)
+      return `more than ${MAX_MEGABYTES_PER_RUN} MB ${scope}`;
+    return null;
+  }
+
+  use(lines: number, characters: number): void {
+    this.#lines += lines;
+    this.#characters += characters;
+  }
+}
+
+export class GuestOutput {
+  readonly #splitter: LineSplitter;
+  readonly #limiter = new RateLimiter(DEFAULT_RATE_LIMIT);
+  readonly #tail: string[] = [];
+  #linesInWrite = 0;
+  #throttledUntil: Nanoseconds = 0;
+
+  constructor(onLine: (line: string) => void, onOverlongLine: (prefix: string) => void) {
+    const recordLine = (line: string): void => {
+      this.#linesInWrite += 1;
+      this.#tail.push(line);
+      // Dropping the old lines in bulk spares a `shift` per line.
+      if (this.#tail.length >= 2 * MAX_TAIL_LINES) this.#tail.splice(0, MAX_TAIL_LINES);
+      onLine(line);
+    };
+    this.#splitter = new LineSplitter({ onLine: recordLine, onOverlongLine }, MAX_LINE_LENGTH);
+  }
+
+  /** The text written since the last line ending. */
+  get unfinished(): string {
+    return this.#splitter.unfinished;
+  }
+
+  /** The last lines, truncated for inclusion in a fault. */
+  get tail(): readonly string[] {
+    return this.#tail.slice(-MAX_TAIL_LINES).map(quoteLine);
+  }
+
+  /** Describes the rate limit that the stream has exceeded. Null if there is none. */
+  get flood(): string | null {
+    return this.#limiter.violation;
+  }
+
+  /** Whether a process with this output would be blocked now, by the rate limit. */
+  isThrottled(now: Nanoseconds): boolean {
+    return now < this.#throttledUntil;
+  }
+
+  /** Returns the number of lines that `text` completes. */
+  write(text: string, now: Nanoseconds): number {
+    this.#linesInWrite = 0;
+    this.#splitter.push(text);
+    this.#throttledUntil = this.#limiter.record(this.#linesInWrite, text.length, now);
+    return this.#linesInWrite;
+  }
+
+  /** Emits a last line that has no line ending. */
+  end(): void {
+    this.#splitter.end();
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * The interface between the simulator and a guest: an unmodified program that runs in virtual time.
+ *
+ * A guest runs only while the host calls it, through `Guest` or a timer's callback, and returns once it has to
+ * wait. It gets time, randomness and I/O from its `GuestSystem` alone, so a run is a function of the seed.
+ */
+import type { Nanoseconds, NodeFault, Preemption, SourceLocation } from "@gossip-glomers/history";
+import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
+import type { ProcessFiles } from "./process-files.ts";
+
+/** The simulator's stand-in for the operating system. Each start of a node gets its own. */
+export interface GuestSystem {
+  /** The node's name, such as `n0`. A program learns it from `init`, so this is for the host's own messages. */
+  readonly node: string;
+  /** This process's random stream. Split it by purpose, so that one use does not shift another's draws. */
+  readonly random: Random;
+  /** The same stream for all nodes of the run. Only split it: a draw would couple the nodes. */
+  readonly sharedRandom: Random;
+  /** The Unix time at which the run began, in whole milliseconds. All nodes share it. */
+  readonly startWallTimeMs: number;
+  /** The node's disk, which is empty at the start of a run and survives a restart. */
+  readonly files: ProcessFiles;
+
+  /** The virtual time since the run began. Unlike `readClock`, this has no effect on the run. */
+  now(): Nanoseconds;
+  /**
+   * Reads the clock on behalf of the program, in whole nanoseconds since the run began. As on one real machine,
+   * readings increase strictly across all nodes, because programs use them as seeds and as ids.
+   */
+  readClock(): Nanoseconds;
+  /**
+   * Calls back once `readClock` has advanced by `delay`. A pause postpones the call, and the end of the process
+   * cancels it. With a delay of 0, the callback runs after the events that are already due.
+   */
+  setTimer(delay: Nanoseconds, callback: () => void): Scheduled;
+
+  /**
+   * Writes any piece of text to stdout. A message gets the first `source` among the writes that make up its line.
+   * @throws {RunAborted} if the node floods its output
+   */
+  writeStdout(text: string, source?: SourceLocation): void;
+  /** @throws {RunAborted} if the node floods its output */
+  writeStderr(text: string): void;
+  /** Ends the process, which is a node fault. This returns, but the host ignores the guest from then on. */
+  exit(code: number): void;
+  reportFault(fault: NodeFault): void;
+  reportPreemption(preemption: Preemption): void;
+  /**
+   * Ends the whole run without a verdict, for example because the node has exceeded a limit.
+   * @param problem - continues a sentence that begins with the node's name; further lines may give advice
+   * @throws {RunAborted} always
+   */
+  abortRun(problem: string): never;
+}
+
+/** One process of a program. */
+export interface Guest {
+  /** Runs the program until it first waits. Called once, in a clock event of its own, before any input. */
+  start(): void;
+  /**
+   * Appends a line, including its newline, to stdin, and runs the program until it waits again.
+   * @param message - the id of the message on that line
+   */
+  input(line: string, message: number): void;
+  /**
+   * Called once at the end of the run, if the process is still alive, even if it is paused. The guest may still
+   * report faults and write to stderr. Its stdout is ignored, and no timer fires any more.
+   */
+  inspect?(): void;
+  /** Releases the guest's resources. Called once, when the node is killed. */
+  dispose?(): void;
+}
+
+/** Creates a process without running it. Called for each node, and again whenever a node restarts. */
+export type CreateGuest = (system: GuestSystem) => Guest;
+
+/** Unwinds a guest whose run is over. A guest need not catch it, and must not report it as the program's error. */
+export class RunAborted extends Error {
+  override readonly name: string = "RunAborted";
+}

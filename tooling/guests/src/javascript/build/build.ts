@@ -1,0 +1,169 @@
+/**
+ * Builds a JavaScript or TypeScript program for virtual time: collects every module that it names, and compiles
+ * each to CommonJS. Nothing is run, and nothing is written.
+ */
+import { readFileSync, realpathSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { posix, relative, sep } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { ImportType } from "es-module-lexer";
+import { compileModule } from "../run/module-loader.ts";
+import { type CompiledModule, type JavaScriptProgram, PROGRAM_DIRECTORY } from "../run/program.ts";
+import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
+import { resolveSpecifier } from "./resolve.ts";
+import {
+  createSyntaxError,
+  isJavaScriptExtension,
+  isTypeScript,
+  readSourceFile,
+  type SourceFile,
+} from "./source-file.ts";
+import { toCommonJs } from "./to-commonjs.ts";
+
+/** Also matches in comments and strings. That only adds a module which is never loaded. */
+const REQUIRE_CALL = /\brequire(?:\.resolve)?\s*\(\s*(["'`])([^"'`\n]+)\1\s*\)/g;
+
+/** A program that mentions none of these cannot receive a message. */
+const READS_STDIN = /stdin|\bread(File)?Sync\b|\bread\s*(\(|\.call\(void 0,)\s*0\b|\bfd:\s*0\b/i;
+
+/** Patterns that together show a synchronous read of stdin. A false match only costs time. */
+const SYNCHRONOUS_READ = /\bread(File)?Sync\b/;
+const STDIN_AS_FILE =
+  /\bread(File)?Sync\s*(\(|\.call\(void 0,)\s*(0\b|[^,)]*stdin)|stdin\.fd\b|\/dev\/stdin/i;
+
+/** Matches a use of another runtime's API, outside of comments. */
+const OTHER_RUNTIME_API = /^(?![ \t]*(?:\/\/|\/?\*)).*?\b((Deno|Bun)\.[a-z]\w*)[.(]/m;
+const OTHER_RUNTIME_SPECIFIER = /^((https?|jsr|npm|bun):|bun$)/;
+
+const BIN_ADVICE = "To run the program as a process, in real time, use --bin instead of --module.";
+
+/** @throws {InvalidValue} with the reason and a remedy, if the program cannot run in virtual time */
+export async function buildJavaScriptProgram(
+  path: string,
+  args: readonly string[],
+): Promise<JavaScriptProgram> {
+  const entry = realpathSync(path);
+  const graph = new ModuleGraph(entry);
+  const modules: CompiledModule[] = [];
+  // The loop also visits the files that `buildModule` adds.
+  for (const file of graph.files) modules.push(await buildModule(file, graph));
+  for (const module of modules) assertWrittenForNode(module);
+  if (!modules.some(({ code }) => READS_STDIN.test(code))) {
+    throw new InvalidValue(
+      "Must export a function `server` that takes a Node, as in `export function server(node) { … }`, " +
+        "or be a program that reads messages from stdin",
+    );
+  }
+  return {
+    language: "javascript",
+    modules,
+    args,
+    packageFolders: mapPackageFolders(graph),
+    mayBlock: modules.some(({ code }) => SYNCHRONOUS_READ.test(code) && STDIN_AS_FILE.test(code)),
+  };
+}
+
+/** Numbers the files of a program as they are found. */
+class ModuleGraph {
+  readonly files: string[];
+  readonly folder: string;
+
+  constructor(entry: string) {
+    this.files = [entry];
+    this.folder = findProgramFolder(entry);
+  }
+
+  /** Maps specifiers to the numbers of their files. It omits those that name no JavaScript, TypeScript or JSON. */
+  link(
+    importer: string,
+    specifiers: readonly string[],
+    condition: "import" | "require",
+  ): Map<string, number> {
+    const links = new Map<string, number>();
+    for (const specifier of specifiers) {
+      const file = isBuiltin(specifier) ? null : resolveSpecifier(importer, specifier, condition);
+      if (file === null || !(isJavaScriptExtension(file) || file.endsWith(".json"))) continue;
+      if (!this.files.includes(file)) this.files.push(file);
+      links.set(specifier, this.files.indexOf(file));
+    }
+    return links;
+  }
+}
+
+function mapPackageFolders(graph: ModuleGraph): Map<string, string> {
+  const folders = new Map<string, string>();
+  for (const realFolder of new Set(graph.files.map(findProgramFolder))) {
+    const path = relative(graph.folder, realFolder).replaceAll(sep, "/");
+    folders.set(posix.join(PROGRAM_DIRECTORY, path), realFolder);
+  }
+  return folders;
+}
+
+async function buildModule(file: string, graph: ModuleGraph): Promise<CompiledModule> {
+  const path = relative(graph.folder, file).replaceAll(sep, "/");
+  const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
+  if (file.endsWith(".json")) {
+    const code = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    return {
+      path,
+      isDependency,
+      format: "json",
+      code,
+      staticImports: [],
+      imports: new Map(),
+      requires: new Map(),
+    };
+  }
+
+  const source = await readSourceFile(file);
+  const staticImports = source.imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
+  const imported = source.imports.map(({ n }) => n).filter((specifier) => specifier !== undefined);
+  const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
+  const imports = graph.link(file, imported, "import");
+  const requires = graph.link(file, required, "require");
+  // Any other missing module is an error only if the program asks for it, as in Node.
+  const missing = staticImports.find((specifier) => !isBuiltin(specifier) && !imports.has(specifier));
+  if (missing !== undefined && !isDependency) throw new InvalidValue(describeMissingImport(path, missing));
+
+  const module = { path, isDependency, format: chooseFormat(file, source), staticImports, imports, requires };
+  try {
+    const compiled = { ...module, code: toCommonJs(source) };
+    compileModule(compiled);
+    return compiled;
+  } catch (error) {
+    throw createSyntaxError(`${file}${findErrorLine(error, path)}`, error);
+  }
+}
+
+function chooseFormat(file: string, { hasEsSyntax }: SourceFile): CompiledModule["format"] {
+  if (isDeclaredEsModule(file)) return "module";
+  if (!hasEsSyntax) return "commonjs";
+  return isTypeScript(file) ? "transpiled" : "module";
+}
+
+/** Returns a suffix such as `:3`. V8 gives the position of a syntax error only in the first line of its stack. */
+function findErrorLine(error: unknown, path: string): string {
+  const parserLine: unknown = Object(error).loc?.line;
+  if (typeof parserLine === "number") return `:${parserLine}`;
+  const [firstLine = ""] = String(Object(error).stack).split("\n");
+  return firstLine.startsWith(`${path}:`) ? firstLine.slice(path.length) : "";
+}
+
+function describeMissingImport(importer: string, specifier: string): string {
+  const problem = `${importer} imports ${JSON.stringify(specifier)}`;
+  if (OTHER_RUNTIME_SPECIFIER.test(specifier)) return describeOtherRuntime(problem);
+  const advice = /^[./]/.test(specifier) ? "" : " If it is a package, install it.";
+  return `Must import only modules that exist, but ${problem}, which is no JavaScript, TypeScript or JSON file.${advice}`;
+}
+
+/** A program that tests for the other runtime first may well have a fallback for Node. */
+function assertWrittenForNode({ path, code, isDependency }: CompiledModule): void {
+  const [, api, runtime] = (isDependency ? null : OTHER_RUNTIME_API.exec(code)) ?? [];
+  if (api === undefined || new RegExp(`typeof ${runtime}|globalThis\\.${runtime}|"${runtime}" in`).test(code))
+    return;
+  throw new InvalidValue(describeOtherRuntime(`${path} uses ${api}`));
+}
+
+function describeOtherRuntime(problem: string): string {
+  return `Must be a program for Node, but ${problem}. Virtual time simulates the API of Node, not that of Deno or Bun.\n${BIN_ADVICE}`;
+}

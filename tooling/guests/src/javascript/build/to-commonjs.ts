@@ -1,0 +1,43 @@
+/** Rewrites an ES module as the body of a function. Every statement stays on its line, so no source map is needed. */
+
+import { ImportType } from "es-module-lexer";
+import { transform } from "sucrase";
+import { MODULE_HELPERS } from "../run/program.ts";
+import { hoistExports } from "./hoist-exports.ts";
+import type { SourceFile } from "./source-file.ts";
+
+/**
+ * Sucrase turns an import into a call of `require`, which a module may have declared itself. So specifiers get this
+ * prefix, by which those calls are found and renamed afterwards.
+ */
+const IMPORT_MARK = "glomers-import:";
+const MARKED_REQUIRE = new RegExp(`require\\((['"])${IMPORT_MARK}`, "g");
+
+export function toCommonJs({ code, imports, hasEsSyntax }: SourceFile): string {
+  let rewritten = code;
+  // From the end, so that the positions of the remaining imports stay valid.
+  for (const { t: type, s: start, e: end, ss: statementStart } of imports.toSorted((a, b) => b.s - a.s)) {
+    if (type === ImportType.Static) {
+      rewritten = splice(rewritten, start, start, IMPORT_MARK);
+    } else if (type === ImportType.ImportMeta) {
+      rewritten = splice(rewritten, start, end, MODULE_HELPERS.importMeta);
+    } else if (type === ImportType.Dynamic) {
+      rewritten = splice(
+        rewritten,
+        statementStart,
+        statementStart + "import".length,
+        MODULE_HELPERS.dynamicImport,
+      );
+    }
+  }
+  if (!hasEsSyntax) return rewritten;
+  const commonJs = transform(hoistExports(rewritten), {
+    transforms: ["imports"],
+    disableESTransforms: true,
+  }).code;
+  return commonJs.replace(MARKED_REQUIRE, (_, quote) => `${MODULE_HELPERS.staticImport}(${quote}`);
+}
+
+function splice(text: string, start: number, end: number, replacement: string): string {
+  return text.slice(0, start) + replacement + text.slice(end);
+}

@@ -1,0 +1,172 @@
+/**
+ * The event loop of one JavaScript process, on the simulator's clock: it runs callbacks, handles their uncaught
+ * errors, and ends the process when nothing keeps it alive.
+ *
+ * Promises and `process.nextTick` use the thread's real queues. The virtual clock drains those after each event,
+ * so whatever runs between two events belongs to the process that was entered last.
+ */
+import { EventEmitter } from "node:events";
+import { inspect } from "node:util";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { milliseconds, type Scheduled } from "@gossip-glomers/simulator/host";
+import { RunAborted } from "../../host/guest.ts";
+import type { ProcessSystem } from "./process-system.ts";
+
+/**
+ * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
+ * the clock. Beyond this length, each link takes a millisecond.
+ */
+const MAX_INSTANT_IMMEDIATES = 100;
+
+/** Unwinds the stack after `process.exit`. */
+class ProcessExited extends Error {}
+
+let activeLoop: EventLoop | null = null;
+let isListening = false;
+
+/** Routes the thread's uncaught errors to the process that caused them. */
+function listenForUncaughtErrors(): void {
+  if (isListening) return;
+  isListening = true;
+  process.on("uncaughtException", (error) => {
+    if (activeLoop === null) throw error;
+    activeLoop.handleException(error);
+  });
+  process.on("unhandledRejection", (reason, promise) => {
+    if (activeLoop === null) throw reason;
+    activeLoop.handleRejection(reason, promise);
+  });
+}
+
+export class EventLoop {
+  /** The emitter behind `process`. */
+  readonly events: EventEmitter & { exitCode?: number | undefined } = new EventEmitter();
+  readonly #system: ProcessSystem;
+  readonly #isReadingInput: () => boolean;
+  /** The number of pending callbacks that keep the process alive. */
+  #referenceCount = 0;
+  /** The length of the chain of immediates that led to the running callback. */
+  #immediateDepth = 0;
+  #isIdleCheckScheduled = false;
+  #hasExited = false;
+
+  constructor(system: ProcessSystem, isReadingInput: () => boolean) {
+    this.#system = system;
+    this.#isReadingInput = isReadingInput;
+    listenForUncaughtErrors();
+  }
+
+  /** Runs `task` as a turn of this loop. */
+  enter(task: () => void, immediateDepth = 0): void {
+    activeLoop = this;
+    this.#immediateDepth = immediateDepth;
+    this.guard(task);
+    this.checkIdleSoon();
+  }
+
+  /** Runs `task`, and treats what it throws as an uncaught exception. */
+  guard(task: () => void): void {
+    if (this.#hasExited) return;
+    try {
+      task();
+    } catch (error) {
+      this.handleException(error);
+    }
+  }
+
+  setTimer(delay: Nanoseconds, task: () => void): Scheduled {
+    return this.#system.setTimer(delay, () => this.enter(task));
+  }
+
+  setImmediate(task: () => void): Scheduled {
+    const depth = this.#immediateDepth + 1;
+    const delay = depth > MAX_INSTANT_IMMEDIATES ? milliseconds(1) : 0;
+    return this.#system.setTimer(delay, () => this.enter(task, depth));
+  }
+
+  /** Completes an asynchronous operation, such as a write to a file, in a later turn. */
+  defer(task: () => void): void {
+    this.ref();
+    this.setImmediate(() => {
+      this.unref();
+      task();
+    });
+  }
+
+  ref(): void {
+    this.#referenceCount += 1;
+  }
+
+  unref(): void {
+    this.#referenceCount -= 1;
+    this.checkIdleSoon();
+  }
+
+  /** Ends the process if it still has nothing to wait for once its microtasks have run. */
+  checkIdleSoon(): void {
+    if (this.#isIdleCheckScheduled || !this.#isIdle()) return;
+    this.#isIdleCheckScheduled = true;
+    this.#system.setTimer(0, () => {
+      this.#isIdleCheckScheduled = false;
+      activeLoop = this;
+      if (this.#isIdle()) this.#terminate(this.events.exitCode ?? 0);
+    });
+  }
+
+  exit(code: number): never {
+    this.#terminate(code);
+    throw new ProcessExited();
+  }
+
+  dispose(): void {
+    this.#hasExited = true;
+    if (activeLoop === this) activeLoop = null;
+  }
+
+  handleException(error: unknown, origin = "uncaughtException"): void {
+    if (this.#isUnwinding(error)) return;
+    try {
+      if (!this.events.emit("uncaughtException", error, origin)) this.#crash(error, 1);
+    } catch (handlerError) {
+      // Node uses this code if the handler itself throws.
+      if (!this.#isUnwinding(handlerError)) this.#crash(handlerError, 7);
+    }
+  }
+
+  handleRejection(reason: unknown, promise: Promise<unknown>): void {
+    if (this.#isUnwinding(reason)) return;
+    this.guard(() => {
+      if (!this.events.emit("unhandledRejection", reason, promise))
+        this.handleException(reason, "unhandledRejection");
+    });
+  }
+
+  #isIdle(): boolean {
+    return this.#referenceCount === 0 && !this.#hasExited && !this.#isReadingInput();
+  }
+
+  #isUnwinding(error: unknown): boolean {
+    return this.#hasExited || error instanceof RunAborted;
+  }
+
+  #crash(error: unknown, code: number): void {
+    const stack: unknown = Object(error).stack;
+    try {
+      this.#system.writeStderr(`${typeof stack === "string" ? stack : `Uncaught ${inspect(error)}`}\n`);
+    } catch (writeError) {
+      if (!(writeError instanceof RunAborted)) throw writeError;
+    }
+    this.#terminate(code);
+  }
+
+  #terminate(code: number): void {
+    if (this.#hasExited) return;
+    this.#hasExited = true;
+    try {
+      this.events.emit("exit", code);
+    } catch {
+      // The process ends anyway.
+    }
+    this.#system.exit(code);
+  }
+}

@@ -1,0 +1,168 @@
+/**
+ * `node:fs` and `node:fs/promises`, derived from the synchronous functions. An asynchronous call takes effect and
+ * completes in a later turn of the event loop, so other handlers can run in between, as they can in Node.
+ */
+import { constants, createReadStream, createWriteStream } from "node:fs";
+import { constants as osConstants } from "node:os";
+import { promisify } from "node:util";
+import { DiskError } from "../../host/memory-disk.ts";
+import { PackageFiles } from "./package-files.ts";
+import type { ProcessParts } from "./process.ts";
+import { isPath, SyncFileSystem, toText } from "./sync-file-system.ts";
+import { REASONS } from "./unsupported.ts";
+
+type Call = (...args: unknown[]) => unknown;
+type AsyncCall = (...args: unknown[]) => Promise<unknown>;
+
+/** The functions that take a descriptor, by their name in a `FileHandle`. */
+const HANDLE_METHODS = {
+  close: "close",
+  readFile: "readFile",
+  writeFile: "writeFile",
+  appendFile: "appendFile",
+  stat: "fstat",
+  truncate: "ftruncate",
+  sync: "fsync",
+  datasync: "fdatasync",
+} as const;
+
+/** The system call that an error names, where that is not the function's own name. */
+const SYSTEM_CALLS: Readonly<Record<string, string>> = {
+  readFile: "open",
+  writeFile: "open",
+  appendFile: "open",
+  readdir: "scandir",
+};
+
+const DEFAULT_READ_BYTES = 16_384;
+
+export interface FileSystemModules {
+  readonly fs: object;
+  readonly promises: object;
+}
+
+export function createFileSystem(parts: ProcessParts): FileSystemModules {
+  const { unsupported, streams } = parts;
+  const sync = new SyncFileSystem(parts);
+  const packageFiles = new PackageFiles(parts.packageFolders, parts.system.files, sync);
+  const functions: Record<string, unknown> = {};
+  const asyncCalls: Record<string, AsyncCall> = {};
+  for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
+    if (name === "constructor") continue;
+    const call = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
+    const asyncCall = toAsync(name, call, parts);
+    asyncCalls[name] = asyncCall;
+    functions[`${name}Sync`] = call;
+    functions[name] = toCallbackStyle(name, asyncCall, parts);
+  }
+
+  // Node's own streams do their I/O through the functions in their `fs` option.
+  const { open, close, read, write, fsync } = functions;
+  const toStreamOptions = (options: unknown): object => ({
+    ...(typeof options === "string" ? { encoding: options } : Object(options)),
+    fs: { open, close, read, write, fsync },
+  });
+  const fileStreams = {
+    createReadStream(path: string, options?: unknown) {
+      const isStdin = path === "/dev/stdin" || Object(options).fd === 0;
+      if (!isStdin) return createReadStream(path, toStreamOptions(options));
+      const { encoding } = Object(toStreamOptions(options));
+      return encoding ? streams.stdin.setEncoding(encoding) : streams.stdin;
+    },
+    createWriteStream: (path: string, options?: unknown) => createWriteStream(path, toStreamOptions(options)),
+  };
+
+  const promises = unsupported.completeModule("fs/promises", REASONS.missing, {
+    ...asyncCalls,
+    constants,
+    open: async (...args: unknown[]) => createFileHandle(await asyncCalls.open?.(...args), asyncCalls),
+  });
+  const fs = unsupported.completeModule("fs", REASONS.missing, { ...functions, ...fileStreams, promises });
+  return { fs, promises };
+}
+
+function toSync(name: string, call: Call, packageFiles: PackageFiles): Call {
+  return (...args) => {
+    const path = isPath(args[0]) ? toText(args[0]) : undefined;
+    try {
+      if (path !== undefined) packageFiles.copy(path);
+      if (path !== undefined && name === "readdir") packageFiles.copyEntries(path);
+      return call(...args);
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      const syscall = SYSTEM_CALLS[name] ?? name;
+      throw Object.assign(error, { errno: -osConstants.errno[error.code], syscall, path });
+    }
+  };
+}
+
+function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): AsyncCall {
+  return (...args) =>
+    new Promise((resolve, reject) => {
+      const complete = (): void => {
+        if (name === "read" && args[0] === 0 && streams.stdin.readableLength === 0) {
+          streams.waitForInput(complete);
+          return;
+        }
+        try {
+          resolve(call(...args));
+        } catch (error) {
+          reject(error);
+        }
+      };
+      // A write to stdout is not deferred, so that its sender is still on the stack.
+      if (name === "write" && args[0] === 1) complete();
+      else loop.defer(complete);
+    });
+}
+
+function toCallbackStyle(name: string, asyncCall: AsyncCall, { loop }: ProcessParts): Call {
+  const hasBuffer = name === "read" || name === "write";
+  const call: Call = (...args) => {
+    const callback = typeof args.at(-1) === "function" ? args.pop() : undefined;
+    if (typeof callback !== "function" && name !== "close") {
+      throw new TypeError(`The last argument of fs.${name} must be a function`);
+    }
+    const respond = (...results: unknown[]): void =>
+      loop.guard(() => {
+        if (typeof callback === "function") callback(...results);
+      });
+    const allArgs = name === "read" ? completeReadArguments(args) : args;
+    asyncCall(...allArgs).then((result) => {
+      if (name === "exists") respond(result);
+      else if (hasBuffer) respond(null, result, allArgs[1]);
+      else respond(null, result);
+    }, respond);
+  };
+  const promisified = hasBuffer ? (...args: unknown[]) => transfer(name, asyncCall, args) : asyncCall;
+  return Object.assign(call, { [promisify.custom]: promisified });
+}
+
+/** An asynchronous read may omit its buffer, or have it among its options. */
+function completeReadArguments(args: readonly unknown[]): readonly unknown[] {
+  const [descriptor, second] = args;
+  if (ArrayBuffer.isView(second)) return args;
+  return [descriptor, Object(second).buffer ?? Buffer.alloc(DEFAULT_READ_BYTES), second];
+}
+
+async function transfer(
+  name: "read" | "write",
+  call: AsyncCall | undefined,
+  args: readonly unknown[],
+): Promise<object> {
+  const allArgs = name === "read" ? completeReadArguments(args) : args;
+  const count = await call?.(...allArgs);
+  return { [name === "read" ? "bytesRead" : "bytesWritten"]: count, buffer: allArgs[1] };
+}
+
+function createFileHandle(fd: unknown, calls: Readonly<Record<string, AsyncCall>>): object {
+  const handle: Record<string, unknown> = {
+    fd,
+    read: (...args: unknown[]) => transfer("read", calls.read, [fd, ...args]),
+    write: (...args: unknown[]) => transfer("write", calls.write, [fd, ...args]),
+  };
+  for (const [method, name] of Object.entries(HANDLE_METHODS)) {
+    handle[method] = (...args: unknown[]) => calls[name]?.(fd, ...args);
+  }
+  return handle;
+}

@@ -1,0 +1,114 @@
+/**
+ * Runs a program that was written for Node as a guest.
+ *
+ * Each process gets its own global scope and its own instances of the program's modules. Everything in Node's API
+ * that involves time, chance or the outside world is simulated, or else ends the run with an explanation.
+ *
+ * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
+ */
+import { AsyncResource } from "node:async_hooks";
+import type { Guest } from "../../host/guest.ts";
+import { DiskError } from "../../host/memory-disk.ts";
+import { BuiltinModules } from "./builtin-modules.ts";
+import { EventLoop } from "./event-loop.ts";
+import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
+import type { ProcessParts } from "./process.ts";
+import type { ProcessSystem } from "./process-system.ts";
+import type { JavaScriptProgram } from "./program.ts";
+import { Realm } from "./realm.ts";
+import { acceptRealmValues, isThreadError } from "./shared-types.ts";
+import { SourceLocator } from "./source-locator.ts";
+import { StandardStreams } from "./standard-streams.ts";
+import { Unsupported } from "./unsupported.ts";
+
+/** An error's stack has at most as many frames as in Node. */
+const MAX_PRINTED_FRAMES = 10;
+
+export interface JavaScriptProcess extends Guest {
+  input(line: string): void;
+}
+
+export interface LoadedJavaScript {
+  readonly createGuest: (system: ProcessSystem) => JavaScriptProcess;
+  /** Formats the program's frames on the current stack, innermost first. */
+  describeStack(): readonly string[];
+}
+
+export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
+  const scripts = program.modules.map(compileModule);
+  const locator = new SourceLocator(program.modules);
+  acceptRealmValues();
+  // Node uses this for every context that does not have its own.
+  Error.prepareStackTrace = (error, sites) => {
+    const ownFrames = locator.formatFrames(sites);
+    // An error of the simulator or of a workload keeps its frames.
+    const isForeign = ownFrames.length === 0 && isThreadError(error) && !(error instanceof DiskError);
+    const frames = isForeign ? sites : ownFrames.slice(0, MAX_PRINTED_FRAMES);
+    return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
+  };
+  return {
+    createGuest: (system) => new JavaScriptGuest(system, program, scripts, locator),
+    describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
+  };
+}
+
+class JavaScriptGuest implements JavaScriptProcess {
+  readonly #realm = new Realm();
+  readonly #streams: StandardStreams;
+  readonly #loop: EventLoop;
+  readonly #loader: ModuleLoader;
+  readonly #builtins: BuiltinModules;
+
+  constructor(
+    system: ProcessSystem,
+    program: JavaScriptProgram,
+    scripts: readonly ModuleScript[],
+    locator: SourceLocator,
+  ) {
+    const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
+    const streams = new StandardStreams(system, locator);
+    const loop = new EventLoop(system, () => streams.isReading);
+    streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
+    const unsupported = new Unsupported(system, () => {
+      const caller = locator.locateCaller();
+      return caller === undefined ? "" : ` at ${caller.file}:${caller.line}`;
+    });
+    const { packageFolders } = program;
+    const parts: ProcessParts = {
+      system,
+      loop,
+      streams,
+      unsupported,
+      packageFolders,
+      startedAt: system.now(),
+    };
+    const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));
+    this.#realm.install(parts, builtins.timers, builtins.globals);
+    this.#streams = streams;
+    this.#loop = loop;
+    this.#builtins = builtins;
+    this.#loader = new ModuleLoader(scripts, {
+      realm: this.#realm,
+      getBuiltin: (name) => builtins.get(name),
+    });
+  }
+
+  start(): void {
+    this.#enter(() => this.#loader.runEntryPoint());
+  }
+
+  input(line: string): void {
+    this.#enter(() => this.#streams.receive(line));
+  }
+
+  dispose(): void {
+    this.#loop.dispose();
+    this.#builtins.dispose();
+    this.#realm.dispose();
+  }
+
+  /** Without a resource of its own, a store that the turn enters would leak into the simulator, and later turns. */
+  #enter(task: () => void): void {
+    new AsyncResource("Turn").runInAsyncScope(() => this.#loop.enter(task));
+  }
+}

@@ -1,0 +1,114 @@
+/** The thread of a process that may block on stdin. Its system calls go to `threaded-guest.ts`. */
+import { setImmediate } from "node:timers/promises";
+import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
+import { Random, type Scheduled } from "@gossip-glomers/simulator/host";
+import { RunAborted } from "../../host/guest.ts";
+import { DiskError, MemoryDisk } from "../../host/memory-disk.ts";
+import { ProcessFiles } from "../../host/process-files.ts";
+import { loadJavaScript } from "./javascript-guest.ts";
+import { LockstepChannel } from "./lockstep-channel.ts";
+import type { ProcessSystem } from "./process-system.ts";
+import type { Command, SystemCall, ThreadData } from "./threaded-guest.ts";
+
+/** Never returns. The simulator's thread ends this one. */
+export async function runProcessThread(data: ThreadData): Promise<never> {
+  const channel = new LockstepChannel<SystemCall, Command>(data.channel);
+  const system = new RemoteSystem(data, channel);
+  // Creating the process makes system calls, so it has to wait for the first turn.
+  const start = channel.receive();
+  const guest = loadJavaScript(data.program).createGuest(system);
+  for (let command = start; ; command = channel.exchange({ kind: "idle" })) {
+    if (command.kind === "start") guest.start();
+    if (command.kind === "input") guest.input(command.line);
+    if (command.kind === "timer") system.fireTimer(command.id);
+    // The turn includes the program's microtasks.
+    await setImmediate();
+  }
+}
+
+class RemoteSystem implements ProcessSystem {
+  readonly node: string;
+  readonly startWallTimeMs: number;
+  readonly random: Random;
+  readonly files: ProcessFiles;
+  readonly #channel: LockstepChannel<SystemCall, Command>;
+  readonly #timers = new Map<number, () => void>();
+  #lastTimerId = 0;
+
+  constructor({ node, startWallTimeMs, seed }: ThreadData, channel: LockstepChannel<SystemCall, Command>) {
+    this.node = node;
+    this.startWallTimeMs = startWallTimeMs;
+    this.random = Random.fromSeed(seed);
+    this.#channel = channel;
+    // The target only lends its type. The disk must outlive this thread, so every call goes to the simulator's.
+    this.files = new Proxy(new ProcessFiles(new MemoryDisk(() => 0)), {
+      get:
+        (_, method) =>
+        (...args: unknown[]) =>
+          this.#call({ kind: "files", method: String(method), args }),
+    });
+  }
+
+  now(): Nanoseconds {
+    return Number(this.#call({ kind: "now" }));
+  }
+
+  readClock(): Nanoseconds {
+    return Number(this.#call({ kind: "readClock" }));
+  }
+
+  setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
+    const id = ++this.#lastTimerId;
+    this.#timers.set(id, callback);
+    this.#call({ kind: "setTimer", id, delay });
+    return {
+      cancel: () => {
+        if (this.#timers.delete(id)) this.#call({ kind: "cancelTimer", id });
+      },
+    };
+  }
+
+  fireTimer(id: number): void {
+    const callback = this.#timers.get(id);
+    this.#timers.delete(id);
+    callback?.();
+  }
+
+  waitForInput(): string {
+    const command = this.#channel.exchange({ kind: "blocked" });
+    return command.kind === "input" ? command.line : "";
+  }
+
+  writeStdout(text: string, source?: SourceLocation): void {
+    this.#call({ kind: "writeStdout", text, source });
+  }
+
+  writeStderr(text: string): void {
+    this.#call({ kind: "writeStderr", text });
+  }
+
+  exit(code: number): void {
+    this.#call({ kind: "exit", code });
+  }
+
+  abortRun(problem: string): never {
+    this.#call({ kind: "abortRun", text: problem });
+    throw new RunAborted(problem);
+  }
+
+  #call(call: SystemCall): unknown {
+    const result = this.#channel.exchange(call);
+    const args = call.kind === "files" ? call.args : [];
+    if (result.kind === "disk-error")
+      throw new DiskError(
+        result.code,
+        args.find((arg) => typeof arg === "string"),
+      );
+    if (result.kind !== "return") return undefined;
+    for (const [index, arg] of args.entries()) {
+      const filled = result.args[index];
+      if (arg instanceof Uint8Array && filled instanceof Uint8Array) arg.set(filled);
+    }
+    return result.value;
+  }
+}

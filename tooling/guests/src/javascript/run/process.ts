@@ -1,0 +1,126 @@
+/** The `process`, `performance`, `console` and `node:os` of a JavaScript guest. They are the same on every machine. */
+import { Console } from "node:console";
+import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
+import type { EventLoop } from "./event-loop.ts";
+import type { ProcessSystem } from "./process-system.ts";
+import type { JavaScriptProgram } from "./program.ts";
+import type { StandardStreams } from "./standard-streams.ts";
+import { REASONS, type Unsupported } from "./unsupported.ts";
+
+/** The parts of one process, from which its globals and built-in modules are made. */
+export interface ProcessParts {
+  readonly system: ProcessSystem;
+  readonly loop: EventLoop;
+  readonly streams: StandardStreams;
+  readonly unsupported: Unsupported;
+  readonly packageFolders: JavaScriptProgram["packageFolders"];
+  /** The time at which the process started, on the run's clock. */
+  readonly startedAt: number;
+}
+
+const NS_PER_MS = 1e6;
+const NS_PER_SECOND = 1e9;
+const EXECUTABLE = "/usr/bin/node";
+const MIN_PID = 1_000;
+const MAX_PID = 4_194_304;
+
+/** The real figures differ from run to run. */
+const MEMORY_USAGE = { rss: 2 ** 26, heapTotal: 2 ** 25, heapUsed: 2 ** 24, external: 0, arrayBuffers: 0 };
+
+/** @param argv - the program's path and its arguments */
+export function createProcess(
+  parts: ProcessParts,
+  argv: readonly string[],
+  getBuiltinModule: (name: string) => unknown,
+): object {
+  const { system, loop, streams, unsupported, startedAt } = parts;
+  const hrtime = ([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonly number[] => {
+    const elapsed = system.readClock() - seconds * NS_PER_SECOND - nanoseconds;
+    return [Math.floor(elapsed / NS_PER_SECOND), elapsed % NS_PER_SECOND];
+  };
+  return Object.assign(loop.events, {
+    stdin: streams.stdin,
+    stdout: streams.stdout,
+    stderr: streams.stderr,
+    argv: [EXECUTABLE, ...argv],
+    argv0: "node",
+    execArgv: [],
+    execPath: EXECUTABLE,
+    env: { GLOMERS_DATA_DIR: DATA_DIRECTORY },
+    pid: MIN_PID + system.random.split("pid").integer(MAX_PID - MIN_PID),
+    ppid: 1,
+    title: "node",
+    platform: "linux",
+    arch: "x64",
+    release: { name: "node" },
+    version: process.version,
+    versions: { ...process.versions },
+    cwd: () => system.files.getcwd(),
+    chdir: (path: string) => system.files.chdir(path),
+    exit: (code = loop.events.exitCode) => loop.exit(Number(code ?? 0) & 0xff),
+    abort: () => loop.exit(134),
+    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) =>
+      process.nextTick(() => loop.guard(() => task(...args))),
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(system.readClock()) }),
+    uptime: () => (system.readClock() - startedAt) / NS_PER_SECOND,
+    cpuUsage: () => ({ user: 0, system: 0 }),
+    memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
+    emitWarning: (warning: unknown) => streams.write(2, `Warning: ${warning}\n`),
+    setSourceMapsEnabled: () => {},
+    getBuiltinModule,
+    kill: unsupported.createFunction("process.kill", REASONS.process),
+  });
+}
+
+export function createPerformance({ system, startedAt, unsupported }: ProcessParts): { now(): number } {
+  const performance = {
+    timeOrigin: system.startWallTimeMs + startedAt / NS_PER_MS,
+    now: () => (system.readClock() - startedAt) / NS_PER_MS,
+    mark: unsupported.createFunction("performance.mark", REASONS.missing),
+    measure: unsupported.createFunction("performance.measure", REASONS.missing),
+  };
+  return performance;
+}
+
+export function createConsole({ system, streams }: ProcessParts): Console {
+  // Ignoring errors would also swallow the exception that ends a flood.
+  const console = new Console({
+    stdout: streams.stdout,
+    stderr: streams.stderr,
+    colorMode: false,
+    ignoreErrors: false,
+  });
+  const startTimes = new Map<string, number>();
+  const timeLog = (label = "default", ...data: unknown[]): void => {
+    const start = startTimes.get(label);
+    if (start === undefined) return;
+    console.log("%s: %sms", label, ((system.readClock() - start) / NS_PER_MS).toFixed(3), ...data);
+  };
+  return Object.assign(console, {
+    Console,
+    time: (label = "default") => void startTimes.set(label, system.readClock()),
+    timeLog,
+    timeEnd(label = "default") {
+      timeLog(label);
+      startTimes.delete(label);
+    },
+  });
+}
+
+export function createOs({ system, unsupported }: ProcessParts): object {
+  return unsupported.completeModule("os", REASONS.missing, {
+    EOL: "\n",
+    hostname: () => "localhost",
+    platform: () => "linux",
+    type: () => "Linux",
+    release: () => "6.0.0",
+    arch: () => "x64",
+    endianness: () => "LE",
+    tmpdir: () => "/tmp",
+    homedir: () => DATA_DIRECTORY,
+    availableParallelism: () => 1,
+    cpus: () => [],
+    networkInterfaces: () => ({}),
+    uptime: () => system.readClock() / NS_PER_SECOND,
+  });
+}

@@ -1,0 +1,221 @@
+/** `node:timers` and `node:timers/promises` on the simulator's clock. */
+import { AsyncResource } from "node:async_hooks";
+import { promisify } from "node:util";
+import { milliseconds, type Scheduled } from "@gossip-glomers/simulator/host";
+import type { EventLoop } from "./event-loop.ts";
+
+/** As in Node, a delay that is not between 1 and this counts as 1 ms. */
+const MAX_DELAY_MS = 2 ** 31 - 1;
+
+type Callback = (...args: unknown[]) => void;
+
+/** The handle of a timeout, an interval or an immediate. */
+class Timer {
+  readonly #loop: EventLoop;
+  readonly #schedule: (fire: () => void) => Scheduled;
+  readonly #task: () => void;
+  readonly #repeats: boolean;
+  readonly #ids: TimerIds;
+  /** Carries the stores of `AsyncLocalStorage` from the timer's creator to its callback. */
+  readonly #context = new AsyncResource("Timeout");
+  #id: number | null = null;
+  #pending: Scheduled | null = null;
+  #hasRef = true;
+  #isCleared = false;
+
+  constructor(
+    loop: EventLoop,
+    ids: TimerIds,
+    schedule: (fire: () => void) => Scheduled,
+    task: () => void,
+    repeats: boolean,
+  ) {
+    this.#loop = loop;
+    this.#ids = ids;
+    this.#schedule = schedule;
+    this.#task = task;
+    this.#repeats = repeats;
+    this.refresh();
+  }
+
+  refresh(): this {
+    if (this.#isCleared) return this;
+    const pending = this.#schedule(() => this.#fire());
+    if (this.#hasRef) this.#loop.ref();
+    this.#disarm();
+    this.#pending = pending;
+    return this;
+  }
+
+  close(): this {
+    this.#isCleared = true;
+    this.#disarm();
+    if (this.#id !== null) this.#ids.timers.delete(this.#id);
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this.#hasRef;
+  }
+
+  ref(): this {
+    if (!this.#hasRef && this.#pending !== null) this.#loop.ref();
+    this.#hasRef = true;
+    return this;
+  }
+
+  unref(): this {
+    if (this.#hasRef && this.#pending !== null) this.#loop.unref();
+    this.#hasRef = false;
+    return this;
+  }
+
+  /** A timer gets a number only when it is asked for one, so that other timers are not kept in a table. */
+  [Symbol.toPrimitive](): number {
+    this.#id ??= ++this.#ids.last;
+    this.#ids.timers.set(this.#id, this);
+    return this.#id;
+  }
+
+  #fire(): void {
+    // Rearm first, so that the task can clear its own interval.
+    if (this.#repeats) this.refresh();
+    else this.#disarm();
+    this.#context.runInAsyncScope(this.#task);
+  }
+
+  #disarm(): void {
+    if (this.#pending === null) return;
+    this.#pending.cancel();
+    this.#pending = null;
+    if (this.#hasRef) this.#loop.unref();
+  }
+}
+
+interface TimerIds {
+  last: number;
+  readonly timers: Map<number, Timer>;
+}
+
+interface TimerHandle {
+  close(): unknown;
+  unref(): unknown;
+}
+
+export interface Timers {
+  setTimeout(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
+  setInterval(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
+  setImmediate(callback: Callback, ...args: unknown[]): TimerHandle;
+  clearTimeout(timer: unknown): void;
+  clearInterval(timer: unknown): void;
+  clearImmediate(timer: unknown): void;
+}
+
+/** @returns the exports of `node:timers`, and those of `node:timers/promises` */
+export function createTimers(loop: EventLoop): { readonly timers: Timers; readonly promises: object } {
+  const ids: TimerIds = { last: 0, timers: new Map() };
+  const start = (
+    schedule: (fire: () => void) => Scheduled,
+    callback: Callback,
+    args: unknown[],
+    repeats: boolean,
+  ): Timer => {
+    if (typeof callback !== "function") {
+      const message = `The "callback" argument must be of type function. Received ${typeof callback}`;
+      throw Object.assign(new TypeError(message), { code: "ERR_INVALID_ARG_TYPE" });
+    }
+    const timer: Timer = new Timer(loop, ids, schedule, () => callback.apply(timer, args), repeats);
+    return timer;
+  };
+  const after = (delayMs: unknown) => {
+    const requested = Number(delayMs);
+    const delay = milliseconds(requested >= 1 && requested <= MAX_DELAY_MS ? Math.trunc(requested) : 1);
+    return (fire: () => void) => loop.setTimer(delay, fire);
+  };
+  const clear = (timer: unknown): void => {
+    if (timer instanceof Timer) timer.close();
+    else if (typeof timer === "number" || typeof timer === "string") ids.timers.get(Number(timer))?.close();
+  };
+  const timers: Timers = {
+    setTimeout: (callback, delayMs, ...args) => start(after(delayMs), callback, args, false),
+    setInterval: (callback, delayMs, ...args) => start(after(delayMs), callback, args, true),
+    setImmediate: (callback, ...args) => start((fire) => loop.setImmediate(fire), callback, args, false),
+    clearTimeout: clear,
+    clearInterval: clear,
+    clearImmediate: clear,
+  };
+  const promises = createTimerPromises(timers);
+  Reflect.set(timers.setTimeout, promisify.custom, promises.setTimeout);
+  Reflect.set(timers.setImmediate, promisify.custom, promises.setImmediate);
+  return { timers, promises };
+}
+
+interface TimerOptions {
+  readonly signal?: AbortSignal;
+  readonly ref?: boolean;
+}
+
+function createTimerPromises(timers: Timers) {
+  const setTimeout = (delayMs?: number, value?: unknown, options?: TimerOptions) =>
+    waitForTimer((callback) => timers.setTimeout(callback, delayMs), value, options);
+  const setImmediate = (value?: unknown, options?: TimerOptions) =>
+    waitForTimer((callback) => timers.setImmediate(callback), value, options);
+
+  /** Ticks that pass while the consumer is busy are yielded later, as in Node. */
+  async function* setInterval(delayMs?: number, value?: unknown, { signal, ref = true }: TimerOptions = {}) {
+    let dueTicks = 0;
+    let wake = (): void => {};
+    const onAbort = (): void => wake();
+    const timer = timers.setInterval(() => {
+      dueTicks += 1;
+      wake();
+    }, delayMs);
+    if (!ref) timer.unref();
+    signal?.addEventListener("abort", onAbort);
+    try {
+      while (signal?.aborted !== true) {
+        if (dueTicks === 0) {
+          await new Promise<void>((resolve) => {
+            wake = resolve;
+          });
+        }
+        for (; dueTicks > 0; dueTicks -= 1) yield value;
+      }
+      throw createAbortError(signal);
+    } finally {
+      timer.close();
+      signal?.removeEventListener("abort", onAbort);
+    }
+  }
+
+  const scheduler = {
+    wait: (delayMs: number, options?: TimerOptions) => setTimeout(delayMs, undefined, options),
+    yield: () => setImmediate(),
+  };
+  return { setTimeout, setImmediate, setInterval, scheduler };
+}
+
+function waitForTimer(
+  start: (callback: () => void) => TimerHandle,
+  value: unknown,
+  { signal, ref = true }: TimerOptions = {},
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted === true) throw createAbortError(signal);
+    const onAbort = (): void => {
+      timer.close();
+      reject(createAbortError(signal));
+    };
+    const timer = start(() => {
+      signal?.removeEventListener("abort", onAbort);
+      resolve(value);
+    });
+    if (!ref) timer.unref();
+    signal?.addEventListener("abort", onAbort, { once: true });
+  });
+}
+
+function createAbortError(signal: AbortSignal | undefined): Error {
+  const error = new Error("The operation was aborted", { cause: signal?.reason });
+  return Object.assign(error, { name: "AbortError", code: "ABORT_ERR" });
+}

@@ -1,0 +1,13 @@
+/** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
+export { isGoProgram } from "./go/build/target.ts";
+export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
+export {
+  buildGuestProgram,
+  isJavaScriptProgram,
+  listGoWatchPaths,
+  mayBeJavaScript,
+} from "./guest-program.ts";
+export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
+export { GuestPool, GuestWorker, type JobListener } from "./worker/guest-worker.ts";
+export { readGuestLimits } from "./worker/limits.ts";
+export { markStopped } from "./worker/standstill-limit.ts";

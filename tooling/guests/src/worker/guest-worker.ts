@@ -1,0 +1,270 @@
+/** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
+import { Worker } from "node:worker_threads";
+import { WorkloadError } from "@gossip-glomers/engine";
+import type { TraceEvent } from "@gossip-glomers/history";
+import type { GuestProgram } from "../guest-program.ts";
+import { interruptWorker } from "./interrupt-worker.ts";
+import { describeStop, type GuestLimits, getRunSeconds, type StopCause } from "./limits.ts";
+import { SAMPLE_INTERVAL_MS, Watchdog } from "./watchdog.ts";
+import {
+  decodeEvent,
+  decodeTestCase,
+  encodeTestCase,
+  type JobResult,
+  LAST_WORDS_FUNCTION,
+  type Report,
+  type Request,
+  SLOT,
+  type TestCase,
+  type WorkerData,
+} from "./worker-protocol.ts";
+
+/** How long a stuck worker gets to send its stack and its last events. */
+const LAST_WORDS_TIMEOUT_MS = 3_000;
+
+/** A worker is kept this long for the next job, whose code it has already compiled and optimized. */
+const IDLE_TIMEOUT_MS = 10_000;
+
+/** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
+const YOUNG_GENERATION_MEGABYTES = 96;
+
+export interface JobListener<Note> {
+  /** Gets the events of the run that the job ends with. */
+  onEvent(event: TraceEvent): void;
+  onNote(note: Note): void;
+}
+
+export interface WorkerOptions {
+  /** A module that calls `serveJobs`. Beside it, `process-thread.js` must call `runProcessThread`. */
+  readonly url: URL;
+  readonly limits: GuestLimits;
+  /** The command's working directory. */
+  readonly directory: string;
+}
+
+export interface PoolOptions extends WorkerOptions {
+  readonly program: GuestProgram;
+  /** A worker without a program, which has been starting while the program was built. */
+  readonly spareWorker?: GuestWorker | undefined;
+}
+
+let workerCount = 0;
+
+export class GuestWorker {
+  /** `interruptWorker` finds the thread by this name, so it must be unique in the process. */
+  readonly #name = `glomers guest ${++workerCount}.`;
+  readonly #status = new Int32Array(
+    new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
+  );
+  readonly #limits: GuestLimits;
+  readonly #thread: Worker;
+  #hasEnded = false;
+
+  constructor({ url, limits, directory }: WorkerOptions) {
+    this.#limits = limits;
+    const workerData: WorkerData = { directory, status: this.#status };
+    this.#thread = new Worker(url, {
+      name: this.#name,
+      workerData,
+      // The flags of this process, such as --input-type or --import, are not meant for the worker.
+      execArgv: [],
+      resourceLimits: {
+        maxOldGenerationSizeMb: limits.memoryMegabytes,
+        maxYoungGenerationSizeMb: YOUNG_GENERATION_MEGABYTES,
+      },
+    });
+    // Between jobs, nobody else listens for an error. During one, the watchdog's timer keeps the process alive.
+    this.#thread.on("error", () => this.end());
+    this.#thread.unref();
+  }
+
+  /** Call this once, before the first job. */
+  load(program: GuestProgram): void {
+    this.#send({ kind: "load", program });
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    void this.#thread.terminate();
+  }
+
+  /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */
+  async perform<Note, Summary>(
+    job: TestCase,
+    { onEvent, onNote }: JobListener<Note>,
+    signal: AbortSignal | undefined,
+  ): Promise<JobResult<Summary>> {
+    const listener = (report: Report<Note, Summary>): void => {
+      if (report.kind === "note") onNote(report.note);
+      if (report.kind !== "events") return;
+      for (const event of report.events) onEvent(decodeEvent(event));
+    };
+    const abort = (): void => this.#send({ kind: "abort", reason: describeReason(signal?.reason) });
+    this.#send({ kind: "job", job: encodeTestCase(job) });
+    if (signal?.aborted === true) abort();
+    signal?.addEventListener("abort", abort);
+    this.#thread.on("message", listener);
+    try {
+      const resultOrCause = await this.#supervise<Summary>(job, signal);
+      if ("run" in resultOrCause) {
+        const { run } = resultOrCause;
+        return { ...resultOrCause, run: run === null ? null : decodeTestCase(run) };
+      }
+      // A limit was exceeded. The node whose step began last is named in the report.
+      const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
+      // A worker that ran out of heap has already ended, and cannot be asked for its stack.
+      const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
+      const reason = describeStop(resultOrCause, node, frames);
+      if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
+      const crash = { reason, isNodesFault: true };
+      return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
+    } finally {
+      signal?.removeEventListener("abort", abort);
+      this.#thread.off("message", listener);
+      this.#thread.unref();
+    }
+  }
+
+  #send(request: Request): void {
+    this.#thread.postMessage(request);
+  }
+
+  /**
+   * Waits for the first of these, and then stops listening:
+   *
+   * - The worker reports a result. Resolves with it.
+   * - The watchdog finds a limit exceeded, or V8 ends the worker for lack of heap. Resolves with the cause.
+   * - The worker reports a failure, or dies of any other error. Rejects.
+   */
+  #supervise<Summary>(
+    job: TestCase,
+    signal: AbortSignal | undefined,
+  ): Promise<JobResult<Summary> | StopCause> {
+    const watchdog = new Watchdog(this.#limits, getRunSeconds(this.#limits, job.options));
+    return new Promise((resolve, reject) => {
+      const stopListening = (): void => {
+        clearInterval(watchdogTimer);
+        this.#thread.off("message", onReport).off("error", onError);
+      };
+      const finish = (resultOrCause: JobResult<Summary> | StopCause): void => {
+        stopListening();
+        resolve(resultOrCause);
+      };
+      const onReport = (report: Report<unknown, Summary>): void => {
+        if (report.kind === "result") finish(report.result);
+        if (report.kind !== "failed") return;
+        this.end();
+        onError(report.isWorkloadError ? new WorkloadError(report.message) : new Error(report.message));
+      };
+      const onError = (error: Error): void => {
+        stopListening();
+        const isOutOfMemory = "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
+        if (isOutOfMemory) resolve({ kind: "memory", megabytes: this.#limits.memoryMegabytes });
+        else reject(error);
+      };
+      // A busy worker sends no messages, so its progress is sampled from shared memory.
+      const watchdogTimer = setInterval(() => {
+        const cause = watchdog.check({
+          step: Atomics.load(this.#status, SLOT.step),
+          run: Atomics.load(this.#status, SLOT.run),
+          workloadCall: Atomics.load(this.#status, SLOT.workloadCall),
+          externalMegabytes: Atomics.load(this.#status, SLOT.externalMegabytes),
+          residentMegabytes: process.memoryUsage.rss() / 2 ** 20,
+          isAborted: signal?.aborted === true,
+        });
+        if (cause !== null) finish(cause);
+      }, SAMPLE_INTERVAL_MS);
+      this.#thread.on("message", onReport).on("error", onError);
+    });
+  }
+
+  /**
+   * Interrupts a stuck worker, which then sends its "last words": its remaining events and the guest's stack.
+   * Returns the stack, which is empty if the worker exits or does not respond in time.
+   *
+   * @throws {WorkloadError} if the worker is stuck in the workload's code, and not in a guest
+   */
+  async #collectLastWords(): Promise<readonly string[]> {
+    let timer: NodeJS.Timeout | undefined;
+    const frames = new Promise<readonly string[]>((resolve, reject) => {
+      timer = setTimeout(resolve, LAST_WORDS_TIMEOUT_MS, []);
+      this.#thread.once("exit", () => resolve([]));
+      this.#thread.on("message", (report: Report<unknown, unknown>) => {
+        if (report.kind === "last-words") resolve(report.frames);
+        if (report.kind === "failed" && report.isWorkloadError) reject(new WorkloadError(report.message));
+      });
+    });
+    // `frames` may reject while `interruptWorker` is awaited, which would count as an unhandled rejection.
+    frames.catch(() => {});
+    const disconnect = await interruptWorker(
+      this.#name,
+      `${LAST_WORDS_FUNCTION}(${this.#limits.stepSeconds})`,
+    );
+    try {
+      return await frames;
+    } finally {
+      clearTimeout(timer);
+      disconnect();
+    }
+  }
+}
+
+function describeReason(reason: unknown): string {
+  return reason instanceof Error ? reason.message : String(reason);
+}
+
+/** The workers of one program. Each job in progress has its own, so the callers decide how many there are. */
+export class GuestPool {
+  readonly #options: PoolOptions;
+  readonly #idle = new Map<GuestWorker, NodeJS.Timeout>();
+
+  constructor(options: PoolOptions) {
+    this.#options = options;
+    const { spareWorker, program } = options;
+    if (spareWorker === undefined) return;
+    spareWorker.load(program);
+    this.#keepIdle(spareWorker);
+  }
+
+  get language(): GuestProgram["language"] {
+    return this.#options.program.language;
+  }
+
+  async perform<Note, Summary>(
+    job: TestCase,
+    listener: JobListener<Note>,
+    signal?: AbortSignal,
+  ): Promise<JobResult<Summary>> {
+    const worker = this.#takeIdleWorker() ?? this.#startWorker();
+    const result = await worker.perform<Note, Summary>(job, listener, signal);
+    if (!worker.hasEnded) this.#keepIdle(worker);
+    return result;
+  }
+
+  #startWorker(): GuestWorker {
+    const worker = new GuestWorker(this.#options);
+    worker.load(this.#options.program);
+    return worker;
+  }
+
+  #keepIdle(worker: GuestWorker): void {
+    const retire = (): void => {
+      this.#idle.delete(worker);
+      worker.end();
+    };
+    this.#idle.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
+  }
+
+  #takeIdleWorker(): GuestWorker | null {
+    for (const [worker, timer] of this.#idle) {
+      clearTimeout(timer);
+      this.#idle.delete(worker);
+      if (!worker.hasEnded) return worker;
+    }
+    return null;
+  }
+}

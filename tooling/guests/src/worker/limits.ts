@@ -1,0 +1,93 @@
+/** The limits on real time and memory under which guests run, and the messages for exceeding them. */
+
+import type { TestOptions } from "@gossip-glomers/engine";
+import { OptionError } from "@gossip-glomers/engine/data";
+
+export interface GuestLimits {
+  /** How long one node may run without waiting, in real seconds. */
+  readonly stepSeconds: number;
+  /**
+   * The limit for all nodes of a run together. It applies twice: to the JavaScript heap, and separately to
+   * the memory outside it (buffers and WebAssembly memories).
+   */
+  readonly memoryMegabytes: number;
+}
+
+const DEFAULT_STEP_SECONDS = 10;
+const DEFAULT_MEMORY_MEGABYTES = 2_048;
+
+/** Below this, a worker thread cannot even load the simulator. */
+const MIN_MEMORY_MEGABYTES = 64;
+
+/** A run's budget of real time has a fixed part: this many times the limit of a step. */
+const STEP_LIMITS_PER_RUN = 30;
+
+/** The rest of the budget grows with `--time-limit`: this many real seconds for each simulated second. */
+const REAL_SECONDS_PER_VIRTUAL_SECOND = 10;
+
+/** @throws {OptionError} if a variable is set to something other than a sufficient number */
+export function readGuestLimits(env: NodeJS.ProcessEnv): GuestLimits {
+  return {
+    stepSeconds: readVariable(env, "GLOMERS_STEP_SECONDS", 0.1) ?? DEFAULT_STEP_SECONDS,
+    memoryMegabytes: readVariable(env, "GLOMERS_MEMORY_MB", MIN_MEMORY_MEGABYTES) ?? DEFAULT_MEMORY_MEGABYTES,
+  };
+}
+
+function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number | null {
+  const text = env[name];
+  if (text === undefined || text === "") return null;
+  const value = Number(text);
+  if (Number.isFinite(value) && value >= min) return value;
+  throw new OptionError(`${name} must be a number of at least ${min}, but is ${JSON.stringify(text)}`);
+}
+
+/** The real time that a whole run may take. It ends a run whose steps are each just short enough. */
+export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
+  return STEP_LIMITS_PER_RUN * stepSeconds + REAL_SECONDS_PER_VIRTUAL_SECOND * timeLimitSeconds;
+}
+
+/** Why a worker thread was ended in the middle of a run. */
+export type StopCause =
+  | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
+  | { readonly kind: "memory"; readonly megabytes: number }
+  | { readonly kind: "interrupted" };
+
+/**
+ * @param node - the node that ran last
+ * @param frames - its stack, innermost first; empty if that is unknown
+ */
+export function describeStop(cause: StopCause, node: string, frames: readonly string[]): string {
+  const [problem, advice] = explainCause(cause, node);
+  const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
+  return [problem, ...stack, advice].join("\n");
+}
+
+function explainCause(cause: StopCause, node: string): readonly [problem: string, advice: string] {
+  const loopAdvice = "Look for an endless loop, or for one that polls instead of waiting.";
+  switch (cause.kind) {
+    case "step":
+      return [
+        `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
+        `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
+          "If it only needs longer, set GLOMERS_STEP_SECONDS.",
+      ];
+    case "run":
+      return [
+        `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
+        "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
+      ];
+    case "workload":
+      return [
+        `A function of the workload ran for ${cause.seconds} s of real time without returning`,
+        "Look for an endless loop in its file. If it only needs longer, set GLOMERS_STEP_SECONDS.",
+      ];
+    case "memory":
+      return [
+        `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
+        "Look for a collection that grows without bound, or for endless recursion. " +
+          "If they only need more, set GLOMERS_MEMORY_MB.",
+      ];
+    case "interrupted":
+      return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];
+  }
+}

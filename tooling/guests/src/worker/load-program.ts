@@ -1,0 +1,52 @@
+/** Loads a built program into a worker thread. */
+import type { TestOptions } from "@gossip-glomers/engine";
+import { loadGoProgram } from "../go/run/go-guest.ts";
+import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
+import type { GuestProgram } from "../guest-program.ts";
+import type { CreateGuest } from "../host/guest.ts";
+import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
+import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
+
+/** The bundle has this entry point beside the worker's. */
+const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
+
+const MAX_SEARCHED_FRAMES = 50;
+const MAX_PRINTED_FRAMES = 10;
+
+export interface LoadedProgram {
+  /** Called once per run. */
+  prepareRun(options: TestOptions): CreateGuest;
+  /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
+  describeStack(): readonly string[];
+}
+
+/** Called once per thread. */
+export function loadProgram(program: GuestProgram): LoadedProgram {
+  switch (program.language) {
+    case "go":
+      return {
+        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        describeStack: describeWebAssemblyStack,
+      };
+    case "javascript": {
+      if (program.mayBlock) {
+        const createThreadedGuest: CreateGuest = (system) =>
+          new ThreadedGuest(system, program, PROCESS_THREAD_URL);
+        return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
+      }
+      const { createGuest, describeStack } = loadJavaScript(program);
+      return { prepareRun: () => createGuest, describeStack };
+    }
+  }
+}
+
+/** Lists the Go functions on the stack. V8's frames for WebAssembly have their names, but no source lines. */
+function describeWebAssemblyStack(): readonly string[] {
+  Error.stackTraceLimit = MAX_SEARCHED_FRAMES;
+  const frames = new Error().stack?.matchAll(/^\s*at (\S+) \(wasm:/gm) ?? [];
+  const names = Array.from(frames, ([, name = ""]) => name.replace(/^\$/, ""));
+  // Names without a package belong to the loop that dispatches Go's functions.
+  return names
+    .filter((name) => name.includes(".") && !name.startsWith("runtime."))
+    .slice(0, MAX_PRINTED_FRAMES);
+}

@@ -1,0 +1,175 @@
+/**
+ * The inside of a guest worker: a thread that simulates runs of one program, one job at a time.
+ *
+ * A guest may loop forever or exhaust its memory. Only a thread of its own can be ended then, which
+ * `guest-worker.ts` does from the main thread.
+ */
+import { parentPort, workerData } from "node:worker_threads";
+import {
+  type CreateEnvironment,
+  explainStuckWorkload,
+  publishRunningCall,
+  type Recording,
+  recordRun,
+  WorkloadError,
+} from "@gossip-glomers/engine";
+import type { TraceEvent } from "@gossip-glomers/history";
+import { asGuests } from "../host/environment.ts";
+import type { GuestHost } from "../host/guest-host.ts";
+import { type LoadedProgram, loadProgram } from "./load-program.ts";
+import { StandstillLimit } from "./standstill-limit.ts";
+import {
+  decodeTestCase,
+  encodeEvent,
+  encodeTestCase,
+  LAST_WORDS_FUNCTION,
+  type Report,
+  type Request,
+  type RunEnd,
+  SLOT,
+  type TestCase,
+  type WorkerData,
+} from "./worker-protocol.ts";
+
+/** Events are sent in batches, which the main thread stores while the simulation goes on. */
+const EVENTS_PER_BATCH = 2_000;
+
+const REPORT_INTERVAL_MS = 100;
+
+export type SimulatedRun = Recording & TestCase & Pick<RunEnd, "files" | "stopReason">;
+
+type SimulationConfig = Omit<Parameters<typeof recordRun>[0], "environment"> & {
+  /** Sends the events while the run goes on. The job must then end with this run. */
+  readonly streamsEvents?: boolean;
+};
+
+export interface JobContext<Note> {
+  /** The command's working directory. */
+  readonly directory: string;
+  readonly signal: AbortSignal;
+  simulate(config: SimulationConfig): Promise<SimulatedRun>;
+  /** Tells the main thread of progress, unless that has been done too recently or the job has only just begun. */
+  notify(note: Note): void;
+}
+
+/** The run, if there is one, must be the latest that was simulated. */
+type PerformJob<Job, Note, Summary> = (
+  job: Job,
+  context: JobContext<Note>,
+) => Promise<{ readonly run: SimulatedRun | null; readonly summary?: Summary }>;
+
+/** Null until the first request, so that the thread can start while the program is being built. */
+let loaded: LoadedProgram | null = null;
+let controller = new AbortController();
+let runCount = 0;
+/** The events of the latest run that the main thread does not have. */
+let unsentEvents: TraceEvent[] = [];
+
+function report(message: Report<unknown, unknown>): void {
+  parentPort?.postMessage(message);
+}
+
+function sendEvents(): void {
+  const events = unsentEvents;
+  unsentEvents = [];
+  for (let start = 0; start < events.length; start += EVENTS_PER_BATCH) {
+    report({ kind: "events", events: events.slice(start, start + EVENTS_PER_BATCH).map(encodeEvent) });
+  }
+}
+
+function createNotifier(): (note: unknown) => void {
+  let lastReportAt = performance.now();
+  return (note) => {
+    if (performance.now() - lastReportAt < REPORT_INTERVAL_MS) return;
+    lastReportAt = performance.now();
+    report({ kind: "note", note });
+  };
+}
+
+async function simulate({ options, seed, streamsEvents, ...hooks }: SimulationConfig): Promise<SimulatedRun> {
+  if (loaded === null) throw new Error("simulate: the worker has no program");
+  const { status }: WorkerData = workerData;
+  const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
+  const createEnvironment = asGuests(loaded.prepareRun(options), (node) => {
+    status[SLOT.node] = nodeIndexes.get(node) ?? 0;
+    Atomics.add(status, SLOT.step, 1);
+  });
+  const hosts: GuestHost[] = [];
+  const environment: CreateEnvironment = (environmentOptions) => {
+    const created = createEnvironment(environmentOptions);
+    hosts.push(created.host);
+    return created;
+  };
+  const standstillLimit = new StandstillLimit(options.nodes.length, options.latencyMs);
+  const signals = [standstillLimit.signal, hooks.signal].filter((signal) => signal !== undefined);
+  // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
+  const recordEvent = (event: TraceEvent): void => {
+    unsentEvents.push(event);
+    standstillLimit.write(event);
+    hooks.trace?.write(event);
+    if (streamsEvents && unsentEvents.length >= EVENTS_PER_BATCH) sendEvents();
+  };
+  unsentEvents = [];
+  runCount += 1;
+  Atomics.store(status, SLOT.run, runCount);
+  const recording = await recordRun({
+    ...hooks,
+    options,
+    seed,
+    environment,
+    signal: AbortSignal.any(signals),
+    trace: { write: recordEvent },
+  });
+  Atomics.store(status, SLOT.run, 0);
+  const dataFiles = hosts.flatMap((host) => host.listDataFiles());
+  const files = dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content }));
+  return { ...recording, options, seed, files, stopReason: standstillLimit.stopReason };
+}
+
+function endRun({ options, seed, crash, files, stopReason }: SimulatedRun): RunEnd {
+  sendEvents();
+  return encodeTestCase({ options, seed, crash, files, stopReason });
+}
+
+/** The inspector calls this on top of whatever the thread is doing, so the stack shows where a guest is stuck. */
+function sendLastWords(limitSeconds: number): void {
+  const workloadError = explainStuckWorkload(limitSeconds);
+  if (workloadError !== null) {
+    report({ kind: "failed", message: workloadError.message, isWorkloadError: true });
+    return;
+  }
+  const frames = loaded?.describeStack() ?? [];
+  sendEvents();
+  report({ kind: "last-words", frames });
+}
+
+/** Makes this thread a guest worker. Call it once. */
+export function serveJobs<Job extends TestCase, Note, Summary>(
+  perform: PerformJob<Job, Note, Summary>,
+): void {
+  const { directory, status }: WorkerData = workerData;
+  publishRunningCall(status.subarray(SLOT.workloadCall));
+  Reflect.set(globalThis, LAST_WORDS_FUNCTION, sendLastWords);
+  // The limit that V8 enforces covers only the heap.
+  setInterval(() => {
+    status[SLOT.externalMegabytes] = process.memoryUsage().external / 2 ** 20;
+  }, REPORT_INTERVAL_MS).unref();
+
+  const serve = async (job: Job): Promise<void> => {
+    controller = new AbortController();
+    try {
+      const context = { directory, signal: controller.signal, simulate, notify: createNotifier() };
+      const { run, summary } = await perform(decodeTestCase(job), context);
+      report({ kind: "result", result: { run: run === null ? null : endRun(run), summary } });
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      report({ kind: "failed", message, isWorkloadError: error instanceof WorkloadError });
+    }
+    unsentEvents = [];
+  };
+  parentPort?.on("message", (request: Request<Job>) => {
+    if (request.kind === "load") loaded = loadProgram(request.program);
+    if (request.kind === "abort") controller.abort(request.reason);
+    if (request.kind === "job") void serve(request.job);
+  });
+}

@@ -1,0 +1,111 @@
+/** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
+import type { Recording, RunConfig } from "@gossip-glomers/engine";
+import {
+  type Datum,
+  isJson,
+  parseTraceLine,
+  printEdn,
+  printExactJson,
+  readEdn,
+  type SavedFile,
+  type TraceEvent,
+  traceLine,
+} from "@gossip-glomers/history";
+import type { GuestProgram } from "../guest-program.ts";
+
+export interface WorkerData {
+  /** The directory that the path of a workload file is relative to. */
+  readonly directory: string;
+  /** Shared memory, indexed by `SLOT`. The main thread can read it while the worker is stuck. */
+  readonly status: Int32Array;
+}
+
+export const SLOT = {
+  /** Counts the steps of all nodes. */
+  step: 0,
+  /** The index of the node whose step began last. */
+  node: 1,
+  /** The number of the run that is being simulated, or 0 between runs and while one is judged. */
+  run: 2,
+  /** The size of the worker's buffers and WebAssembly memories, as of its last measurement. */
+  externalMegabytes: 3,
+  /** The id of the running call to a function of the workload, or 0. */
+  workloadCall: 4,
+} as const;
+
+/** The name of a global function in the worker, which the main thread calls before it ends the worker. */
+export const LAST_WORDS_FUNCTION = "glomersSendLastWords";
+
+/** Every job names a test case. What the worker does with it is up to the worker's entry point. */
+export type TestCase = Pick<RunConfig, "options" | "seed">;
+
+export type Request<Job = TestCase> =
+  | { readonly kind: "load"; readonly program: GuestProgram }
+  | { readonly kind: "job"; readonly job: Job }
+  | { readonly kind: "abort"; readonly reason: string };
+
+/** The end of a run whose events the worker has sent. */
+export interface RunEnd extends TestCase, Omit<Recording, "events"> {
+  readonly files: readonly SavedFile[];
+  /** Why the worker has cut the run short; see `StandstillLimit`. */
+  readonly stopReason: string | null;
+}
+
+export interface JobResult<Summary> {
+  /** Null if the job has no run to show, such as a search that has found no failure. */
+  readonly run: RunEnd | null;
+  readonly summary?: Summary;
+}
+
+export type Report<Note, Summary> =
+  | { readonly kind: "events"; readonly events: readonly EncodedEvent[] }
+  | { readonly kind: "note"; readonly note: Note }
+  | { readonly kind: "last-words"; readonly frames: readonly string[] }
+  | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }
+  | { readonly kind: "result"; readonly result: JobResult<Summary> };
+
+/** An event as it is, or as a line of a trace. */
+type EncodedEvent = TraceEvent | string;
+
+/**
+ * A structured clone is the cheapest way to send an event, but loses the classes of keywords and exact numbers.
+ * So an event that may have one travels as text. Unlike a stored trace, both keep the order of a body's keys.
+ */
+export function encodeEvent(event: TraceEvent): EncodedEvent {
+  switch (event.kind) {
+    case "recv":
+    case "drop":
+    case "log":
+      return event;
+    case "send": {
+      if (isJson(event.body)) return event;
+      const { source, ...fields } = event;
+      return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
+    }
+    default:
+      return traceLine(event);
+  }
+}
+
+export function decodeEvent(encoded: EncodedEvent): TraceEvent {
+  return typeof encoded === "string" ? parseTraceLine(encoded) : encoded;
+}
+
+/** The values of scripted operations may have keywords too, so they travel as EDN. */
+export function encodeTestCase<Case extends TestCase>(testCase: Case): Case {
+  return mapScriptedValues(testCase, printEdn);
+}
+
+export function decodeTestCase<Case extends TestCase>(encoded: Case): Case {
+  return mapScriptedValues(encoded, (text) => readEdn(String(text)));
+}
+
+function mapScriptedValues<Case extends TestCase>(testCase: Case, map: (value: Datum) => Datum): Case {
+  const { options } = testCase;
+  if (options.script === null) return testCase;
+  const operations = options.script.operations.map((operation) => ({
+    ...operation,
+    value: map(operation.value),
+  }));
+  return { ...testCase, options: { ...options, script: { ...options.script, operations } } };
+}

@@ -1,0 +1,13 @@
+/** The parts from which another package builds a host of its own. */
+export type { Clock, Scheduled } from "./clock/clock.ts";
+export { FaultReporter } from "./host/fault-reporter.ts";
+export type { Host, HostEvents, HostedNode } from "./host/host.ts";
+export { PauseGate } from "./host/in-process/pause-gate.ts";
+export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
+export { LineSplitter } from "./host/process/line-splitter.ts";
+export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";
+export { drawStartWallTime } from "./host/start-time.ts";
+export type { Envelope } from "./network/message.ts";
+export type { SimulatedNetwork } from "./network/simulated-network.ts";
+export { Random } from "./random/random.ts";
+export { milliseconds } from "./vocabulary.ts";

@@ -1,0 +1,28 @@
+/** The jobs that commands give to a guest worker. Everything here survives `structuredClone`. */
+import type { Progress } from "@gossip-glomers/simulator";
+import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/explore.ts";
+import type { PassedRun } from "../sweep/results.ts";
+import type { TestCase } from "./run-case.ts";
+
+export type Job = RunJob | ExploreJob;
+
+export interface RunJob extends TestCase {
+  /** `screen` also judges the run, and sends its events only if it does not pass. */
+  readonly kind: "run" | "screen";
+  readonly endsEarly: boolean;
+  readonly reportsProgress: boolean;
+}
+
+export interface ExploreJob extends TestCase {
+  readonly kind: "explore";
+  readonly limits: ExploreLimits;
+}
+
+export type JobNote =
+  | { readonly kind: "progress"; readonly progress: Progress }
+  | { readonly kind: "explored"; readonly progress: ExploreProgress };
+
+export interface JobSummary {
+  readonly passed?: PassedRun;
+  readonly exploration?: Omit<ExploreResult, "failure">;
+}

@@ -1,0 +1,71 @@
+/** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
+import { buildTestCommand, judgeRecording, type Workload } from "@gossip-glomers/engine";
+import { type JobContext, markStopped, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
+import { explore, type ScheduleHooks } from "../explore/explore.ts";
+import { summarizePassedRun } from "../sweep/results.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
+import type { ExploreJob, Job, JobNote, JobSummary, RunJob } from "./guest-jobs.ts";
+import type { CompletedRun, TestCase } from "./run-case.ts";
+
+type Context = JobContext<JobNote> & { readonly workload: Workload };
+
+interface Result {
+  readonly run: SimulatedRun | null;
+  readonly summary?: JobSummary;
+}
+
+/** A workload has functions, which cannot be sent to a thread. So each thread loads the file again. */
+const workloads = new Map<string, Workload>();
+
+async function loadWorkload({ options }: TestCase, directory: string): Promise<Workload> {
+  const reference = options.workloadFile ?? options.workload;
+  const workload = workloads.get(reference) ?? (await resolveWorkload(reference, directory));
+  workloads.set(reference, workload);
+  return workload;
+}
+
+async function judge(run: SimulatedRun, workload: Workload): Promise<CompletedRun> {
+  const { options, seed, files, stopReason } = run;
+  const again = buildTestCommand(options, seed);
+  const outcome = await judgeRecording({ options, seed, again, workload, ...markStopped(stopReason) }, run);
+  return { options, seed, again, outcome, machineLoad: null, files };
+}
+
+async function performRun(job: RunJob, { workload, signal, simulate, notify }: Context): Promise<Result> {
+  const run = await simulate({
+    options: job.options,
+    seed: job.seed,
+    workload,
+    signal,
+    endsEarly: job.endsEarly,
+    observer: job.reportsProgress ? { progress: (progress) => notify({ kind: "progress", progress }) } : {},
+    streamsEvents: job.kind === "run",
+  });
+  if (job.kind === "screen" && !signal.aborted) {
+    const passed = summarizePassedRun((await judge(run, workload)).outcome);
+    if (passed !== null) return { run: null, summary: { passed } };
+  }
+  return { run };
+}
+
+async function performExploration(job: ExploreJob, context: Context): Promise<Result> {
+  const { workload, signal, simulate, notify } = context;
+  let latestRun: SimulatedRun | null = null;
+  const runSchedule = async ({ options, seed }: TestCase, hooks: ScheduleHooks): Promise<CompletedRun> => {
+    latestRun = await simulate({ ...hooks, options, seed, workload });
+    return judge(latestRun, workload);
+  };
+  const { failure, ...exploration } = await explore(
+    { options: job.options, seed: job.seed, runSchedule },
+    job.limits,
+    signal,
+    (progress) => notify({ kind: "explored", progress }),
+  );
+  // An exploration stops at its first failure, so that is the latest run.
+  return { run: failure === null ? null : latestRun, summary: { exploration } };
+}
+
+serveJobs<Job, JobNote, JobSummary>(async (job, jobContext) => {
+  const context = { ...jobContext, workload: await loadWorkload(job, jobContext.directory) };
+  return job.kind === "explore" ? performExploration(job, context) : performRun(job, context);
+});

@@ -1,0 +1,88 @@
+/** Runs, screens and explores with guests: a worker simulates, and this thread judges the events that it sends. */
+import { judgeRecording } from "@gossip-glomers/engine";
+import { type GuestPool, type JobListener, markStopped } from "@gossip-glomers/guests/node";
+import type { TraceEvent } from "@gossip-glomers/history";
+import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/explore.ts";
+import type { PassedRun } from "../sweep/results.ts";
+import type { Job, JobNote, JobSummary } from "./guest-jobs.ts";
+import type { BaseRunConfig, CompletedRun } from "./run-case.ts";
+
+/**
+ * Omits `ready` and `scheduler`: the simulator calls them directly, and functions cannot be sent to its
+ * thread.
+ * `again` is the command that repeats the run.
+ */
+export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler"> & { readonly again: string };
+
+export async function runGuests(pool: GuestPool, config: GuestRunConfig): Promise<CompletedRun> {
+  const { run } = await perform(pool, createRunJob("run", config), config);
+  if (run === null) throw new Error("runGuests: the worker has sent no run");
+  return run;
+}
+
+/** Like `runGuests`, but the worker judges first. Most runs of a sweep pass, and then cost this thread nothing. */
+export async function screenGuests(
+  pool: GuestPool,
+  config: GuestRunConfig,
+): Promise<CompletedRun | PassedRun> {
+  const { run, passed } = await perform(pool, createRunJob("screen", config), config);
+  const result = passed ?? run;
+  if (result === null) throw new Error("screenGuests: the worker has sent no run");
+  return result;
+}
+
+/** The whole search runs in one worker, because it steers each run from inside the simulator. */
+export async function exploreGuests(
+  pool: GuestPool,
+  config: GuestRunConfig,
+  limits: ExploreLimits,
+  onProgress: (progress: ExploreProgress) => void,
+): Promise<ExploreResult> {
+  let latest: ExploreProgress = { states: 0, runs: 0 };
+  const job: Job = { kind: "explore", options: config.options, seed: config.seed, limits };
+  const { run, exploration } = await perform(pool, job, config, (progress) => {
+    latest = progress;
+    onProgress(progress);
+  });
+  // A worker that exceeded a limit was ended before it could report its totals. Its latest progress stands in
+  // for them, plus one for the run that was under way.
+  const effort = exploration ?? { states: latest.states, runs: latest.runs + 1, deviations: 0 };
+  return { ...effort, failure: run };
+}
+
+function createRunJob(kind: "run" | "screen", { options, seed, endsEarly, observer }: GuestRunConfig): Job {
+  return {
+    kind,
+    options,
+    seed,
+    endsEarly: endsEarly === true,
+    reportsProgress: observer?.progress !== undefined,
+  };
+}
+
+async function perform(
+  pool: GuestPool,
+  job: Job,
+  config: GuestRunConfig,
+  onExplored: (progress: ExploreProgress) => void = () => {},
+): Promise<JobSummary & { readonly run: CompletedRun | null }> {
+  const events: TraceEvent[] = [];
+  const listener: JobListener<JobNote> = {
+    onEvent(event) {
+      events.push(event);
+      config.trace?.write(event);
+    },
+    onNote(note) {
+      if (note.kind === "progress") config.observer?.progress?.(note.progress);
+      else onExplored(note.progress);
+    },
+  };
+  const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
+  if (result.run === null) return { ...result.summary, run: null };
+  const { options, seed, crash, files, stopReason } = result.run;
+  const judgeConfig = { ...config, options, seed, ...markStopped(stopReason) };
+  const outcome = await judgeRecording(judgeConfig, { events, crash });
+  const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
+  const run = { options, seed, again: config.again, outcome, machineLoad: null, files: isValid ? [] : files };
+  return { ...result.summary, run };
+}

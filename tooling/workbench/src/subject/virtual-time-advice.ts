@@ -1,0 +1,69 @@
+/**
+ * Hints on choosing between real time (`--bin`), which decides the official limits, and virtual time
+ * (`--module`), in which a seed repeats a run exactly.
+ */
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { type Subject, shellQuote } from "@gossip-glomers/engine";
+import { isJavaScriptProgram, mayBeJavaScript } from "@gossip-glomers/guests/node";
+import { getCliName } from "../cli/cli-name.ts";
+import type { Context } from "../cli/context.ts";
+import { readHead } from "../files.ts";
+
+export const REAL_TIME_NOTE = "Nodes take no time here, so real time (--bin) decides the official limits.";
+
+/** Go's linker puts a build id this close to the start of an executable. */
+const GO_HEADER_BYTES = 32_768;
+const GO_BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
+
+/**
+ * Returns a line that offers the current command with `--module` in place of `--bin`. Returns null if the subject is no executable,
+ * or if its source in Go, JavaScript or TypeScript is not at hand.
+ */
+export async function offerVirtualTime(
+  subject: Subject,
+  { argv, programArgs, directory }: Pick<Context, "argv" | "programArgs" | "directory">,
+): Promise<string | null> {
+  if (subject.kind !== "bin") return null;
+  // An unreadable file or a syntax error only means that there is nothing to suggest.
+  const source = await findSource(resolve(directory, subject.file), directory).catch(() => null);
+  if (source === null) return null;
+  const module =
+    source === resolve(directory, subject.file) ? subject.file : relative(directory, source) || ".";
+  const words = argv.flatMap((word, index) => {
+    if (argv[index - 1] === "--bin") return [];
+    return word === "--bin" || word.startsWith("--bin=") ? ["--module", module] : [word];
+  });
+  if (programArgs.length > 0) words.push("--", ...programArgs);
+  return `In virtual time, a seed repeats a run exactly: ${[getCliName(), ...words.map(shellQuote)].join(" ")}`;
+}
+
+async function findSource(program: string, directory: string): Promise<string | null> {
+  const head = readHead(program, GO_HEADER_BYTES);
+  if (GO_BUILD_ID.test(head)) return findGoPackage(program, directory);
+  if (!mayBeJavaScript(program) || /^#!.*\b(deno|bun)\b/.test(head)) return null;
+  return (await isJavaScriptProgram(program)) ? program : null;
+}
+
+/**
+ * Looks where `go build` and `go install` are usually run. An executable lists the paths of its sources, which
+ * proves that a package is the right one.
+ */
+function findGoPackage(program: string, directory: string): string | null {
+  const executable = readFileSync(program);
+  const roots = [dirname(program), directory, dirname(dirname(program))];
+  const name = basename(program);
+  const candidates = roots.flatMap((root) => [root, join(root, name), join(root, "cmd", name)]);
+  const hasMainFile = (folder: string): boolean =>
+    readdirSync(folder).some(
+      (file) =>
+        file.endsWith(".go") &&
+        executable.includes(join(realpathSync(folder), file)) &&
+        /^func main\(/m.test(readFileSync(join(folder, file), "utf8")),
+    );
+  return (
+    candidates.find(
+      (folder) => existsSync(folder) && statSync(folder).isDirectory() && hasMainFile(folder),
+    ) ?? null
+  );
+}
