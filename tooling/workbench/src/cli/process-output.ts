@@ -5,8 +5,10 @@
  */
 import { clearLine, moveCursor } from "node:readline";
 import { escapeControls, escapeControlsExceptColours, wrapText } from "@gossip-glomers/report/terminal";
+import { createSupportsHyperlinks } from "supports-hyperlinks";
 import { shouldUseColours } from "./colour-support.ts";
 import type { Output } from "./context.ts";
+import { linkSourcePlaces } from "./source-links.ts";
 
 /** The line width in a pipe, and in a terminal that reports a width of 0. */
 const DEFAULT_COLUMNS = 100;
@@ -21,6 +23,7 @@ export function createProcessOutput(stdout: NodeJS.WriteStream, stderr: NodeJS.W
     env: process.env,
   });
   const escapeForStdout = colours ? escapeControlsExceptColours : escapeControls;
+  const hasLinks = colours && createSupportsHyperlinks(stdout);
   let statusHeight = 0;
   const clear = (): void => {
     for (; statusHeight > 0; statusHeight--) {
@@ -36,7 +39,8 @@ export function createProcessOutput(stdout: NodeJS.WriteStream, stderr: NodeJS.W
     colours,
     print(text) {
       clear();
-      stdout.write(`${escapeForStdout(text)}\n`);
+      const escaped = escapeForStdout(text);
+      stdout.write(`${hasLinks ? linkSourcePlaces(escaped, process.cwd()) : escaped}\n`);
     },
     printError(text) {
       clear();

@@ -14,6 +14,7 @@ import {
   withoutTargets,
   withoutVirtualTargets,
 } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import { renderResults, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
 import { getWorkload, listNodes } from "../challenges/challenge-options.ts";
 import { describeChallenge } from "../challenges/report-challenges.ts";
@@ -30,11 +31,10 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
-import { isGoProgram } from "@gossip-glomers/guests/node";
-import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { resultOptions } from "../result/options.ts";
 import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
 
 export const challenges = defineCommand({

@@ -19,7 +19,6 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
-import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { describeRun } from "../result/describe-run.ts";
 import { resultOptions } from "../result/options.ts";
 import { createEventLogger } from "../run/event-logger.ts";
@@ -36,6 +35,7 @@ import {
 import { searchProgress } from "../run/search-progress.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { watchAndTest } from "../watch/watch.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
