@@ -65,7 +65,7 @@ function reduceFinding({ kind, severity, story }: Finding, resolve: ResolveLocat
   };
 }
 
-/** Best first: where an error was raised, a line that the story quotes, the root cause, the wrong reply. */
+/** Best first: where an error was raised, a quoted line, the root cause, the wrong reply, the last message. */
 function listLocations({
   quotes = [],
   phrases,
@@ -77,6 +77,7 @@ function listLocations({
     ...quotedLines.map(({ params }) => parseLocation(params.line)),
     steps.find(({ isGuilty }) => isGuilty)?.source,
     steps.find(({ isWrong }) => isWrong)?.source,
+    steps.findLast(({ source }) => source !== undefined)?.source,
   ];
 }
 

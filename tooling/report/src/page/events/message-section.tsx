@@ -1,7 +1,6 @@
 /** The table of every message of a run, those of clients and services included. */
-import type { Run } from "@gossip-glomers/checkers";
 import { formatTime } from "@gossip-glomers/diagnostics";
-import { printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { findFate, printExactJson, type Run, type SendEvent } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatSource, truncate } from "../../format.ts";
@@ -45,9 +44,8 @@ export function MessageSection({ run, ...link }: TimelineLink & { readonly run: 
   );
 }
 
-/** If the message was duplicated, one copy may have been dropped and the other delivered. */
-function isLost({ id }: SendEvent, run: Run): boolean {
-  return run.drops.has(id) && !run.deliveries.has(id);
+function isLost(message: SendEvent, run: Run): boolean {
+  return findFate(run, message).kind === "dropped";
 }
 
 function printSearchText(message: SendEvent, run: Run): string {
