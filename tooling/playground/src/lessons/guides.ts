@@ -157,7 +157,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       code: 'await store.update("total", (total = 0) => total + delta);',
     },
     summary:
-      "The first node had a *lost update*: a read followed by a write is two steps, and another node’s write between them is overwritten. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
+      "The starter code had a *lost update*: a read followed by a write is two steps, and another node’s write between them is overwritten. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
     packageName: "g-counter",
   },
   "5a": {

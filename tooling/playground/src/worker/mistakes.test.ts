@@ -169,6 +169,11 @@ describe("an error or a slip in the code", () => {
   });
 });
 
+test("a node that stores nothing and returns every likely number fails", async () => {
+  const response = await runStep("3a", editStarter("3a", ["[...seen]", "[...Array(1000).keys()]"]));
+  expect(response).toMatchObject({ data: { valid: false } });
+});
+
 describe("state outside of the module", () => {
   test("on globalThis belongs to one node", async () => {
     const { headline } = await explainStarter("2", [
