@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RequiredAvailability } from "../src/availability/availability.ts";
 
-const SAMPLE = join(import.meta.dirname, "corpus");
+export const SAMPLE: string = join(import.meta.dirname, "corpus");
 
 /** The folder of the full corpus, or an empty string. */
 export const CORPUS: string = process.env.GLOMERS_CORPUS ?? "";

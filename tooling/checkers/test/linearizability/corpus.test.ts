@@ -1,18 +1,18 @@
-/** Checks the logs of etcd from Porcupine's test data, whose verdicts are known. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+/** Checks logs whose verdicts are known: a sample of ours, and in the full corpus those of Porcupine's tests. */
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Operation } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
 import { runOfHistory } from "../../src/run/run.ts";
-import { CORPUS } from "../corpus-runs.ts";
+import { CORPUS, SAMPLE } from "../corpus-runs.ts";
 import { historyOf } from "../script-lines.ts";
 
-const folder = join(CORPUS, "register-logs");
-const logs = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".log")) : [];
+const folders = [SAMPLE, CORPUS].filter((root) => root !== "").map((root) => join(root, "register-logs"));
 
-describe.skipIf(logs.length === 0)("register logs (set GLOMERS_CORPUS to the corpus's folder)", () => {
-  const index = logs.length === 0 ? "" : readFileSync(join(folder, "INDEX.md"), "utf8");
+describe.each(folders)("the register logs in %s", (folder) => {
+  const index = readFileSync(join(folder, "INDEX.md"), "utf8");
+  const logs = readdirSync(folder).filter((file) => file.endsWith(".log"));
 
   test.each(logs)("%s has its known verdict under both kinds", (file) => {
     const isLinearizable = index.includes(`| ${file} | yes |`);
