@@ -22,7 +22,10 @@ describe("the verdict and every figure that the history defines", () => {
 });
 
 test(":net matches Maelstrom's for runs with a journal", () => {
-  const journals = cases.filter(({ directory }) => existsSync(`${directory}/net-journal`));
+  // A run in which a node exited has no results.
+  const journals = cases.filter(({ directory }) =>
+    ["net-journal", "results.edn"].every((name) => existsSync(`${directory}/${name}`)),
+  );
   expect(journals).not.toHaveLength(0);
   for (const { directory, settings } of journals.slice(0, 10)) {
     const { results, stored } = checkRun(directory, settings, disk);

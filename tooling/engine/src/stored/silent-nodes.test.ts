@@ -1,5 +1,4 @@
 /** Uses real Maelstrom runs in which a node was muted, exited or hung, and healthy ones as controls. */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { JournalEvent } from "@gossip-glomers/history";
 import { readStoredRun } from "@gossip-glomers/history/store";
@@ -57,30 +56,31 @@ describe("in a journal", () => {
   });
 });
 
-const DEFECTS = join(CORPUS, "defects");
-
-describe.skipIf(!existsSync(DEFECTS))("the defects of the corpus", () => {
-  test.each([
-    "answers-after-6s",
-    "debug-line-on-stdout",
-    "envelope-extra-key",
-    "exits-0",
-    "exits-3",
-    "hangs-after-3s",
-    "not-json-truncated-line",
-    "unknown-destination",
-    "unknown-source",
-  ])("echo--%s has only n1 as a silent node", (defect) => {
-    expect(findInRun(join(DEFECTS, `echo--${defect}`)).map(({ node }) => node)).toEqual(["n1"]);
+describe.each(
+  [
+    {
+      root: SAMPLE,
+      silent: ["answers-after-6s", "debug-line-on-stdout", "exits-3", "hangs-after-3s"],
+      controls: ["echo--ok-control", "echo--answers-after-3s"],
+    },
+    {
+      root: CORPUS,
+      silent: [
+        "envelope-extra-key",
+        "exits-0",
+        "not-json-truncated-line",
+        "unknown-destination",
+        "unknown-source",
+      ],
+      controls: ["g-set--no-answer", "lin-kv--ok-slow-writes", "kafka--ok-two-nodes"],
+    },
+  ].filter(({ root }) => root !== ""),
+)("the defects in $root", ({ root, silent, controls }) => {
+  test.each(silent)("echo--%s has only n1 as a silent node", (defect) => {
+    expect(findInRun(join(root, "defects", `echo--${defect}`)).map(({ node }) => node)).toEqual(["n1"]);
   });
 
-  test.each([
-    "echo--ok-control",
-    "echo--answers-after-3s",
-    "g-set--no-answer",
-    "lin-kv--ok-slow-writes",
-    "kafka--ok-two-nodes",
-  ])("%s has no silent node", (run) => {
-    expect(findInRun(join(DEFECTS, run))).toEqual([]);
+  test.each(controls)("%s has no silent node", (run) => {
+    expect(findInRun(join(root, "defects", run))).toEqual([]);
   });
 });
