@@ -10,7 +10,7 @@ const NEXT_STEPS = `
 What next?
   Run them in real time    npx -y pnpm@12 start --real
   Run them on Maelstrom    npx glomers maelstrom install && npx glomers maelstrom challenges
-  Create your own node     npx glomers new my-node --lang python --workload broadcast
+  Solve them yourself      npm install --global --ignore-scripts . && glomers new ~/glomers/echo --lang go --empty
   Learn in the browser     npx glomers play
 `;
 

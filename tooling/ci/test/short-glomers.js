@@ -17,7 +17,8 @@ function shorteningFlags() {
   // Shrinking a program starts dozens of concurrent runs, however small the budget.
   if (command === "shrink") return ["--help"];
   // A challenge on a program takes half a minute. `--list` still validates its name and options.
-  if (command === "challenges" && ownArguments.includes("--bin")) return ["--list"];
+  const namesRow = ownArguments.some((argument) => /^\d/.test(argument));
+  if (command === "challenges" && namesRow) return ["--list"];
   if (command === "challenges" && !ownArguments.includes("--list")) return ["--virtual", "1"];
   return [];
 }

@@ -123,6 +123,7 @@ it("reports a row whose node crashes as invalid, and as the node's fault", async
     programArgs: ["exit"],
     seed: 1,
     colours: false,
+    storesPasses: false,
     isOfficialOnly: false,
   };
   const context = { directory: project.path, interruption: new Interruption(() => {}), version: "0.0.0" };

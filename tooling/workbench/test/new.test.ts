@@ -137,8 +137,8 @@ it("the TypeScript templates type-check", async () => {
   expect(stdout).toBe("");
 });
 
-it("the last line of the output is a command that tests the node", async () => {
-  const { out } = await glomers(directory.path, "new", "my node", "--workload", "unique-ids");
+it("for a workload without a challenge, the last line of the output tests the node", async () => {
+  const { out } = await glomers(directory.path, "new", "my node", "--workload", "lin-kv");
   const testCommand = out.trimEnd().split("\n").at(-1) ?? "";
   // If an option is repeated, its last value wins.
   const short = `${testCommand} --time-limit 1`;

@@ -28,7 +28,13 @@ function listEntries(help: readonly string[], heading: string): readonly (readon
 }
 
 async function listCommands(group: string): Promise<readonly string[]> {
-  const names = listEntries(await readHelp(group), "Commands:").map(([usage]) => usage.split(" ")[0] ?? "");
+  const help = await readHelp(group);
+  const headings = help.filter(
+    (line) => /^\S.*:$/.test(line) && !/^(Options|Examples|Exit codes)/.test(line),
+  );
+  const names = headings
+    .flatMap((heading) => listEntries(help, heading))
+    .map(([usage]) => usage.split(" ")[0] ?? "");
   return names.filter((name) => name !== "help").map((name) => `${group} ${name}`.trim());
 }
 

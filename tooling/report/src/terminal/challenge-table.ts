@@ -23,14 +23,25 @@ interface TableOptions {
   readonly colours: boolean;
 }
 
-/** Renders each challenge's limits, targets and arguments. */
-export function renderRows(rows: readonly Challenge[], { columns }: TableOptions): string {
+/**
+ * Renders each challenge's limits, targets and arguments.
+ *
+ * @param passedIds - the rows that the user's program has passed; null if there is no such program
+ */
+export function renderRows(
+  rows: readonly Challenge[],
+  { columns, colours }: TableOptions,
+  passedIds: readonly string[] | null = null,
+): string {
+  const passed = createStyle(colours, columns).palette.green("passed");
   const lines = rows.flatMap((row) => [
-    renderTitle(row),
+    passedIds?.includes(row.id) ? `${renderTitle(row)}: ${passed}` : renderTitle(row),
     ...renderRequirements(row, columns),
     renderField("  Test", row.args, columns),
   ]);
-  return [...lines, ...renderLegend(rows, columns)].join("\n");
+  lines.push(...renderLegend(rows, columns));
+  if (passedIds !== null) lines.push(`Your program has passed ${passedIds.join(", ") || "no row yet"}.`);
+  return lines.join("\n");
 }
 
 /** Renders each challenge's limits, targets and results, or the reason why it has no result. */
@@ -38,7 +49,8 @@ export function renderResults(results: readonly RowResult[], { columns, colours 
   const style = createStyle(colours, columns);
   const lines = results.flatMap((result) => renderResult(result, style));
   const rows = results.map(({ row }) => row);
-  return [...lines, ...renderLegend(rows, columns)].join("\n");
+  const hasRequirements = rows.some((row) => listRequirements(row).length > 0);
+  return [...lines, ...(hasRequirements ? renderLegend(rows, columns) : [])].join("\n");
 }
 
 function renderResult(result: RowResult, { columns, palette }: Style): readonly string[] {

@@ -36,6 +36,8 @@ export interface ChallengeReport {
   readonly text: string;
   /** The run's folder, for display, or null if the run was not stored. */
   readonly store: string | null;
+  /** The URL of the HTML report of a pass. That of a failure is in `text`. */
+  readonly page?: string;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
   /** The run, for `--json` and `--junit`. Absent on Maelstrom. */

@@ -13,6 +13,7 @@ import { seconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
+import { writePage } from "../page/write-page.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runCase } from "../run/run-case.ts";
@@ -33,6 +34,8 @@ export interface ChallengeTask {
   readonly programArgs: readonly string[];
   readonly seed: number;
   readonly colours: boolean;
+  /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
+  readonly storesPasses: boolean;
   /** Skips the hard runs. */
   readonly isOfficialOnly: boolean;
 }
@@ -102,8 +105,7 @@ export async function runChallenge(
   }
 
   const { testCase, config } = prepare(officialArgs, "official");
-  // In virtual time, only failures are stored: writing is a third of the work, and the seed repeats the run.
-  const run = isRealTime
+  const run = task.storesPasses
     ? await runAndStore(testCase, config, storeConfig)
     : { ...(await runCase(testCase, config)), folder: null };
   const summary = summarizeOfficialRun(row, run, signal);
@@ -111,13 +113,22 @@ export async function runChallenge(
     return reportFailure(run, summary, run.folder ?? storeRun(run, storeConfig), null);
   }
   const folder = run.folder === null ? null : displayPath(run.folder, directory);
+  const page =
+    run.folder !== null && run.outcome.kind === "judged" ? writePage(run.folder, run.outcome.judged) : null;
   const test = describePassedRuns(
     run,
     completed.map((hard) => hard.run),
     run.folder,
     directory,
   );
-  return { ...summary, store: folder, text: "", test, notes: listWarnings(run, completed) };
+  return {
+    ...summary,
+    store: folder,
+    ...(page !== null && { page }),
+    text: "",
+    test,
+    notes: listWarnings(run, completed),
+  };
 }
 
 /** A solution must cope with the behaviour of Maelstrom's own seq-kv. */
@@ -149,7 +160,8 @@ function summarizeOfficialRun(row: Challenge, run: CompletedRun, signal: AbortSi
 /** The limits apply to the official run, so the only metric is the one that tells whether requests timed out. */
 function summarizeHardRun({ hardRun, run }: CompletedHardRun, signal: AbortSignal): RunSummary {
   const summary = summarizeRun(run, signal);
-  const problem = summary.disqualification ?? (summary.valid === false ? "invalid" : "no verdict");
+  const reasonWithoutVerdict = run.outcome.kind === "crashed" ? "crash" : "storm";
+  const problem = summary.disqualification ?? (summary.valid === false ? "invalid" : reasonWithoutVerdict);
   const metrics = [...readReportedMetrics(run.outcome.results)].filter(([name]) => name === "availability");
   return { ...summary, metrics, disqualification: `${problem} in the ${hardRun.name} run` };
 }

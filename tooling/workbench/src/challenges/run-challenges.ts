@@ -26,11 +26,13 @@ interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
   readonly jobs: number;
   readonly isRealTime: boolean;
+  /** Whether a challenge may take many seconds. The default is that it does in real time. */
+  readonly isSlow?: boolean;
 }
 
 export async function runChallenges<Task extends { readonly row: Challenge }>(
   tasks: readonly Task[],
-  { jobs, isRealTime }: SchedulingOptions,
+  { jobs, isRealTime, isSlow = isRealTime }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
   run: (task: Task, onProgress: ProgressListener) => Promise<ChallengeReport | ChallengeError>,
 ): Promise<Attempts> {
@@ -40,7 +42,7 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
 
   function showStatus(): void {
     const lines = [...progressById].map(([id, progress]) => `${id.padEnd(ID_COLUMN_WIDTH)}${progress}`);
-    lines.push(`${attempts.size} of ${tasks.length} rows finished`);
+    if (tasks.length > 1) lines.push(`${attempts.size} of ${tasks.length} rows finished`);
     // Truncate, so that each challenge takes one line of the terminal.
     output.status(lines.map((line) => line.slice(0, output.columns)).join("\n"));
   }
@@ -53,7 +55,7 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
     };
     onProgress("starting nodes");
     // A pipe shows no status, and half a minute without output would look like a hang.
-    if (!output.interactive && isRealTime) output.print(`▶ ${row.id.padEnd(ID_COLUMN_WIDTH)}${row.what}`);
+    if (!output.interactive && isSlow) output.print(`▶ ${row.id.padEnd(ID_COLUMN_WIDTH)}${row.what}`);
     const start = performance.now();
     const report = await run(task, onProgress);
     const attempt = { report, tookMs: performance.now() - start, retryReason };
@@ -92,5 +94,6 @@ function renderAttempt(row: Challenge, { report, tookMs }: Attempt, colours: boo
   const { passed, shortfalls } = gradeReport(row, report);
   if (!passed) return `${red("✗")} ${idAndTime}   ${shortfalls.join("; ")}\n\n${report.text}\n`;
   const line = `${green("✓")} ${idAndTime}   ${formatMeasures(row, metrics).join(", ")}${store}`;
-  return [line, ...report.notes.map((note) => `  ${note}`)].join("\n");
+  const page = report.page === undefined ? [] : [`Page  ${report.page}`];
+  return [line, ...[...report.notes, ...page].map((note) => `  ${note}`)].join("\n");
 }

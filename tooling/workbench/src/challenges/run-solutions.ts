@@ -21,6 +21,8 @@ interface RunOptions {
   readonly jobs: number | null;
   /** The value of `--store`. */
   readonly store: string;
+  /** Whether a pass is stored, too, with its page. */
+  readonly storesPasses: boolean;
   /** Skips the hard runs. */
   readonly isOfficialOnly: boolean;
 }
@@ -36,24 +38,37 @@ export function runSolutions(
   const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
   const jobs = options.jobs ?? defaultJobs;
   const isParallel = jobs > 1 && tasks.length > 1;
-  return runChallenges(tasks, { jobs, isRealTime }, context, async (task, onProgress) => {
-    if (isParallel) return runChallengeInChild(task, context, onProgress);
-    try {
-      return await runChallenge(task, context, onProgress);
-    } catch (error) {
-      if (error instanceof OptionError) return { error: error.message };
-      throw error;
-    }
-  });
+  return runChallenges(
+    tasks,
+    { jobs, isRealTime, isSlow: options.storesPasses },
+    context,
+    async (task, onProgress) => {
+      if (isParallel) return runChallengeInChild(task, context, onProgress);
+      try {
+        return await runChallenge(task, context, onProgress);
+      } catch (error) {
+        if (error instanceof OptionError) return { error: error.message };
+        throw error;
+      }
+    },
+  );
 }
 
 function createTask(
   { row, file, args }: Solution,
-  { kind, seed, store, isOfficialOnly }: RunOptions,
+  { kind, seed, store, storesPasses, isOfficialOnly }: RunOptions,
   { directory, output }: Context,
 ): ChallengeTask {
   const sharedArguments = [`--${kind}`, relative(directory, file) || "."];
   // These arguments are printed as the command that repeats the run, so the default is left out.
   if (store !== "store") sharedArguments.push("--store", store);
-  return { row, sharedArguments, programArgs: args, seed, colours: output.colours, isOfficialOnly };
+  return {
+    row,
+    sharedArguments,
+    programArgs: args,
+    seed,
+    colours: output.colours,
+    storesPasses,
+    isOfficialOnly,
+  };
 }

@@ -78,7 +78,7 @@ export function findSolutions(
   includeOpen: boolean,
   { directory, installDirectory }: Pick<Context, "directory" | "installDirectory">,
 ): readonly (Solution | Unsolved)[] {
-  const root = chooseSearchRoot(directory, installDirectory);
+  const root = usesShippedSolutions({ directory, installDirectory }) ? installDirectory : directory;
   const entries: (Solution | Unsolved)[] = [];
   const missingReasons = new Set<string>();
   let hasProgram = false;
@@ -103,10 +103,13 @@ export function findSolutions(
 }
 
 /** The shipped solutions are used only if the user has none: in a mix, a pass might not be the user's own. */
-function chooseSearchRoot(directory: string, installDirectory: string): string {
+export function usesShippedSolutions({
+  directory,
+  installDirectory,
+}: Pick<Context, "directory" | "installDirectory">): boolean {
   const hasSolutions = (root: string): boolean =>
     CHALLENGES.some(({ challenge }) => findPackageFolder(challenge, root) !== null);
-  return !hasSolutions(directory) && hasSolutions(installDirectory) ? installDirectory : directory;
+  return !hasSolutions(directory) && hasSolutions(installDirectory);
 }
 
 type ProgramLookup = ({ readonly file: string } & ChallengeSettings) | { readonly missing: string };

@@ -77,12 +77,16 @@ export function rejectProgramArgs(
 ): void {
   command.hook("preAction", () => {
     if (programArgs.length === 0 || hasProgram()) return;
-    let message = `glomers: '${command.name()}' does not accept arguments after --: ${programArgs.join(" ")}. Remove the --`;
-    if (command.name() === "challenges") {
-      message += ` if these are rows. To pass arguments to a row's program, set them in its package.json (see ${getCliName()} challenges --help)`;
-    }
-    throw new OptionError(message);
+    throw createProgramArgsError(command.name(), programArgs);
   });
+}
+
+export function createProgramArgsError(command: string, programArgs: readonly string[]): OptionError {
+  let message = `glomers: '${command}' does not accept arguments after --: ${programArgs.join(" ")}. Remove the --`;
+  if (command === "challenges") {
+    message += ` if these are rows. To pass arguments to a row's program, set them in its package.json (see ${getCliName()} challenges --help)`;
+  }
+  return new OptionError(message);
 }
 
 /** Given `test 3a --bin node.py`, Maelstrom would pass `3a` to the program and run lin-kv for a minute. */

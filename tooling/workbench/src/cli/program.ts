@@ -6,7 +6,13 @@
  */
 import { OptionError, type RawOptions } from "@gossip-glomers/engine/data";
 import { Command as Commander, CommanderError, Option } from "commander";
-import { type CommandEntry, commands, programHelp } from "../commands/index.ts";
+import {
+  type CommandEntry,
+  commands,
+  LAST_HEADING,
+  programDescription,
+  programHelp,
+} from "../commands/index.ts";
 import { normalizeArguments, splitAtTerminator } from "./argv.ts";
 import { applyCliName } from "./cli-name.ts";
 import type { Command, CommandLine, Invocation } from "./command.ts";
@@ -72,9 +78,10 @@ export async function runProgram(
 
 function createRootCommand(output: Output, version: string): Commander {
   const program = new Commander("glomers")
-    .description("Tests Maelstrom nodes and shows which message caused a failure.")
+    .description(programDescription)
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print this help")
+    .commandsGroup(LAST_HEADING)
     .helpCommand("help [command]", "print the help of a command")
     // Options after a command belong to it: `maelstrom install --version 0.2.3` does not print our version.
     .enablePositionalOptions()
@@ -104,6 +111,7 @@ async function addCommands(
 ): Promise<void> {
   for (const entry of entries) {
     const parser = parent.command(entry.name, { hidden: entry.summary === "" }).summary(entry.summary);
+    if (entry.heading !== undefined) parser.helpGroup(entry.heading);
     for (const { flags } of globalOptions) parser.addOption(new Option(flags).hideHelp());
     // Load only the commands that the command line names, so that `check` starts quickly.
     if (!args.argv.includes(entry.name)) continue;

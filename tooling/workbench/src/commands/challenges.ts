@@ -2,21 +2,28 @@
 
 import { resolve } from "node:path";
 import {
-  buildRepeatCommand,
   CHALLENGES,
+  type Challenge,
   flag,
   integerFrom,
   OptionError,
   option,
   readSubject,
+  type Subject,
   shellQuote,
   textOption,
   withoutTargets,
   withoutVirtualTargets,
 } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
-import { renderResults, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
-import { getWorkload, listNodes } from "../challenges/challenge-options.ts";
+import {
+  type RowResult,
+  renderResults,
+  renderResultsSummary,
+  renderRows,
+} from "@gossip-glomers/report/terminal";
+import { type FolderNode, findFolderNode } from "../challenges/folder-node.ts";
+import { concludeFailure, concludePass, prepareOwnProgram, renderAgain } from "../challenges/own-program.ts";
+import { listPassedRows, recordPassedRows } from "../challenges/passed-rows.ts";
 import { describeChallenge } from "../challenges/report-challenges.ts";
 import { collectResults, exitCodeForResults } from "../challenges/results.ts";
 import { runSolutions } from "../challenges/run-solutions.ts";
@@ -26,27 +33,49 @@ import {
   type Solution,
   selectChallenges,
   type Unsolved,
+  usesShippedSolutions,
 } from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
+import type { Context } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { createProgramArgsError } from "../cli/operands.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { resultOptions } from "../result/options.ts";
-import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
-import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
-import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
+import { warnOfLargeStore } from "../store/size.ts";
+import { watchAndRepeat } from "../watch/watch.ts";
+
+interface ChallengesOptions {
+  readonly ids: readonly string[];
+  readonly isExplicit: boolean;
+  /** The user's own program. Null selects the solutions in the workspace. */
+  readonly subject: Subject | null;
+  /** Null unless the program was found in the working directory, without a flag. */
+  readonly folderNode: FolderNode | null;
+  readonly list: boolean;
+  readonly watch: boolean;
+  readonly virtual: boolean;
+  readonly official: boolean;
+  readonly jobs: number | null;
+  readonly seed: number | null;
+  readonly store: string;
+}
 
 export const challenges = defineCommand({
   description:
-    "Runs the official Gossip Glomers challenges and checks the results against the official limits. With --bin, it tests " +
-    "your program. Otherwise it tests the solutions in this workspace, which must also meet stricter targets.\n" +
+    "Runs the Gossip Glomers challenges on your program, and holds it to the official limits. In a node's folder, it " +
+    "finds the program by itself. Without a program, it tests this project's solutions, which must also meet stricter targets.\n" +
     "Each row begins with short, hard runs, which do what its official run may do but seldom does.\n" +
     "Arguments after -- are passed to your program.",
   usage: "[rows...] [options] [-- ARGUMENTS]",
   operands: [["[rows...]", "rows of the table, such as 3d, or 3 for the whole challenge; all by default"]],
   options: {
-    list: flag({ flags: "--list", description: "print the table without running anything" }),
+    list: flag({
+      flags: "--list",
+      description: "print the table, and mark the rows that your program has passed",
+    }),
+    watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
     bin: textOption("--bin <file>", "run these rows on your program, with the official limits"),
     module: textOption(
       "--module <file>",
@@ -70,13 +99,13 @@ export const challenges = defineCommand({
     store: textOption("--store <dir>", "where to keep runs", "store"),
   },
   moreOptions: resultOptions,
-  acceptsProgramArgs: ({ bin, module }) => bin !== undefined || module !== undefined,
+  // Whether there is a program depends on the working directory, so `read` decides.
+  acceptsProgramArgs: () => true,
   help: `Examples:
-  glomers challenges 3d --bin ./my-node    run a row on your program, in any language
-  glomers challenges              run all solutions in this workspace
-  glomers challenges --list       print the table only
-  glomers challenges --jobs 1     run one row at a time
-  glomers challenges --virtual    run in virtual time, where half a minute takes less than a second
+  glomers challenges 3b --watch            in a node's folder: run 3b after each change
+  glomers challenges --list                there: see which rows it has passed
+  glomers challenges 3d --bin ./my-node    run a row on any executable
+  glomers challenges --virtual             elsewhere: run this project's solutions in virtual time
 
 A package can set its program's arguments for single rows in package.json:
   "glomers": { "rows": { "3e": { "args": ["--profile", "frugal"] } } }
@@ -84,94 +113,156 @@ A package can set its program's arguments for single rows in package.json:
 Exit codes:
   0 every row met its limits and targets   1 a row failed
   2 no row failed, but the machine was too busy to judge one
-  254 bad arguments, no row has a program, or a Go program does not compile`,
-  read({ reader, operands, programArgs, values: { bin, module, ...values } }) {
+  254 bad arguments, no row has a program, or your program does not compile`,
+  read({ reader, operands, programArgs, directory, values: { bin, module, ...values } }): ChallengesOptions {
     const selection = selectChallenges(operands);
-    if (bin === null && module === null) return { ...values, ...selection, subject: null };
-    const subject = readSubject(reader, programArgs);
+    const isNamed = bin !== null || module !== null;
+    const folderNode = isNamed ? null : findFolderNode(directory, programArgs);
+    const subject = isNamed ? readSubject(reader, programArgs) : (folderNode?.subject ?? null);
+    if (subject === null) {
+      if (programArgs.length > 0) throw createProgramArgsError("challenges", programArgs);
+      if (values.watch) {
+        throw new OptionError(
+          "There is no node here to watch: run this in your node's folder, or add --bin or --module",
+        );
+      }
+      return { ...values, ...selection, subject, folderNode };
+    }
     if (operands.length === 0 && !values.list) {
+      const program = isNamed ? ` --${subject.kind} ${shellQuote(subject.file)}` : "";
       throw new OptionError(
-        `Which challenge does your program solve? Name its rows: ${getCliName()} challenges 3d --${subject.kind} ${shellQuote(subject.file)}`,
+        `Which challenge does your program solve? Name its rows: ${getCliName()} challenges 3d${program}`,
       );
     }
     if (values.virtual && subject.kind === "bin") {
       throw new OptionError(
-        "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module",
+        isNamed
+          ? "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module"
+          : "Only Go, JavaScript and TypeScript run in virtual time: leave out --virtual",
       );
     }
     // The user's own program gets our unofficial rows, such as 5c+f, only if they are named by their id.
     const ids = selection.ids.filter((id) => operands.includes(id) || isOfficial(id));
-    return { ...values, ...selection, ids, subject, virtual: subject.kind === "module" };
+    return { ...values, ...selection, ids, subject, folderNode, virtual: subject.kind === "module" };
   },
-  async run(options, context) {
-    const { output, interruption, directory } = context;
-    const { subject, virtual } = options;
-    let rows = CHALLENGES.filter(({ id }) => options.ids.includes(id));
-    // The targets are for this project's solutions. The user's program must meet only the official limits.
-    if (subject !== null) rows = rows.map(withoutTargets);
-    if (options.list) {
-      output.print(renderRows(rows, output));
-      return exitCode.valid;
-    }
-    if (!virtual) rows = rows.map(withoutVirtualTargets);
-
-    const kind = virtual ? "module" : "bin";
-    let selected: readonly (Solution | Unsolved)[];
-    let isGo = false;
-    if (subject === null) {
-      selected = findSolutions(rows, kind, options.isExplicit, context);
-    } else {
-      const file = await resolveSubjectPath(subject, directory);
-      isGo = subject.kind === "module" && isGoProgram(file);
-      // A compile error is no result of a row. The rows then find the build in the cache.
-      if (isGo) await resolveSubject(subject, directory);
-      selected = rows.map((row) => ({ row, file, args: subject.args }));
-    }
-    // In virtual time, only a failure creates the store. Check now that this will be possible.
-    const store = resolve(directory, options.store);
-    prepareStore(virtual ? findNearestExisting(store) : store, options.store);
-
-    const seed = options.seed ?? context.drawSeed();
-    const runOptions = {
-      kind,
-      seed,
-      jobs: options.jobs,
-      store: options.store,
-      isOfficialOnly: options.official,
-    } as const;
-    const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
-    const results = collectResults(selected, attempts);
-    const resolveLocation = createLocationResolver(subject?.file ?? ".", directory);
-    for (const result of results.filter(({ outcome }) => outcome !== "not solved")) {
-      context.results?.add(() => describeChallenge(result, attempts.get(result.row.id), resolveLocation));
-    }
-    output.print(`\n${renderResults(results, output)}`);
-    output.print(renderResultsSummary(results));
-    // Passing runs in virtual time are not stored, so this line is the only record of the seed.
-    if (virtual) {
-      output.print(`Again   ${buildRepeatCommand(context.argv, context.programArgs, seed, getCliName())}`);
-    }
-    if (results.some(({ outcome }) => outcome === "not judged")) {
-      const hint = subject === null ? " Or use --virtual: virtual time does not depend on the load." : "";
-      output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
-    }
-    const code = interruption.cause?.code ?? exitCodeForResults(results);
-    if (subject?.kind === "module") output.print(REAL_TIME_NOTE);
-    if (subject !== null && isGo && code === exitCode.valid) {
-      for (const workload of new Set(rows.map(getWorkload))) {
-        const isSingleNode = rows.every(
-          (row) => getWorkload(row) !== workload || listNodes(row).length === 1,
-        );
-        output.print(`${SWEEP_OFFER}: ${buildSweepCommand(workload, isSingleNode, subject, getCliName())}`);
-      }
-    }
-    const offer =
-      subject !== null && code === exitCode.failed ? await offerVirtualTime(subject, context) : null;
-    if (offer !== null) output.print(offer);
-    return code;
+  run(options, context) {
+    const { subject, folderNode, store } = options;
+    if (options.list) return printTable(options, context);
+    if (subject === null) return runWorkspace(options, context);
+    if (!options.watch) return runOwnProgram(subject, options, context);
+    const argv = context.argv.filter((argument) => argument !== "--watch");
+    return watchAndRepeat(
+      { subject, store, argv, ...(folderNode !== null && { folder: context.directory }) },
+      context,
+    );
   },
 });
 
 function isOfficial(id: string): boolean {
   return CHALLENGES.some((row) => row.id === id && row.limit !== null);
+}
+
+function listRows({ ids, subject }: ChallengesOptions): readonly Challenge[] {
+  const rows = CHALLENGES.filter(({ id }) => ids.includes(id));
+  // The targets are for this project's solutions. The user's program must meet only the official limits.
+  return subject === null ? rows : rows.map(withoutTargets);
+}
+
+function printTable(options: ChallengesOptions, { output, directory }: Context): ExitCode {
+  const { subject, store } = options;
+  const passed = subject && listPassedRows(resolve(directory, store), resolve(directory, subject.file));
+  output.print(renderRows(listRows(options), output, passed));
+  return exitCode.valid;
+}
+
+async function runWorkspace(options: ChallengesOptions, context: Context): Promise<ExitCode> {
+  const { output } = context;
+  const rows = options.virtual ? listRows(options) : listRows(options).map(withoutVirtualTargets);
+  const selected = findSolutions(rows, options.virtual ? "module" : "bin", options.isExplicit, context);
+  if (usesShippedSolutions(context)) {
+    output.print("There is no node in this folder, so these are the solutions that come with glomers.");
+  }
+  const { code, seed } = await runRows(selected, options, context);
+  // Passing runs in virtual time are not stored, so this line is the only record of the seed.
+  if (options.virtual) output.print(renderAgain(seed, context));
+  return code;
+}
+
+async function runOwnProgram(
+  subject: Subject,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ExitCode> {
+  const { output, directory, interruption } = context;
+  const program = await prepareOwnProgram(subject, options.folderNode, context);
+  const selected = listRows(options).map((row) => ({ row, file: program.file, args: subject.args }));
+  const { code, seed, results, describe } = await runRows(selected, options, context);
+
+  const store = resolve(directory, options.store);
+  const passedIds = results.filter(({ outcome }) => outcome === "passed").map(({ row }) => row.id);
+  // Without its hard runs, a row is not passed in full.
+  if (passedIds.length > 0 && !options.official)
+    recordPassedRows(store, resolve(directory, subject.file), passedIds);
+  const note = warnOfLargeStore(store, options.store);
+  if (note !== null) output.printError(note);
+  if (interruption.cause !== null) return code;
+
+  const failed = results.find(({ outcome }) => outcome !== "passed");
+  const lines =
+    failed === undefined
+      ? concludePass(program, results, listProgramWords(subject, options), context)
+      : await concludeFailure(program, describe(failed), seed, context);
+  output.print(lines.join("\n"));
+  return code;
+}
+
+/** Returns the words with which another command names the same program and store. */
+function listProgramWords(
+  { kind, file, args }: Subject,
+  { folderNode, store }: ChallengesOptions,
+): readonly string[] {
+  const words = folderNode === null ? [`--${kind}`, file] : [];
+  if (store !== "store") words.push("--store", store);
+  if (args.length > 0) words.push("--", ...args);
+  return words;
+}
+
+/** Runs the rows, and prints their table. */
+async function runRows(
+  selected: readonly (Solution | Unsolved)[],
+  options: ChallengesOptions,
+  context: Context,
+) {
+  const { output, interruption, directory } = context;
+  const { subject, virtual, jobs } = options;
+  // The workspace's solutions in virtual time create the store only by failing. Check that this will be possible.
+  const storesPasses = subject !== null || !virtual;
+  const store = resolve(directory, options.store);
+  prepareStore(storesPasses ? store : findNearestExisting(store), options.store);
+
+  const seed = options.seed ?? context.drawSeed();
+  const kind = virtual ? "module" : "bin";
+  const runOptions = {
+    kind,
+    seed,
+    jobs,
+    store: options.store,
+    storesPasses,
+    isOfficialOnly: options.official,
+  } as const;
+  const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
+  const results = collectResults(selected, attempts);
+  const resolveLocation = createLocationResolver(subject?.file ?? ".", directory);
+  const describe = (result: RowResult) =>
+    describeChallenge(result, attempts.get(result.row.id), resolveLocation);
+  for (const result of results.filter(({ outcome }) => outcome !== "not solved")) {
+    context.results?.add(() => describe(result));
+  }
+  output.print(`\n${renderResults(results, output)}`);
+  output.print(renderResultsSummary(results));
+  if (results.some(({ outcome }) => outcome === "not judged")) {
+    const hint = subject === null ? " Or use --virtual: virtual time does not depend on the load." : "";
+    output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
+  }
+  return { code: interruption.cause?.code ?? exitCodeForResults(results), seed, results, describe };
 }

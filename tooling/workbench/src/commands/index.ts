@@ -8,6 +8,8 @@ interface NamedEntry {
   readonly name: string;
   /** The line in the list of commands. An empty summary hides the command. */
   readonly summary: string;
+  /** Its section in the list of commands. */
+  readonly heading?: string;
 }
 
 interface SingleCommand extends NamedEntry {
@@ -27,29 +29,42 @@ function entry(name: string, summary: string, exportName: LazyCommandName): Sing
   return { name, summary, load: async () => (await import("./lazy-bundle.ts"))[exportName] };
 }
 
+function underHeading(heading: string, entries: readonly CommandEntry[]): readonly CommandEntry[] {
+  return entries.map((command) => ({ ...command, heading }));
+}
+
+export const LAST_HEADING = "More:";
+
 export const commands: readonly CommandEntry[] = [
-  entry("test", "test your nodes with one workload", "test"),
-  entry("new", "create a node, in the language of your choice", "create"),
-  entry("workloads", "list the workloads, or print an example to start your own from", "workloads"),
-  entry("challenges", "run the official Gossip Glomers challenges", "challenges"),
-  entry("row", "", "row"),
-  { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },
-  entry("sweep", "search for bugs with many seeds and random faults", "sweep"),
-  entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
-  entry("shrink", "shrink a failing run", "shrink"),
-  entry("failures", "summarise the failures of sweeps by cause", "failures"),
-  entry("doctor", "find missing dependencies", "doctor"),
-  entry("debug", "run one node of a stored run under a debugger", "debug"),
-  entry("open", "show the page of a run", "open"),
-  entry("serve", "list stored runs in a browser", "serve"),
-  entry("play", "solve the challenges in a browser, there or with your own program", "play"),
-  entry("demo", "run three short examples and open their reports", "demo"),
-  entry("clean", "show the size of old runs, and delete them", "clean"),
-  {
-    name: "maelstrom",
-    summary: "install and run the real Maelstrom",
-    description: "Installs the real Maelstrom, checks its dependencies, and runs it.",
-    help: `
+  ...underHeading("Solve the challenges:", [
+    entry("new", "create a node, in the language of your choice", "create"),
+    entry("challenges", "run a challenge on it, and learn which is next", "challenges"),
+    entry("row", "", "row"),
+    entry("open", "show the page of a run", "open"),
+    entry("play", "solve the challenges in a browser, there or with your own program", "play"),
+  ]),
+  ...underHeading("Search for bugs:", [
+    entry("test", "test your nodes with one workload", "test"),
+    entry("sweep", "search for bugs with many seeds and random faults", "sweep"),
+    entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
+    entry("shrink", "shrink a failing run", "shrink"),
+    entry("failures", "summarise the failures of sweeps by cause", "failures"),
+    entry("debug", "run one node of a stored run under a debugger", "debug"),
+  ]),
+  ...underHeading("Work with stored runs:", [
+    { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },
+    entry("serve", "list stored runs in a browser", "serve"),
+    entry("clean", "show the size of old runs, and delete them", "clean"),
+  ]),
+  ...underHeading(LAST_HEADING, [
+    entry("workloads", "list the workloads, or print an example to start your own from", "workloads"),
+    entry("demo", "run three short examples and open their reports", "demo"),
+    entry("doctor", "find missing dependencies", "doctor"),
+    {
+      name: "maelstrom",
+      summary: "install and run the real Maelstrom",
+      description: "Installs the real Maelstrom, checks its dependencies, and runs it.",
+      help: `
 Examples:
   glomers maelstrom install                get the real Maelstrom
   glomers maelstrom doctor                 find missing dependencies
@@ -57,25 +72,32 @@ Examples:
   glomers maelstrom challenges             run the official challenges
 
 Run glomers maelstrom COMMAND --help for details.`,
-    commands: [
-      {
-        name: "install",
-        summary: "install a release of Maelstrom",
-        load: async () => (await import("./maelstrom/install.ts")).install,
-      },
-      entry("doctor", "find missing dependencies", "maelstromDoctor"),
-      entry("test", "run one workload on the real Maelstrom", "maelstromTest"),
-      entry("challenges", "run the official challenges on the real Maelstrom", "maelstromChallenges"),
-    ],
-  },
+      commands: [
+        {
+          name: "install",
+          summary: "install a release of Maelstrom",
+          load: async () => (await import("./maelstrom/install.ts")).install,
+        },
+        entry("doctor", "find missing dependencies", "maelstromDoctor"),
+        entry("test", "run one workload on the real Maelstrom", "maelstromTest"),
+        entry("challenges", "run the official challenges on the real Maelstrom", "maelstromChallenges"),
+      ],
+    },
+  ]),
 ];
+
+export const programDescription = `Tests Maelstrom nodes and shows which message caused a failure.
+
+To solve the Gossip Glomers, start here. Each pass names the next command.
+  glomers new echo --lang go --empty
+  cd echo
+  glomers challenges 1 --watch`;
 
 export const programHelp = `
 Examples:
   glomers test -w echo --bin ./echo.py --time-limit 5     test a program in any language
   glomers challenges 3d --bin ./my-node                   run an official challenge on it
   glomers play --bin ./my-node                            watch it in a browser, and cut its network
-  glomers challenges --list                               see all of them
   glomers check store/latest                              judge a stored run again
   glomers sweep -w echo --module ./server.js --seeds 500  500 runs in virtual time, with random faults
   glomers explore -w broadcast --module ./server.js       try every message order of a small run

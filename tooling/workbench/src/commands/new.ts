@@ -1,13 +1,14 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
+import { resolve } from "node:path";
 import { flag, oneOf, option, workloadNames } from "@gossip-glomers/engine";
+import { buildLoopCommand, findFirstRow, getCliNameIn, introduceRow } from "../challenges/next-step.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
 import { languageNames, planProject, resolveLanguage } from "../new/project.ts";
 import { writeProject } from "../new/write-project.ts";
-import { SWEEP_OFFER } from "../sweep/offer.ts";
 
 export const create = defineCommand({
   description: "Creates a folder with a small node, its first test, and a README that shows how to run them.",
@@ -40,19 +41,26 @@ Exit codes:
   read: ({ operands: [folder = ""], values }) => ({ folder, ...values }),
   run({ folder, language: languageName, workload, empty }, context) {
     const language = resolveLanguage(languageName, detectNodeVersion());
-    const project = planProject(languageName, language, workload, folder, getCliName(), empty);
+    const row = findFirstRow(workload);
+    const cliNames = {
+      here: getCliName(),
+      inFolder: getCliNameIn(resolve(context.directory, folder), context),
+    };
+    const project = planProject(languageName, language, workload, folder, cliNames, empty);
     writeProject(project, folder, context);
     const fileNames = [...project.files.keys()].join(", ");
-    const paragraphs = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`];
-    if (project.playCommand !== null)
-      paragraphs.push(`Watch it in your browser with\n${project.playCommand}`);
-    if (project.virtualTestCommand !== null)
-      paragraphs.push(
-        `Test it in virtual time, where a seed repeats the run, with\n${project.virtualTestCommand}`,
+    const lines = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`, ""];
+    if (row === undefined) {
+      lines.push("Test it with", project.testCommand);
+    } else {
+      lines.push(`It is for ${introduceRow(row)}`);
+      if (empty) lines.push(`Write the handlers marked TODO in ${language.source}.`);
+      lines.push(
+        "This command tests it, and with --watch again after each change:",
+        buildLoopCommand(row, folder, context),
       );
-    if (project.sweepCommand !== null) paragraphs.push(`${SWEEP_OFFER}:\n${project.sweepCommand}`);
-    paragraphs.push(`Test it with\n${project.testCommand}`);
-    context.output.print(paragraphs.join("\n\n"));
+    }
+    context.output.print(lines.join("\n"));
     return exitCode.valid;
   },
 });

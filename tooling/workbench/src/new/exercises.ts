@@ -4,7 +4,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 interface Exercise {
   /** Options of `glomers test` for a short run that the template passes. */
   readonly options: string;
-  /** The last paragraph of the README: a test that the template fails, or the next challenge. */
+  /** The last paragraph of the README: a test that the template fails, if there is one. */
   readonly next: string;
 }
 
@@ -18,7 +18,7 @@ const GOSSIP_EXERCISE: Exercise = {
 export const exercises: Readonly<Record<WorkloadName, Exercise>> = {
   echo: {
     options: "--node-count 1 --time-limit 3",
-    next: "This challenge is solved. For the next one, run `glomers new ids --workload unique-ids`.",
+    next: "This node solves its challenge. The next one is unique-ids.",
   },
   "unique-ids": {
     options: "--node-count 3 --rate 100 --time-limit 5 --availability total --nemesis partition",

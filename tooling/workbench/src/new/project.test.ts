@@ -6,7 +6,10 @@ const getTestCommand = (
   folder = "my-node",
   node = "24.0.0",
 ): string =>
-  planProject(language, resolveLanguage(language, node), "echo", folder, "npx glomers").testCommand;
+  planProject(language, resolveLanguage(language, node), "echo", folder, {
+    here: "npx glomers",
+    inFolder: "glomers",
+  }).testCommand;
 
 test("the test command is quoted for a shell", () => {
   expect(getTestCommand("python")).toBe(
@@ -32,7 +35,7 @@ test.each([
 
 test("only a project in Go points to sweep", () => {
   const plan = (name: "go" | "js") =>
-    planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", "glomers");
+    planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", { here: "glomers", inFolder: "glomers" });
   const command = "glomers sweep -w echo --module n/ --node-counts 1";
   expect(plan("go").sweepCommand).toBe(command);
   expect(plan("go").files.get("README.md")).toEqual({ text: expect.stringContaining(command) });

@@ -56,7 +56,7 @@ const GO_LIBRARY_FILES = ["node.go", "message.go", "errors.go", "kv.go", "go.mod
   (name) => `maelstrom/${name}`,
 );
 
-const LANGUAGES: { readonly [name in LanguageName]: Language } = {
+export const LANGUAGES: { readonly [name in LanguageName]: Language } = {
   js: { ...scriptLanguage("JavaScript", "mjs", ["node.test.mjs"], "node --test"), module: "node.mjs" },
   ts: { ...scriptLanguage("TypeScript", "ts", TYPESCRIPT_FILES, "node --test"), module: "node.ts" },
   python: scriptLanguage("Python", "py", ["node_test.py"], "python3 node_test.py"),
@@ -104,8 +104,8 @@ export interface Project {
   /** The key is the path in the new folder. */
   readonly files: ReadonlyMap<string, FileContent>;
   readonly testCommand: string;
-  /** Shows the node in the playground. Null if no challenge uses the workload. */
-  readonly playCommand: string | null;
+  /** Runs the node's first challenge, in the new folder. Null if no challenge uses the workload. */
+  readonly challengeCommand: string | null;
   /** The same test in virtual time. Null if the language cannot run there. */
   readonly virtualTestCommand: string | null;
   /** Searches for races and deadlocks. Null unless the language is Go. */
@@ -114,7 +114,7 @@ export interface Project {
 
 /**
  * @param folder - the new folder, as the user wrote it
- * @param cliName - the command that starts `glomers`
+ * @param cliNames - the commands that start `glomers` in the working directory, and in the new folder
  * @param isEmpty - whether the node's handlers are left to the learner
  */
 export function planProject(
@@ -122,9 +122,10 @@ export function planProject(
   language: Language,
   workload: WorkloadName,
   folder: string,
-  cliName: string,
+  cliNames: { readonly here: string; readonly inFolder: string },
   isEmpty = false,
 ): Project {
+  const cliName = cliNames.here;
   const { buildCommand } = language;
   const folderWithSlash = folder.replace(/\/*$/, "/");
   const buildPrefix =
@@ -140,8 +141,8 @@ export function planProject(
     name === "go"
       ? buildSweepCommand(workload, isSingleNode, { file: folderWithSlash, args: [] }, cliName)
       : null;
-  const hasChallenge = CHALLENGES.some((challenge) => getWorkload(challenge) === workload);
-  const playCommand = hasChallenge ? `${buildPrefix}${cliName} play ${subjectOptions}` : null;
+  const row = CHALLENGES.find((challenge) => getWorkload(challenge) === workload);
+  const challengeCommand = row === undefined ? null : `${cliNames.inFolder} challenges ${row.id} --watch`;
 
   const files = new Map<string, FileContent>();
   const nodeName = workload === "g-counter" || workload === "pn-counter" ? "counter" : workload;
@@ -155,7 +156,7 @@ export function planProject(
     files.set(file, { template: `${name}/${file.replace(/^\./, "")}` });
   }
   if (hasUnitTest) files.set("conversation.json", { template: `conversations/${workload}.json` });
-  const commands = { testCommand, playCommand, virtualTestCommand, sweepCommand };
+  const commands = { testCommand, challengeCommand, virtualTestCommand, sweepCommand };
   files.set("README.md", { text: renderReadme(language, workload, commands, { isEmpty, hasUnitTest }) });
   return { files, ...commands };
 }
@@ -163,7 +164,7 @@ export function planProject(
 function renderReadme(
   language: Language,
   workload: WorkloadName,
-  { testCommand, virtualTestCommand, sweepCommand }: Omit<Project, "files">,
+  { testCommand, challengeCommand, virtualTestCommand, sweepCommand }: Omit<Project, "files">,
   { isEmpty, hasUnitTest }: { readonly isEmpty: boolean; readonly hasUnitTest: boolean },
 ): string {
   const unitTest = hasUnitTest
@@ -178,9 +179,13 @@ function renderReadme(
       ? ""
       : `In virtual time, a run does not wait for the clock, and its seed repeats it exactly:\n\n    ${virtualTestCommand}\n\n`;
   const sweep = sweepCommand === null ? "" : `${SWEEP_OFFER}:\n\n    ${sweepCommand}\n\n`;
+  const challenge =
+    challengeCommand === null
+      ? ""
+      : `In this folder, this command runs its first challenge after each change. A pass names the next one:\n\n    ${challengeCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
-\`${language.source}\` is the node. To test it, run this command where you created it:
+\`${language.source}\` is the node. ${challenge}To test it with options of your own, run this command where you created it:
 
     ${testCommand}
 

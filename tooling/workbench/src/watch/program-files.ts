@@ -10,7 +10,7 @@ import { setTimeout } from "node:timers/promises";
 import { readHead } from "../files.ts";
 
 /** Files that change without an edit: hidden files, dependencies, build output, runs, logs and backups. */
-const IGNORED_NAMES = /^(\..*|node_modules|__pycache__|target|store|.*\.log|.*~)$/;
+const IGNORED_NAMES = /^(\..*|node_modules|__pycache__|target|Cargo\.lock|store|.*\.log|.*~)$/;
 
 /** Bounds the scan, because a script may be in the user's home directory. */
 const MAX_FILES = 1_000;

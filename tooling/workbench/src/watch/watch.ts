@@ -1,12 +1,12 @@
 /**
- * Implements `glomers test --watch`: runs a short test whenever the program's files change.
+ * Implements `--watch`: runs a short test, or a challenge, whenever the program's files change.
  *
  * Each test runs in a child process, because Node cannot import a changed module a second time.
  */
 
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
-import type { TestOptions } from "@gossip-glomers/engine";
+import type { Subject, TestOptions } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
@@ -24,21 +24,38 @@ const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
 /** The number of earlier verdicts that are listed below the latest report. */
 const MAX_EARLIER_VERDICTS = 5;
 
+interface WatchedCommand {
+  readonly subject: Subject;
+  readonly store: string;
+  /** The command to repeat, without `--watch` and the program's arguments. */
+  readonly argv: readonly string[];
+  /** Is watched in place of the program, which the command may have to build first. */
+  readonly folder?: string;
+  readonly workloadFile?: string | null;
+}
+
+export function watchAndTest(
+  { subject, store, workloadFile }: TestOptions,
+  context: Context,
+): Promise<ExitCode> {
+  return watchAndRepeat({ subject, store, workloadFile, argv: buildChildOptions(context.argv) }, context);
+}
+
 /**
  * Runs until it is interrupted, and returns the exit code for that signal.
  *
  * @throws {OptionError} if the program does not exist at the start
  */
-export async function watchAndTest(
-  { subject, store, workloadFile }: TestOptions,
+export async function watchAndRepeat(
+  { subject, store, argv, folder, workloadFile = null }: WatchedCommand,
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const path = await findWatchedPath(subject, directory);
+  const path = folder ?? (await findWatchedPath(subject, directory));
   const pathName = path === directory ? "this folder" : displayPath(path, directory);
   const paths = workloadFile === null ? [path] : [path, resolve(directory, workloadFile)];
   const watched = workloadFile === null ? pathName : `${pathName} or ${workloadFile}`;
-  const childArgs = [...buildChildOptions(context.argv), "--", ...subject.args];
+  const childArgs = [...argv, "--", ...subject.args];
   const earlierVerdicts: string[] = [];
   while (interruption.cause === null) {
     const roots = [...paths, ...(await listWatchedDependencies(subject, directory))];
