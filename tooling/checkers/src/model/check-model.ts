@@ -10,6 +10,7 @@ import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
 import { type Counterexample, deferCounterexample } from "./counterexample.ts";
 import { type DeadEnd, describeDeadEnd } from "./dead-end.ts";
+import { createGuidedSearch } from "./guided-search.ts";
 import { type AnyModel, type Partition, partitionCalls } from "./partitions.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
 import { ModelSearch } from "./search.ts";
@@ -20,6 +21,10 @@ const DEFAULT_STEPS = 3_000_000;
 const DEFAULT_STEPS_PER_OP = 50;
 
 const STEPS_PER_TURN = 500;
+
+/** A search that has used this share of its budget is a hard one, and guided-search.ts then gets its own share. */
+const GUESS_AFTER_SHARE = 1 / 100;
+const GUESS_SHARE = 1 / 3;
 
 /** Paused searches hold memory. When they have this many steps together, keys no longer take turns. */
 const MAX_PAUSED_STEPS = 1_000_000;
@@ -47,6 +52,8 @@ interface Task {
   readonly partition: Partition;
   readonly search: ModelSearch;
   readonly runner: SearchRunner;
+  readonly budgetSteps: number;
+  hasGuessed: boolean;
 }
 
 /** Returns a result for each key, in the order of their first operations. */
@@ -63,10 +70,11 @@ export function checkModel(
   while (remaining.length > 0 && !isRefuted) {
     for (const partition of remaining) {
       const task = paused.get(partition) ?? startTask(partition, model, options);
-      const { search, runner } = task;
+      const { runner } = task;
       pausedSteps -= runner.steps;
       const mustFinish = pausedSteps >= MAX_PAUSED_STEPS && !isRefuted;
-      const status = runner.run(search, mustFinish ? Number.POSITIVE_INFINITY : STEPS_PER_TURN);
+      let status = takeTurn(task, model);
+      while (mustFinish && status === "paused" && !runner.isStopped) status = takeTurn(task, model);
       results.set(partition, summarize(task, status, model, calls));
       if (status === "exhausted") isRefuted = true;
       const getsAnotherTurn = status === "paused" && !runner.isStopped && !isRefuted;
@@ -86,7 +94,24 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
   const { entries } = partition;
   const { configurations = DEFAULT_STEPS + DEFAULT_STEPS_PER_OP * entries.length, monitor } = options;
   const search = new ModelSearch(new StateMachine(model), entries);
-  return { partition, search, runner: new SearchRunner({ configurations, ...monitor }) };
+  return {
+    partition,
+    search,
+    runner: new SearchRunner({ configurations, ...monitor }),
+    budgetSteps: configurations,
+    hasGuessed: false,
+  };
+}
+
+function takeTurn(task: Task, model: AnyModel): SearchStatus {
+  const { partition, search, runner, budgetSteps } = task;
+  const status = runner.run(search, STEPS_PER_TURN);
+  const isHard = status === "paused" && runner.steps >= budgetSteps * GUESS_AFTER_SHARE;
+  if (!isHard || task.hasGuessed || runner.isStopped) return status;
+  task.hasGuessed = true;
+  const guided = createGuidedSearch(model, partition.entries);
+  const hasFoundOrder = guided !== null && runner.run(guided, budgetSteps * GUESS_SHARE) === "reached-goal";
+  return hasFoundOrder ? "reached-goal" : status;
 }
 
 function summarize(

@@ -38,6 +38,11 @@ export interface DeadEnd {
   readonly startState: string;
   /** The other operations that were invoked before `blocked` completed, and are not linearized. */
   readonly unplaced: readonly DescribedCall[];
+  /**
+   * Those of them whose outcome is unknown, and that the model lets take effect in none of these states, nor in
+   * an earlier one of `linearization`. Such a model blames a correct node if the operation did take effect.
+   */
+  readonly refused: readonly DescribedCall[];
 }
 
 /**
@@ -70,6 +75,13 @@ export function describeDeadEnd(
   const unplaced = entries.filter(
     (entry) => entry.invokedAt < blocked.completedAt && entry !== blocked && !placed.has(entry),
   );
+  const states = new Set([
+    machine.initial,
+    ...[...steps.slice(omittedCount), ...configurations].map(({ state }) => state),
+  ]);
+  const refused = unplaced.filter(
+    (entry) => !Number.isFinite(entry.completedAt) && isRefused(machine, entry, states),
+  );
   return {
     blocked: describeEntry(blocked),
     states: configurations.map(({ state }) => ({
@@ -81,7 +93,29 @@ export function describeDeadEnd(
     omittedCount,
     startState,
     unplaced: unplaced.map(describeEntry),
+    refused: refused.map(describeEntry),
   };
+}
+
+/** An operation that fails in every state, such as a cas from a value that never occurs, is not refused. */
+function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet<InternedState>): boolean {
+  let lacksResult = false;
+  for (const state of states) {
+    const transitions = listTransitions(machine, state, entry);
+    if (transitions === null || transitions.some(({ error }) => error === undefined)) return false;
+    if (transitions.length === 0) lacksResult = true;
+  }
+  return lacksResult;
+}
+
+/** Returns null if the model fails. The search may never have tried this state, so the verdict stands. */
+function listTransitions(machine: StateMachine, state: InternedState, entry: ModelEntry) {
+  try {
+    return machine.transitions(state, entry);
+  } catch (error) {
+    if (error instanceof ModelError) return null;
+    throw error;
+  }
 }
 
 export function describeEntry({ call, op, isReadOnly }: ModelEntry): DescribedCall {

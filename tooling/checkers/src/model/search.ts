@@ -92,6 +92,9 @@ interface Branch {
   nextMove: number;
 }
 
+/** Whether `entry` may only be linearized after `other`. */
+type Precedence = (entry: ModelEntry, other: ModelEntry) => boolean;
+
 export class ModelSearch implements ResumableSearch {
   /** For each state, the longest configuration among those with the latest deadline so far. */
   readonly furthest: Map<InternedState, Configuration> = new Map();
@@ -103,6 +106,7 @@ export class ModelSearch implements ResumableSearch {
 
   readonly #machine: StateMachine;
   readonly #goal: number;
+  readonly #mustFollow: Precedence | undefined;
   /** The operations with a known outcome, in the order of invocation. */
   readonly #completed: readonly ModelEntry[];
   /** The indeterminate operations, grouped by content. Groups and members are in the order of invocation. */
@@ -121,12 +125,15 @@ export class ModelSearch implements ResumableSearch {
   /**
    * @param entries in the order of their invocations
    * @param goal the search succeeds when it has linearized all operations that completed before this position
+   * @param mustFollow excludes orders, so that an exhausted search no longer proves that there is none
    */
   constructor(
     machine: StateMachine,
     entries: readonly ModelEntry[],
     goal: number = Number.POSITIVE_INFINITY,
+    mustFollow?: Precedence,
   ) {
+    this.#mustFollow = mustFollow;
     this.#machine = machine;
     this.#goal = goal;
     this.#completed = entries.filter(({ completedAt }) => Number.isFinite(completedAt));
@@ -189,6 +196,8 @@ export class ModelSearch implements ResumableSearch {
     // A pending read is illegal in this state, or `#visit` would have linearized it.
     if (entry === undefined || entry.isReadOnly) return;
     this.#ownSteps++;
+    const mustFollow = this.#mustFollow;
+    if (mustFollow !== undefined && from.pending.some((other) => mustFollow(entry, other))) return;
     // An optional operation is left out only at its deadline. Doing that earlier would add no orders.
     if (entry.isOptional && position === 0) {
       this.#visit(from.state, from.invoked, from.pending.slice(1), from.usage, from.path);

@@ -61,7 +61,7 @@ describe("a history that contradicts a model", () => {
     const findings = lostAppend().explain();
     expect(summarize(findings)).toEqual([
       'error not-linearizable: get() returned "a", but the model allows only "ab". After append("b"), the state is "ab". ' +
-        'n0 confirmed append("b") and was then killed. Does it save each change before it replies? ' +
+        "n0 went down in between, at 0.004 s. Does it save each change before it replies? " +
         "These 2 operations contradict each other, whichever others took effect.",
     ]);
     expect(sentences(findings[0])).toEqual([
@@ -93,7 +93,7 @@ describe("a history that contradicts a model", () => {
 
   test("does not blame a kill of another node, or one before the update", () => {
     const run = new LogRun().restart("n0").append("n0", "a").restart("n1").get("n1", "");
-    expect(run.explain()[0]?.summary).not.toContain("killed");
+    expect(run.explain()[0]?.summary).not.toContain("went down");
   });
 
   test("quotes the message that should have carried the update", () => {
@@ -228,7 +228,7 @@ describe("a history that contradicts a model", () => {
 
     test("shows the update and both deliveries if the wrong reply has its value", () => {
       const finding = explainRead("a");
-      expect(finding?.story.because).toContain('The network delivered the data of put("a") to n0 twice.');
+      expect(finding?.story.because).toContain('The network delivered n1\'s "forward" to n0 twice.');
       expect(sentences(finding).slice(0, 2)).toEqual([
         'c2 calls put("a") on n1',
         'n1 sends n0 "forward": text "a", and it arrives twice, at 0.002 s and 0.013 s',
@@ -320,4 +320,31 @@ test("a step that throws is reported as the model's mistake, at no node", () => 
     "There is no verdict, because the model's `step` threw RangeError: oops",
   );
   expect(finding).not.toHaveProperty("node");
+});
+
+describe("with a call of unknown outcome", () => {
+  /** A get shows that the append took effect. The model may refuse an append without a reply. */
+  function explainTimeout(needsReply: boolean, text: string): Finding | undefined {
+    const model: Model<string> = {
+      ...log,
+      step: (state, op) => (needsReply && op.output === undefined ? [] : log.step(state, op)),
+    };
+    const run = new LogRun().append("n0", "a");
+    run.timeOut(run.call("n0", { type: "append" }, "b"));
+    return run.get("n0", text).explain({ model })[0];
+  }
+
+  test("names and shows the call if the model never lets it take effect", () => {
+    const finding = explainTimeout(true, "ab");
+    expect(finding?.story.because).toMatch(
+      /^But append\("b"\) has an unknown outcome, and the model did not let it/,
+    );
+    expect(finding?.summary).not.toMatch(/whichever others|No choice of the other/);
+    expect(sentences(finding)).toContain('c2 calls append("b") on n0');
+  });
+
+  test("does not blame a model that lets it take effect", () => {
+    expect(explainTimeout(false, "ab")).toBeUndefined();
+    expect(explainTimeout(false, "b")?.summary).not.toContain("unknown outcome");
+  });
 });

@@ -12,12 +12,16 @@ import {
   type ModelError,
   type Run,
   type SpecificationAnalysis,
+  typeOf,
   type ViolatedInvariant,
 } from "@gossip-glomers/checkers";
-import { listCrashes } from "@gossip-glomers/history";
+
+import { explainRestart } from "../causes/restart.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
+import { type Claim, claimToPhrase } from "../wording/claim.ts";
+
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
@@ -110,7 +114,12 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
   // A witness that rests on earlier operations may lack the one that set the state.
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
-  const calls = sortByCompletion(needsUpdate ? [lastUpdate, blocked] : witness, blocked);
+  const refused = deadEnd.refused.at(-1);
+  const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
+  const calls = sortByCompletion(
+    refused === undefined ? contradictory : [...contradictory, refused],
+    blocked,
+  );
 
   const abbreviate = createOutcomeAbbreviator(deadEnd);
   const headline = buildHeadline(deadEnd, abbreviate);
@@ -118,19 +127,25 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const isHeadlineComplete = headline.id === "model-allows-only" && states.length === 1;
 
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
-  const kill = describeKill(run, calls);
+  const kill = findKill(run, calls);
+  const claims = [...kill, ...describeDuplicate(duplicate)];
   // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
-  const hasFault = kill.length > 0 || duplicate !== null;
-  const failure = hasFault ? null : findSuspectFailure(run, counterexample);
-  const state = describeState(deadEnd, lastUpdate);
-  const because =
-    failure === null
-      ? fitWordLimit(state, kill, describeDuplicate(duplicate), describeWitness(counterexample))
-      : fitWordLimit(describeSuspectFailure(failure), phrase("advice-definite-error"));
+  const failure = claims.length > 0 ? null : findSuspectFailure(run, counterexample);
+  let because = fitWordLimit(
+    describeState(deadEnd, lastUpdate),
+    claims.map(claimToPhrase),
+    kill.length > 0 ? phrase("advice-save-before-reply") : [],
+    describeWitness(counterexample),
+  );
+  if (failure !== null)
+    because = fitWordLimit(describeSuspectFailure(failure), phrase("advice-definite-error"));
+  // The model may be at fault, which matters more than anything that the nodes did.
+  if (refused !== undefined) because = describeRefusal(refused);
   const operations = failure === null ? calls : [failure, ...calls];
   return {
     headline,
     because,
+    claims,
     steps: listCallSteps(run, calls, { duplicate, failure }),
     operations: [...new Set(operations.map(endIndex))],
     details: isHeadlineComplete ? [] : quoteStates(deadEnd, abbreviate),
@@ -194,35 +209,36 @@ function describeSuspectFailure(failure: DescribedCall): Phrase {
   return phrase("model-failure-took-effect", { call: abbreviateCall(failure), outcome: failure.outcome });
 }
 
+function describeRefusal(refused: DescribedCall): readonly Phrase[] {
+  return [
+    phrase("model-refuses-unknown-outcome", { call: abbreviateCall(refused) }),
+    phrase("advice-step-without-reply"),
+  ];
+}
+
 function describeWitness({ witness, assumedCount }: Counterexample): Phrase {
   if (assumedCount === 0) return phrase("model-witness", { count: witness.length });
   return phrase("model-witness-with-earlier", { count: witness.length, earlierCount: assumedCount });
 }
 
 /** Names a node that confirmed one of the earlier calls, and was killed before the last one completed. */
-function describeKill(run: Run, calls: readonly DescribedCall[]): readonly Phrase[] {
+function findKill(run: Run, calls: readonly DescribedCall[]): readonly Claim[] {
   const [last, ...earlier] = calls.toReversed();
   if (last === undefined) return [];
   for (const call of earlier) {
     const node = nodeOf(run, call);
     const isConfirmedUpdate = call.outcome.type === "ok" && !call.isReadOnly;
     if (node === undefined || !isConfirmedUpdate) continue;
-    const wasKilled = listCrashes(run, node).some(
-      ({ from }) => endTime(call) <= from && from <= endTime(last),
-    );
-    if (!wasKilled) continue;
-    return [
-      phrase("model-killed-after-reply", { node, call: abbreviateCall(call) }),
-      phrase("advice-save-before-reply"),
-    ];
+    const restart = explainRestart(run, node, endTime(call), endTime(last));
+    if (restart !== undefined) return restart.claims;
   }
   return [];
 }
 
-function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Phrase[] {
+function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Claim[] {
   if (duplicate === null) return [];
-  const { call, message } = duplicate;
-  return [phrase("model-update-delivered-twice", { receiver: message.dest, call: abbreviateCall(call) })];
+  const { src: from, dest: to, id } = duplicate.message;
+  return [{ kind: "message-delivered-twice", from, to, type: typeOf(duplicate.message), messages: [id] }];
 }
 
 function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCase {

@@ -63,11 +63,10 @@ export const MODEL_WORDING = {
     p.count === 1
       ? `No order of the ${pluralize(p.earlierCount, "earlier operation")} explains it.`
       : `These ${p.count} operations contradict each other, given the ${p.earlierCount} before them.`,
-  "model-killed-after-reply": (p: { node: string; call: string }): string =>
-    `${p.node} confirmed ${p.call} and was then killed.`,
+  "model-refuses-unknown-outcome": (p: { call: string }): string =>
+    `But ${p.call} has an unknown outcome, and the model did not let it take effect.`,
+  "advice-step-without-reply": "If it may have, its step must return a result without an observed reply.",
   "advice-save-before-reply": "Does it save each change before it replies?",
-  "model-update-delivered-twice": (p: { receiver: string; call: string }): string =>
-    `The network delivered the data of ${p.call} to ${p.receiver} twice.`,
   "model-failure-took-effect": (p: CallOutcome): string =>
     `That reply would be legal if ${p.call} took effect, but it ${printOutcome(p.outcome)}.`,
   "advice-definite-error":

@@ -18,6 +18,7 @@ import { COUNTER_CLAIMS } from "../counter/claims.ts";
 import { ECHO_CLAIMS } from "../echo/claims.ts";
 import { KAFKA_CAUSE_CLAIMS, KAFKA_CLAIMS } from "../kafka/claims.ts";
 import { REGISTER_CLAIMS } from "../linearizability/claims.ts";
+import { MODEL_CLAIMS } from "../model/claims.ts";
 import { FAULT_CLAIMS } from "../node-faults/claims.ts";
 import { REPLY_CLAIMS } from "../replies/claims.ts";
 import { SET_CAUSE_CLAIMS, SET_CLAIMS } from "../set-full/claims.ts";
@@ -44,6 +45,7 @@ export type ClaimWording = typeof ISOLATION_CLAIMS &
   typeof RESTART_CLAIMS &
   typeof STATS_CLAIMS &
   typeof REGISTER_CLAIMS &
+  typeof MODEL_CLAIMS &
   typeof TRANSACTION_CLAIMS;
 
 export const CLAIM_WORDING: ClaimWording = {
@@ -64,6 +66,7 @@ export const CLAIM_WORDING: ClaimWording = {
   ...RESTART_CLAIMS,
   ...STATS_CLAIMS,
   ...REGISTER_CLAIMS,
+  ...MODEL_CLAIMS,
   ...TRANSACTION_CLAIMS,
 };
 

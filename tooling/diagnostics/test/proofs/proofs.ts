@@ -16,6 +16,7 @@ import { KAFKA_PROOFS } from "./kafka.ts";
 import { KAFKA_CAUSE_PROOFS } from "./kafka-causes.ts";
 import { REGISTER_PROOFS } from "./linearizability/index.ts";
 import { LOST_WRITE_PROOFS } from "./lost-writes.ts";
+import { MODEL_PROOFS } from "./model.ts";
 import { FAULT_PROOFS } from "./node-faults.ts";
 import type { Proof } from "./proof.ts";
 import type { RawTrace } from "./raw-trace.ts";
@@ -47,6 +48,7 @@ const PROOFS: { readonly [Kind in ClaimKind]: Proof<Kind> } = {
   ...RESTART_PROOFS,
   ...STATS_PROOFS,
   ...REGISTER_PROOFS,
+  ...MODEL_PROOFS,
   ...TRANSACTION_PROOFS,
 };
 

@@ -1,0 +1,106 @@
+/**
+ * Guesses a linearization from the values that replies return.
+ *
+ * Concurrent updates of a queue or a log give a different state in each order, and only a much later reply
+ * shows which order was right. Backtracking then takes time exponential in the updates since. But if each
+ * update carries a value of its own, the replies say in which order those values came out. So this search
+ * tries only the orders in which they also went in that way.
+ *
+ * It is the ordinary search with fewer moves, and the model checks each of them. An order that it finds is
+ * therefore a linearization under any model. If it finds none, that proves nothing.
+ */
+import type { AnyModel, ModelEntry } from "./partitions.ts";
+import { ModelSearch } from "./search.ts";
+import { StateMachine } from "./state-machine.ts";
+
+type Scalar = string | number;
+
+/** The first reply that has an update's value. */
+interface Sighting {
+  readonly invokedAt: number;
+  readonly completedAt: number;
+  /** The value's position among those of the reply. */
+  readonly position: number;
+}
+
+/** Returns null if no reply has the value of an update, so that there is nothing to guess from. */
+export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry[]): ModelSearch | null {
+  const producers = findProducers(entries);
+  const seen = findSightings(entries, producers);
+  if (seen.size === 0) return null;
+
+  // A value that no reply has may have gone to an operation whose reply was lost.
+  const updates = new Set(producers.values());
+  const firstLostReply = entries.find((entry) => !isCompleted(entry) && !updates.has(entry));
+  const unseen: Sighting = {
+    invokedAt: firstLostReply?.invokedAt ?? Number.POSITIVE_INFINITY,
+    completedAt: Number.POSITIVE_INFINITY,
+    position: 0,
+  };
+
+  const guided: ModelEntry[] = [];
+  const sightings = new Map<ModelEntry, Sighting>();
+  for (const entry of entries) {
+    const sighting = seen.get(entry);
+    if (!updates.has(entry)) {
+      guided.push(entry);
+    } else if (isCompleted(entry) || sighting !== undefined) {
+      // An update of unknown outcome is taken to have had its effect before its value was seen, or else never.
+      const update = isCompleted(entry)
+        ? entry
+        : { ...entry, completedAt: sighting?.completedAt ?? entry.completedAt };
+      guided.push(update);
+      sightings.set(update, sighting ?? unseen);
+    }
+  }
+  const mustFollow = (entry: ModelEntry, other: ModelEntry) =>
+    isEarlier(sightings.get(other), sightings.get(entry));
+  return new ModelSearch(new StateMachine(model), guided, Number.POSITIVE_INFINITY, mustFollow);
+}
+
+/** Maps each value that only one update has among its arguments to that update. */
+function findProducers(entries: readonly ModelEntry[]): ReadonlyMap<Scalar, ModelEntry> {
+  const producers = new Map<Scalar, ModelEntry>();
+  const shared = new Set<Scalar>();
+  for (const entry of entries) {
+    if (entry.isReadOnly) continue;
+    for (const value of listScalars(entry.op.input)) {
+      if ((producers.get(value) ?? entry) !== entry) shared.add(value);
+      producers.set(value, entry);
+    }
+  }
+  for (const value of shared) producers.delete(value);
+  return producers;
+}
+
+function findSightings(
+  entries: readonly ModelEntry[],
+  producers: ReadonlyMap<Scalar, ModelEntry>,
+): ReadonlyMap<ModelEntry, Sighting> {
+  const sightings = new Map<ModelEntry, Sighting>();
+  const inOrderOfReplies = entries.filter(isCompleted).sort((a, b) => a.completedAt - b.completedAt);
+  for (const reader of inOrderOfReplies) {
+    const { op, invokedAt, completedAt } = reader;
+    for (const [position, value] of listScalars(op.output).entries()) {
+      const producer = producers.get(value);
+      if (producer === undefined || producer === reader || sightings.has(producer)) continue;
+      // A reply that came before the update began has the same value only by chance.
+      if (producer.invokedAt < completedAt) sightings.set(producer, { invokedAt, completedAt, position });
+    }
+  }
+  return sightings;
+}
+
+function isEarlier(a: Sighting | undefined, b: Sighting | undefined): boolean {
+  if (a === undefined || b === undefined) return false;
+  return a.completedAt < b.invokedAt || (a.completedAt === b.completedAt && a.position < b.position);
+}
+
+function isCompleted({ completedAt }: ModelEntry): boolean {
+  return Number.isFinite(completedAt);
+}
+
+function listScalars(value: unknown): readonly Scalar[] {
+  if (typeof value === "string" || typeof value === "number") return [value];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(listScalars) : [];
+}

@@ -1,0 +1,11 @@
+/**
+ * The claims about the messages of a model's history. Their proofs are in test/proofs/model.ts. What a model
+ * allows is not in the trace: that is the checker's result, which its own tests compare with an oracle.
+ */
+import { firstWords } from "../wording/excerpts.ts";
+
+export const MODEL_CLAIMS = {
+  /** Cites the message. */
+  "message-delivered-twice": (p: { from: string; to: string; type: string }): string =>
+    `The network delivered ${p.from}'s "${firstWords(p.type, 2)}" to ${p.to} twice.`,
+} as const;
