@@ -43,6 +43,7 @@ export type {
   Transition,
 } from "./model/model.ts";
 export { ModelError } from "./model/model-error.ts";
+export { findRegisterDeadEnd, findRegisterWitness } from "./model/register-model.ts";
 export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
 export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";

@@ -15,6 +15,9 @@ import { MalformedOperationError } from "../run/malformed-operation.ts";
 import { effectOf, type RegisterEffect, type RegisterOp } from "./register-op.ts";
 
 export interface ClientRegisterOp extends RegisterOp {
+  readonly invocation: Operation;
+  /** The value without its key: the result of a successful operation, and otherwise its argument. */
+  readonly argument: Datum;
   /** The completion, or the invocation if the history has no completion. */
   readonly end: Operation;
 }
@@ -77,6 +80,8 @@ export function splitByKey(history: readonly Operation[], isKeyed: boolean): rea
       written: effect.written,
       invokedAt: invocation.index,
       completedAt: isCompleted ? end.index : Number.POSITIVE_INFINITY,
+      invocation,
+      argument,
       end,
     });
   }

@@ -46,16 +46,33 @@ export function findWitness(
   const candidateCounts = new Set([newestFirst.length, Math.min(WINDOW_OPS, newestFirst.length)]);
   for (const count of candidateCounts) {
     const assumed = newestFirst.slice(count);
-    // Updates come first and so are preferred: they explain a state better than a read that merely saw it.
     const candidates = newestFirst
       .slice(0, count)
-      .sort((a, b) => Number(a.isReadOnly) - Number(b.isReadOnly));
+      .sort((a, b) => rankPartner(a, blocked) - rankPartner(b, blocked));
     const needed = minimize(candidates, createTrial(model, relevant, blocked, assumed));
     if (needed === null) continue;
     const witness = [...needed, blocked].sort((a, b) => a.invokedAt - b.invokedAt);
     return { entries: witness, assumedCount: assumed.length };
   }
   return { entries: [blocked], assumedCount: newestFirst.length };
+}
+
+/**
+ * Lower is clearer, and is preferred. The clearest partner completed before `blocked` began. It is an update,
+ * which explains a state better than a read that merely saw it.
+ */
+function rankPartner({ completedAt, isReadOnly }: ModelEntry, blocked: ModelEntry): number {
+  const overlapPenalty = completedAt > blocked.invokedAt ? 2 : 0;
+  return overlapPenalty + Number(isReadOnly);
+}
+
+/** Whether a short search proves that there is no order up to the completion of `blocked`. */
+export function isContradictory(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  blocked: ModelEntry,
+): boolean {
+  return createTrial(model, entries, blocked, entries)([]) === true;
 }
 
 /** Whether the history is unlinearizable if only these candidates are required. Null if undecided. */
@@ -91,7 +108,7 @@ function createTrial(
  * Returns a minimal contradictory subset that prefers early candidates, or null if a trial is undecided. Each
  * round finds the shortest contradictory prefix, whose last element is then needed.
  */
-function minimize(candidates: readonly ModelEntry[], isContradictory: Trial): readonly ModelEntry[] | null {
+function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly ModelEntry[] | null {
   const needed: ModelEntry[] = [];
   let longest = candidates.length;
   for (;;) {
@@ -101,7 +118,7 @@ function minimize(candidates: readonly ModelEntry[], isContradictory: Trial): re
     while (shortest < longest) {
       // Witnesses are mostly recent, so the length doubles until bisecting is the smaller step.
       const length = Math.min(2 * shortest, Math.floor((shortest + longest) / 2));
-      const result = isContradictory([...needed, ...candidates.slice(0, length)]);
+      const result = runTrial([...needed, ...candidates.slice(0, length)]);
       if (result === null) return null;
       if (result) longest = length;
       else shortest = length + 1;

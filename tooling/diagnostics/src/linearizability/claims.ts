@@ -89,9 +89,6 @@ const OBSERVATION_CLAIMS = {
   /** Cites the operation. */
   "register-reply-fits-no-order": (p: { node: string; f: string; key: string }): string =>
     `No order of operations explains ${p.node}'s reply to a ${p.f} of key ${p.key}.`,
-  /** Cites the observation. */
-  "register-conflicting-observation": (p: { node: string; f: string }): string =>
-    `It conflicts with ${p.node}'s reply to an earlier ${p.f}.`,
   /** Cites the read. */
   "register-read-got-error-22": (p: { node: string; key: string }): string =>
     `${p.node} answered a read of key ${p.key} with error 22.`,

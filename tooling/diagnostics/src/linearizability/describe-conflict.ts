@@ -2,7 +2,7 @@
  * Describes a conflict from the history alone: its headline, and what to say if no cause is found.
  *
  * A conflict is the first operation that cannot be linearized, and its *partners*: the fewest other
- * operations that contradict it (minimal-conflict.ts). Their number and shape select the headline:
+ * operations that contradict it (the checker's witness). Their number and shape select the headline:
  *
  *     partners                    example                                headline
  *     none                        read 7, which nobody wrote             register-value-never-written

@@ -1,8 +1,8 @@
 /**
- * Explains a register on which successful operations contradict each other.
+ * Explains a register on which operations contradict each other.
  *
- * 1. minimal-conflict.ts reduces the key's history to a *conflict*, such as "5 was written, and then 3 was
- *    read".
+ * 1. The checker's witness reduces the key's history to a *conflict*, such as "5 was written, and then 3 was
+ *    read". If it includes an error or a read of null, observations.ts explains it.
  * 2. The recognisers in causes/ look for what led to it, in this order: a failed update that was applied, a
  *    mistake at a service, a restart or an answer from a local copy.
  * 3. describe-conflict.ts words the headline, and supplies the broken rule if there is no cause.
@@ -10,8 +10,14 @@
  * To add a cause, write a function in causes/ that returns a `Cause`, declare its claim in claims.ts, prove
  * the claim in test/proofs/linearizability/, and call the function in `diagnoseConflict`.
  */
-import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import {
+  type ClientRegisterOp,
+  findRegisterWitness,
+  formatValue,
+  isSameDatum,
+  type RegisterResult,
+  type Run,
+} from "@gossip-glomers/checkers";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -28,16 +34,21 @@ import {
   listSuppliers,
   stateNoRewrite,
 } from "./describe-conflict.ts";
-import { findMinimalConflict, findUnreachablePair } from "./minimal-conflict.ts";
 import { findMissedUpdate } from "./missed-update.ts";
+import { explainObservation, isObservation } from "./observations.ts";
 import { listRegisterCalls, mayHaveWritten, type RegisterCall } from "./operations.ts";
 import { listCauseSteps, listConflictSteps } from "./steps.ts";
 
 /** If no small conflict is found, the diagram shows this many of the latest confirmed updates. */
 const MAX_RECENT_UPDATES = 3;
 
-export interface ExplainedConflict extends FindingCase {
+interface ConflictCase extends FindingCase {
   readonly hasCause: boolean;
+}
+
+export interface ExplainedConflict extends ConflictCase {
+  /** The operations that contradict each other. Empty if no few of them do. */
+  readonly witness: readonly ClientRegisterOp[];
 }
 
 interface Diagnosis {
@@ -50,27 +61,36 @@ interface Diagnosis {
   readonly update?: RegisterCall;
 }
 
-/** @param unlinearizableIndex the history index of the first operation that cannot be linearized */
-export function explainConflict(run: Run, key: Datum, unlinearizableIndex: number): ExplainedConflict {
-  const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, key));
-  const possible = history.filter(({ outcome }) => outcome !== "fail");
-  const unlinearizable = possible.find(({ end }) => end.index === unlinearizableIndex);
+/** @param blocked the first operation that cannot be linearized */
+export function explainConflict(
+  run: Run,
+  register: RegisterResult,
+  blocked: ClientRegisterOp,
+): ExplainedConflict {
+  const witness = findRegisterWitness(register.ops, blocked) ?? [];
+  const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, register.key));
+  const unlinearizable = history.find(({ end }) => end.index === blocked.end.index);
   if (unlinearizable === undefined) {
-    return { headline: phrase("key-not-linearizable", { key: formatValue(key) }), hasCause: false };
+    const headline = phrase("key-not-linearizable", { key: formatValue(register.key) });
+    return { headline, hasCause: false, witness };
   }
-  const smallConflict =
-    findMinimalConflict(possible, unlinearizable) ?? findUnreachablePair(possible, unlinearizable);
-  // The unlinearizable operation comes last.
-  const calls = smallConflict ?? [unlinearizable];
-  const failure = findFailureThatResolves(run, history, calls);
-  if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
+  const partners = history
+    .filter((call) => call !== unlinearizable && witness.some(({ end }) => end.index === call.end.index))
+    .sort((a, b) => a.end.index - b.end.index);
+  return { ...explainWitness(run, register, { history, partners, unlinearizable }), witness };
+}
 
-  const conflict = { history, partners: calls.slice(0, -1), unlinearizable };
+function explainWitness(run: Run, register: RegisterResult, conflict: Conflict): ConflictCase {
+  const { partners, unlinearizable } = conflict;
+  if ([...partners, unlinearizable].some(isObservation))
+    return { ...explainObservation(run, conflict), hasCause: false };
+  const failure = findFailureThatResolves(run, register.ops, conflict);
+  if (failure !== undefined) return { ...explainAppliedFailure(run, failure), hasCause: true };
   const diagnosis = diagnoseConflict(run, conflict) ?? diagnoseRestart(run, conflict);
   return presentConflict(run, diagnosis ?? { conflict, wrong: unlinearizable });
 }
 
-function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ExplainedConflict {
+function presentConflict(run: Run, { conflict, cause, wrong, update }: Diagnosis): ConflictCase {
   const calls = [...conflict.partners, conflict.unlinearizable];
   // If the headline says that every update to the value failed, the diagram shows the last of them.
   const relevantUpdate = isNeverWritten(conflict) ? listSuppliers(conflict).at(-1) : update;

@@ -1,16 +1,13 @@
 /**
  * Explains the verdict on the registers of lin-kv.
  *
- * For each key that is not linearizable, the checker names the first operation that no order explains. There
- * are two kinds of violation:
- *
- * - A *conflict*: successful operations contradict each other. `explain-conflict.ts` shows the fewest that
- *   do, and looks for a cause.
- * - A wrong *observation*. An observation is a reply that reports the register's state, but that Maelstrom
- *   ignores: error 20, error 22 or a read of null. `observations.ts` explains these.
+ * For each key that is not linearizable, the checker names the first operation that no order explains. Its
+ * witness and its picture are those of any model (../model/). This folder adds what only a register has: words
+ * for the usual shapes of a witness, and their causes. `explain-conflict.ts` is the place to start.
  */
 import {
   type ClientRegisterOp,
+  findRegisterDeadEnd,
   formatValue,
   identityOf,
   type LinearizabilityAnalysis,
@@ -20,9 +17,9 @@ import {
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase, type LazyCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { buildLinearization, type Linearization } from "../model/linearization.ts";
 import { phrase } from "../wording/phrase.ts";
-import { explainConflict } from "./explain-conflict.ts";
-import { explainObservation } from "./observations.ts";
+import { type ExplainedConflict, explainConflict } from "./explain-conflict.ts";
 import { isSequentiallyConsistent } from "./sequential-consistency.ts";
 import {
   warnOfAppliedFailures,
@@ -81,16 +78,40 @@ function hasFailedRead(run: Run): boolean {
 /** All keys form one finding, because one bug usually breaks many. */
 function explainViolations({ keyedRun, registers, maelstromRegisters }: LinearizabilityAnalysis) {
   const run = keyedRun();
-  // Maelstrom's verdict ignores observations, so each register that it rejects has a conflict.
-  const withConflict = maelstromRegisters.filter(({ valid }) => valid === false);
-  const conflictKeys = new Set(withConflict.map(({ key }) => identityOf(key)));
-  const withoutConflict = registers.filter(({ key }) => !conflictKeys.has(identityOf(key)));
+  // Successful operations that contradict each other are the clearer evidence. Maelstrom's verdict rests on
+  // those alone, so its result comes first.
+  const rejectedByBoth = maelstromRegisters.filter(({ valid }) => valid === false);
+  const keys = new Set(rejectedByBoth.map(({ key }) => identityOf(key)));
+  const others = registers.filter(({ key }) => !keys.has(identityOf(key)));
+  const conflicts = [...listViolations(rejectedByBoth), ...listViolations(others)].map((violation) => ({
+    ...violation,
+    explain: lazily(() => explainConflict(run, violation.register, violation.firstUnlinearizable)),
+  }));
 
-  const cases = listConflictCases(run, listViolations(withConflict));
-  for (const { register, firstUnlinearizable } of listViolations(withoutConflict)) {
-    cases.push(() => explainObservation(run, register, firstUnlinearizable));
+  // A key with a known cause leads. The others keep their order.
+  const lead =
+    conflicts.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause) ?? conflicts[0];
+  if (lead === undefined) return [];
+  const cases: LazyCase[] = [() => labelLeadConflict(lead.register, lead.explain())];
+  for (const conflict of conflicts) {
+    if (conflict !== lead) cases.push(() => labelConflict(conflict.register, conflict.explain()));
   }
-  return buildFindings(run, "not-linearizable", "error", cases);
+  const findings = buildFindings(run, "not-linearizable", "error", cases);
+  const linearization = drawLongestOrder(run, lead, lead.explain());
+  // A spread would evaluate the finding's lazy fields.
+  return linearization === null
+    ? findings
+    : findings.map((finding) => Object.assign(finding, { linearization }));
+}
+
+function drawLongestOrder(
+  run: Run,
+  { register, firstUnlinearizable }: Violation,
+  { witness }: ExplainedConflict,
+): Linearization | null {
+  const deadEnd = findRegisterDeadEnd(register.ops, firstUnlinearizable);
+  if (deadEnd === null) return null;
+  return buildLinearization(run, { key: formatValue(register.key), deadEnd, isExhausted: true, witness });
 }
 
 /** Returns the violations in the order in which they occurred. */
@@ -101,23 +122,6 @@ function listViolations(registers: readonly RegisterResult[]): readonly Violatio
     if (valid === false && firstUnlinearizable !== null) violations.push({ register, firstUnlinearizable });
   }
   return violations.sort((a, b) => a.firstUnlinearizable.end.index - b.firstUnlinearizable.end.index);
-}
-
-/** A key with a known cause leads. The others keep their order. */
-function listConflictCases(run: Run, violations: readonly Violation[]): LazyCase[] {
-  const conflicts = violations.map(({ register, firstUnlinearizable }) => ({
-    register,
-    explain: lazily(() => explainConflict(run, register.key, firstUnlinearizable.end.index)),
-  }));
-  const withCause = conflicts.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause);
-  const lead = withCause ?? conflicts[0];
-  if (lead === undefined) return [];
-
-  const cases: LazyCase[] = [() => labelLeadConflict(lead.register, lead.explain())];
-  for (const conflict of conflicts) {
-    if (conflict !== lead) cases.push(() => labelConflict(conflict.register, conflict.explain()));
-  }
-  return cases;
 }
 
 function labelConflict(register: RegisterResult, explained: FindingCase): FindingCase {
@@ -131,7 +135,9 @@ function labelConflict(register: RegisterResult, explained: FindingCase): Findin
  */
 function labelLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
   const described = labelConflict(register, explained);
-  if (!isSequentiallyConsistent(register.ops)) return described;
+  // The test ignores what errors report about the state.
+  const hasErrors = register.ops.some(({ end }) => end.type === "fail");
+  if (hasErrors || !isSequentiallyConsistent(register.ops)) return described;
   const key = formatValue(register.key);
   return { ...described, details: [phrase("detail-sequentially-consistent", { key })] };
 }

@@ -2,6 +2,7 @@
 import type { Run } from "@gossip-glomers/checkers";
 import { isClient } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
+import { describeReply } from "../steps/describe-operation.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
@@ -15,12 +16,25 @@ export function listCallSteps(
   replyOverrides: StepOverrides = {},
 ): readonly Step[] {
   const steps = [requestStep(run, call.end)];
-  if (call.outcome !== "info") steps.push(replyStep(run, call.end, replyOverrides));
+  if (call.outcome !== "info") steps.push(describeResult(run, call, replyOverrides));
   for (const { firstAttempt } of call.findHandling()?.forwards ?? []) {
     const forwarding = phrase("step-forwards", { from: firstAttempt.src, to: firstAttempt.dest });
     steps.push(messageStep(run, firstAttempt, { phrase: forwarding }));
   }
   return steps;
+}
+
+/** A read of null has the same value as its invocation, which `replyStep` describes as a confirmation. */
+function describeResult(
+  run: Run,
+  { f, outcome, expected, end }: RegisterCall,
+  overrides: StepOverrides,
+): Step {
+  const step = replyStep(run, end, overrides);
+  const isNullRead = f === "read" && outcome === "ok" && expected === undefined;
+  if (!isNullRead) return step;
+  const node = step.node ?? `process ${end.process}`;
+  return { ...step, phrase: phrase("step-replies", { node, reply: describeReply(end) }) };
 }
 
 /** Returns the steps of several operations. The last one comes first, so that a full diagram keeps it. */
@@ -43,7 +57,11 @@ export function listConflictSteps(
 }
 
 function overlap(a: RegisterCall, b: RegisterCall): boolean {
-  return a.invokedAt < b.completedAt && b.invokedAt < a.completedAt;
+  return a.invocation.index < getEnd(b) && b.invocation.index < getEnd(a);
+}
+
+function getEnd({ outcome, end }: RegisterCall): number {
+  return outcome === "info" ? Number.POSITIVE_INFINITY : end.index;
 }
 
 /** The messages that a cause cites. The last is marked as the mistake, unless that lies inside a node. */

@@ -331,7 +331,10 @@ describe("with a call of unknown outcome", () => {
     };
     const run = new LogRun().append("n0", "a");
     run.timeOut(run.call("n0", { type: "append" }, "b"));
-    return run.get("n0", text).explain({ model })[0];
+    return run
+      .get("n0", text)
+      .explain({ model })
+      .find(({ kind }) => kind === "not-linearizable");
   }
 
   test("names and shows the call if the model never lets it take effect", () => {
@@ -345,6 +348,6 @@ describe("with a call of unknown outcome", () => {
 
   test("does not blame a model that lets it take effect", () => {
     expect(explainTimeout(false, "ab")).toBeUndefined();
-    expect(explainTimeout(false, "b")?.summary).not.toContain("unknown outcome");
+    expect(explainTimeout(false, "b")?.summary).toContain("whichever others took effect");
   });
 });

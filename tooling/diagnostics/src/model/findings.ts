@@ -15,13 +15,11 @@ import {
   typeOf,
   type ViolatedInvariant,
 } from "@gossip-glomers/checkers";
-
 import { explainRestart } from "../causes/restart.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
-
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";

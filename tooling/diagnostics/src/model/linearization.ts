@@ -89,7 +89,7 @@ interface SearchEnd {
   /** False if the search ran out of its budget before it had tried every order. */
   readonly isExhausted: boolean;
   /** The few operations that contradict each other. Empty unless the search is exhausted. */
-  readonly witness: readonly DescribedCall[];
+  readonly witness: readonly Pick<DescribedCall, "invocation">[];
 }
 
 export function buildLinearization(

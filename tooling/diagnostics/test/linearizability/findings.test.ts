@@ -81,6 +81,26 @@ describe("a register", () => {
   });
 });
 
+test("a violation has the picture of a model: the longest order, the results, and the wrong operation", () => {
+  const history = historyOf(`
+    0 invoke write [7 1]
+    0 ok     write [7 1]
+    0 invoke cas   [7 [1 2]]
+    0 ok     cas   [7 [1 2]]
+    1 invoke read  [7 nil]
+    1 ok     read  [7 1]`);
+  const [finding] = checkLinearizableByKey(runOfHistory(history)).findings;
+  expect(finding?.linearization).toMatchObject({
+    key: "7",
+    rows: [
+      { kind: "linearized", call: "write(1)", result: "ok", state: "1", isWitness: false },
+      { kind: "linearized", call: "cas(from: 1, to: 2)", state: "2", isWitness: true },
+      { kind: "blocked", call: "read()", result: "1", isWitness: true },
+    ],
+    states: [{ state: "2", allowed: ["2"] }],
+  });
+});
+
 describe("keys", () => {
   test("are judged apart, and the broken ones are named", () => {
     const verdict = checkLinearizableByKey(

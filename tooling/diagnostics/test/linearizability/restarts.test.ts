@@ -78,7 +78,7 @@ describe("the change, the kill and the wrong reply are shown", () => {
     expectLostChange(run.listFindings(), "n0 read 1 from key 0 after a cas from 1 to 3.");
   });
 
-  test("if no few operations prove the contradiction", () => {
+  test("although a timed-out cas would explain it if it could take effect twice", () => {
     const run = new RegisterRun();
     // The timed-out cas from 3 to 2 is needed twice: once before each read.
     run.crash([3, 2], [2, 1], [2, 1]);
@@ -87,7 +87,7 @@ describe("the change, the kill and the wrong reply are shown", () => {
     run.cas(1, 3);
     run.crash();
     run.read(1);
-    expectLostChange(run.listFindings(), "n0 read 1 from key 0, which contradicts other answers.");
+    expectLostChange(run.listFindings(), "n0 read 1 from key 0 after a cas from 1 to 3.");
   });
 
   test("if the wrong reply rejects a cas", () => {

@@ -12,7 +12,14 @@
  * The evidence is an *attempt*: a request with the update that the node sent while it handled the client's,
  * and that got a reply without an error.
  */
-import { bodyField, formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import {
+  bodyField,
+  formatValue,
+  isSameDatum,
+  type RegisterOp,
+  type Run,
+  searchLinearization,
+} from "@gossip-glomers/checkers";
 import { isClient, isKvService, type SendEvent } from "@gossip-glomers/history";
 import { Journal } from "../../evidence/journal.ts";
 import { containsError, fingerprintMessage } from "../../evidence/message-body.ts";
@@ -21,7 +28,7 @@ import type { FindingCase } from "../../finding/build-findings.ts";
 import { quotedStep } from "../../steps/quoted-steps.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";
-import { hasLinearization } from "../minimal-conflict.ts";
+import type { Conflict } from "../describe-conflict.ts";
 import { citeRequests, listRegisterCalls, type RegisterCall, summarizeCall } from "../operations.ts";
 import { listCallSteps } from "../steps.ts";
 import { carriesUpdate, mayCarryUpdate, storesUpdate } from "./update-messages.ts";
@@ -30,6 +37,9 @@ import { carriesUpdate, mayCarryUpdate, storesUpdate } from "./update-messages.t
  * Errors that report the register's state: key-does-not-exist, key-already-exists and precondition-failed.
  */
 const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
+
+/** The search for an order with a failed update gets this many steps, plus one for each operation. */
+const TRIAL_STEPS = 20_000;
 
 /** A request by which the node passed the update on, and the reply to it. */
 interface Attempt {
@@ -122,33 +132,42 @@ function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEven
 /**
  * Finds an applied failure that would resolve a conflict if it counted as a write.
  *
- * @param history all operations on the conflict's key
+ * @param ops the checker's operations on the conflict's key
  */
 export function findFailureThatResolves(
   run: Run,
-  history: readonly RegisterCall[],
-  conflict: readonly RegisterCall[],
+  ops: readonly RegisterOp[],
+  { history, partners, unlinearizable }: Conflict,
 ): AppliedFailure | undefined {
-  const possible = history.filter(({ outcome }) => outcome !== "fail");
-  // If the conflict already has an order without any failed update, adding one proves nothing.
-  if (hasLinearization(conflict, possible)) return undefined;
+  const prefix = cutOffAfter(ops, unlinearizable.end.index);
   for (const update of history.toReversed()) {
-    const observer = conflict.findLast(
+    const observer = [...partners, unlinearizable].findLast(
       ({ expected, completedAt }) => update.invokedAt < completedAt && isSameDatum(expected, update.newValue),
     );
     if (observer === undefined) continue;
     const failure = findAppliedFailure(run, update);
     if (failure === undefined) continue;
-    // The update takes effect whatever the register holds, at any time after it was accepted.
+    if (Journal.of(run).arrivalPosition(failure.accepted.request) > observer.completedAt) continue;
+    // The update takes effect whatever the register holds. Its error then says nothing about the state.
+    const invokedAt = update.invocation.index;
     const asWrite = {
       expected: undefined,
       written: update.newValue,
-      invokedAt: Journal.of(run).arrivalPosition(failure.accepted.request),
+      invokedAt,
       completedAt: Number.POSITIVE_INFINITY,
     };
-    if (hasLinearization(conflict, [...possible, asWrite])) return { ...failure, observer };
+    const trial = [...prefix.filter((op) => op.invokedAt !== invokedAt), asWrite];
+    const { valid } = searchLinearization(trial, { configurations: TRIAL_STEPS + trial.length });
+    if (valid === true) return { ...failure, observer };
   }
   return undefined;
+}
+
+/** Returns the history as it was at an index. Operations that were open then become indeterminate. */
+function cutOffAfter(ops: readonly RegisterOp[], index: number): readonly RegisterOp[] {
+  return ops
+    .filter(({ invokedAt }) => invokedAt < index)
+    .map((op) => (op.completedAt > index ? { ...op, completedAt: Number.POSITIVE_INFINITY } : op));
 }
 
 export function explainAppliedFailure(run: Run, failure: AppliedFailure): FindingCase {

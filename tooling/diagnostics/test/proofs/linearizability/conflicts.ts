@@ -58,7 +58,7 @@ export const CONFLICT_PROOFS: ProofsOf<ConflictClaims> = {
     return matchesSummary(raw, call, claim.key, claim.operation);
   },
 
-  // minimal-conflict.test.ts checks that other operations cannot resolve such a conflict either.
+  // The checkers' witness.test.ts checks that other operations cannot resolve such a conflict either.
   "register-results-conflict": (claim, raw) => {
     const calls = raw.allCited(claim).map((request) => getCall(raw, request));
     const areOnKey = calls.every(({ key, isOk }) => isOk && key === claim.key);

@@ -34,7 +34,8 @@ export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
   "register-matching-cas-rejected": (claim, raw) => {
     const { witness, cas } = citedCalls(raw, claim, "witness", "cas");
     const mayHaveChanged = listCalls(raw).some((other) => {
-      const changesKey = other.key === claim.key && other.written !== null && other.written !== other.found;
+      const changesKey =
+        other.key === claim.key && other.written !== null && (other.found ?? claim.value) === claim.value;
       const tookEffectEarlier = other.isOk && other.completed < witness.invoked;
       const mayBeBetween = other.end.type !== "fail" && !tookEffectEarlier && other.invoked < cas.completed;
       return changesKey && other.written !== claim.value && mayBeBetween;
@@ -51,16 +52,10 @@ export const OBSERVATION_PROOFS: ProofsOf<ObservationClaims> = {
     return establishes(witness, claim.value, later) && isRead === claim.isRead && age === claim.age;
   },
 
-  // That no order exists is the checker's verdict. The next two claims only identify the replies.
+  // That no order exists is the checker's verdict. The claim only identifies the reply.
   "register-reply-fits-no-order": (claim, raw) => {
     const { call } = citedCalls(raw, claim, "call");
     return call.f === claim.f && call.key === claim.key && hasReplier(call, claim.node);
-  },
-
-  "register-conflicting-observation": (claim, raw) => {
-    const { call } = citedCalls(raw, claim, "call");
-    const isObservation = call.end.type === "fail" || isNullRead(call);
-    return isObservation && call.f === claim.f && hasReplier(call, claim.node);
   },
 
   "register-read-got-error-22": (claim, raw) => {

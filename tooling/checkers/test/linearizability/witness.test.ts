@@ -1,0 +1,70 @@
+import type { Operation } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
+import { findRegisterWitness } from "../../src/model/register-model.ts";
+import { pairCalls } from "../../src/run/calls.ts";
+import { runOfHistory } from "../../src/run/run.ts";
+import { isLinearizable } from "./oracle.ts";
+import { simulateRegister } from "./simulated-register.ts";
+
+/** Changes the result of the last successful read, and returns the witness if that breaks the history. */
+function breakLastRead(seed: number, operations: number) {
+  const correct = simulateRegister({
+    seed,
+    operations,
+    clients: 3,
+    values: 3,
+    infoShare: 1 / operations,
+    hasErrorNames: true,
+  });
+  const last = correct.findLast(({ f, type }) => f === "read" && type === "ok");
+  const history = correct.map((op) => (op === last ? { ...op, value: (Number(op.value) + 1) % 3 } : op));
+  const [register] = checkLinearizableByKey(runOfHistory(history)).analysis.registers;
+  if (register?.valid !== false || register.firstUnlinearizable === null) return null;
+  return { history, witness: findRegisterWitness(register.ops, register.firstUnlinearizable) };
+}
+
+test("the witness of a register has no order with any subset of the other operations", () => {
+  const broken = Array.from({ length: 60 }, (_, seed) => breakLastRead(seed, 6)).flatMap(
+    (found) => found ?? [],
+  );
+  expect(broken.length).toBeGreaterThan(20);
+  for (const { history, witness } of broken) {
+    const members = new Set(witness?.map(({ invocation }) => invocation));
+    const calls = pairCalls(history);
+    for (let mask = 0; mask < 2 ** calls.length; mask++) {
+      const kept = calls.filter(
+        ({ invocation }, position) => members.has(invocation) || (mask >> position) & 1,
+      );
+      const entries = new Set<Operation | null>(
+        kept.flatMap(({ invocation, completion }) => [invocation, completion]),
+      );
+      expect(
+        isLinearizable(
+          history.filter((op) => entries.has(op)),
+          "definition",
+        ),
+      ).toBe(false);
+    }
+  }
+});
+
+test("a long history gets a witness among its latest operations, which is contradictory in the whole history", () => {
+  const broken = Array.from({ length: 60 }, (_, seed) => breakLastRead(seed, 100)).flatMap(
+    (found) => found ?? [],
+  );
+  const explained = broken.filter(({ witness }) => witness !== null);
+  expect(explained.length).toBeGreaterThan(10);
+  for (const { history, witness } of explained) {
+    // Without the other reads and errors, only the witness observes the register.
+    const members = new Set(witness?.map(({ invocation }) => invocation));
+    const kept = pairCalls(history).filter(
+      ({ invocation, completion }) =>
+        members.has(invocation) || (invocation.f !== "read" && completion?.type !== "fail"),
+    );
+    const entries = new Set<Operation | null>(
+      kept.flatMap(({ invocation, completion }) => [invocation, completion]),
+    );
+    expect(checkLinearizableByKey(runOfHistory(history.filter((op) => entries.has(op)))).valid).toBe(false);
+  }
+});
