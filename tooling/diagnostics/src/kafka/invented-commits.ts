@@ -6,6 +6,7 @@ import type { Finding } from "../finding.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { groupExchangesByKey } from "./exchanges.ts";
+import { keyParam } from "./records.ts";
 
 export function explainInventedCommits({
   log,
@@ -23,7 +24,11 @@ export function explainInventedCommits({
       advice: phrase("advice-list-what-was-committed"),
       steps: [
         ...context.map((message) => messageStep(run, message)),
-        messageStep(run, reply, { isWrong: true, isGuilty: true }),
+        messageStep(run, reply, {
+          phrase: phrase("step-lists-offset", { node: reply.src, key: keyParam(key), offset }),
+          isWrong: true,
+          isGuilty: true,
+        }),
       ],
       at: reply.at,
       node: reply.src,

@@ -81,6 +81,9 @@ export const KAFKA_WORDING = {
   "label-record-at-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
     `value ${formatRecord(p, renderer)} at offset ${p.offset}`,
 
+  "step-lists-offset": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} lists offset ${p.offset} for key ${p.key}`,
+
   // The step of a poll's reply, and the phrases for its content
   "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
     const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
