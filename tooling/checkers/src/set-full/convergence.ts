@@ -72,7 +72,8 @@ export function checkConvergence(
       const element = elements.get(identity);
       const add = element?.add;
       const kind = findViolation(read, add);
-      if (kind !== undefined) getOrAdd(impossible, identity, () => ({ kind, value, read, add }));
+      if (kind !== undefined && !impossible.has(identity))
+        impossible.set(identity, { kind, value, read, add });
       if (element === undefined) continue;
       if (element.lastRead === read && !duplicates.has(identity)) {
         duplicates.set(identity, { kind: "duplicate-in-read", value, read, add });
