@@ -32,7 +32,7 @@ interface FailureReport {
 
 const REPORTS: { readonly [Kind in MaelstromFailureKind]: FailureReport } = {
   phantom: { severity: "error", advice: [] },
-  "negative-offset": { severity: "error", advice: [phrase("advice-count-from-zero")] },
+  "negative-offset": { severity: "warning", advice: [phrase("advice-count-from-zero")] },
   "only-empty-polls": { severity: "warning", advice: [phrase("advice-omit-empty-keys")] },
   "nothing-polled": { severity: "warning", advice: [] },
 };

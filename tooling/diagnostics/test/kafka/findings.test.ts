@@ -114,7 +114,7 @@ describe("one reply changed", () => {
   test("an offset below 0 is reported as a failure of Maelstrom", () => {
     const negative = checkEdited(LAST_POLL, "[[-1 1] [1 2] [2 3] [3 4] [4 5]]");
     expect(negative).toMatchObject({
-      findings: [{ kind: "negative-offset" }, {}],
+      findings: [{ kind: "negative-offset", severity: "warning" }, {}],
     });
   });
 
