@@ -1,4 +1,4 @@
-/** Builds `glomers test` commands that can be pasted into a shell, and parses their arguments again. */
+/** Builds `glomers test` commands that can be pasted into a shell, and parses the arguments of `test`. */
 import type { Workload } from "../workloads/workload.ts";
 import {
   getLongFlag,
@@ -9,7 +9,7 @@ import {
   toAttributeName,
 } from "./option.ts";
 import { readTestOptions, type TestOptions } from "./read-options.ts";
-import { shellQuote, splitShellWords } from "./shell.ts";
+import { shellQuote } from "./shell.ts";
 import { type ReadFile, testOptions } from "./test-options.ts";
 import { toTestArguments } from "./write-options.ts";
 
@@ -34,12 +34,6 @@ export function buildRepeatCommand(
 /** Builds the command that repeats a run which had no command line, such as one of `simulate`. */
 export function buildTestCommand(options: TestOptions, seed: number, program?: string): string {
   return buildRepeatCommand(["test", ...toTestArguments(options)], options.subject.args, seed, program);
-}
-
-/** Returns the arguments after `test`. The words before it start `glomers`, and vary in number. */
-export function extractTestArguments(command: string): readonly string[] {
-  const subcommand = " test ";
-  return splitShellWords(command.slice(command.indexOf(subcommand) + subcommand.length));
 }
 
 /** Removes options in any of their forms: `--seed 3`, `--seed=3`, or a flag without a value. */

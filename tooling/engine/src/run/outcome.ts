@@ -42,6 +42,8 @@ export interface RunResult {
   readonly nodeExited: boolean;
   /** The command line that repeats the run. */
   readonly again: string;
+  /** The file that defines the workload, as the user typed it, if it is not built in. */
+  readonly workloadFile?: string | null;
 }
 
 /** How busy the machine was during a run in real time. */
@@ -55,7 +57,8 @@ export interface MachineLoad {
 }
 
 /** The part of a result that live and stored runs have in common. */
-export interface JudgedRun extends Pick<RunResult, "header" | "run" | "valid" | "results" | "findings"> {
+export interface JudgedRun
+  extends Pick<RunResult, "header" | "run" | "valid" | "results" | "findings" | "workloadFile"> {
   /** The command line that repeats it, if it is known. */
   readonly again: string | null;
   /** The lines of each node's stderr, if the trace does not contain them. */

@@ -92,6 +92,7 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     duration: events.at(-1)?.at ?? 0,
     interrupted,
     nodeExited: run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
+    workloadFile: options.workloadFile,
     again: config.again ?? buildTestCommand(options, seed),
   };
 }

@@ -57,6 +57,7 @@ import {
 import { findIdlePartitions } from "./idle-partitions.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
+import { findWorkloadFile, type RecordedOptions, readRecordedOptions } from "./recorded-options.ts";
 import { findSilentNodes } from "./silent-nodes.ts";
 import { readStoredFindings } from "./stored-findings.ts";
 import { detectUnfinished, type Unfinished } from "./unfinished.ts";
@@ -83,6 +84,10 @@ export interface CheckedRun {
   readonly run: Run;
   /** The command line that repeats the run, if it is one of ours. */
   readonly again: string | null;
+  /** The options of one of our runs, if `glomers test` can repeat it. */
+  readonly recorded: RecordedOptions | null;
+  /** The file that defines the run's workload, as the user typed it. */
+  readonly workloadFile: string | null;
   /** The arguments of `maelstrom test`, if the folder records them. */
   readonly arguments: StoredRun["arguments"];
   /** The content of results.edn, if the run has one. */
@@ -195,7 +200,7 @@ export function checkRun(
       return findings();
     },
     run,
-    again: stored.command,
+    ...readOrigin(stored, files),
     arguments: stored.arguments,
     stored: results,
     comparison,
@@ -205,6 +210,14 @@ export function checkRun(
     latencies: () => (stored.timed ? summarizeLatencies(run) : null),
     nodeLogs: stored.nodeLogs,
   };
+}
+
+function readOrigin(
+  { directory, command }: StoredRun,
+  files: Files,
+): Pick<CheckedRun, "again" | "recorded" | "workloadFile"> {
+  const recorded = readRecordedOptions(directory, files);
+  return { again: command, recorded, workloadFile: recorded === null ? null : findWorkloadFile(recorded) };
 }
 
 function choosesOtherThanMaelstroms({ workload }: CheckSettings): boolean {
@@ -230,7 +243,7 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
     results: { stats: checkStats(run).result, "valid?": keyword("unknown"), ...results },
     findings: unfinished === null ? findings : [unfinished.finding, ...findings],
     run,
-    again: stored.command,
+    ...readOrigin(stored, files),
     arguments: stored.arguments,
     stored: results,
     comparison: null,

@@ -8,6 +8,7 @@ export { type CheckSettings, NO_OVERRIDES, parseStoredFlag, readSettings } from 
 export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatencies } from "./check-run.ts";
 export type { Difference } from "./compare-results.ts";
 export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";
+export { type RecordedOptions, readRecordedOptions, toRecordedOptions } from "./recorded-options.ts";
 export { toFindingsFile } from "./stored-findings.ts";
 export { describeCrash } from "./unfinished.ts";
 export { UnknownWorkloadError, WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";

@@ -18,7 +18,7 @@ export function readJudgedRun(directory: string, files: Files, workload: Workloa
 }
 
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
-  const { config, run, valid, results, findings, again } = checked;
+  const { config, run, valid, results, findings, again, workloadFile } = checked;
   return {
     header: checked.header ?? synthesizeHeader(config.workload, run),
     run,
@@ -26,6 +26,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     results,
     findings: findings.filter(isAboutRun),
     again,
+    workloadFile,
     // Our traces already contain the logs, with timestamps.
     ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs }),
   };

@@ -5,7 +5,7 @@
  *       history.edn  history.txt   every invocation and completion
  *       node-logs/<node>.log       the node's stderr
  *       trace.jsonl                every event (not in Maelstrom); compressed when the run ends
- *       run.json                   data that differs between runs of one seed: date, versions, command
+ *       run.json                   what the trace must not contain: paths, versions, the command
  *       data/<node>/               the node's data directory, if the run failed
  *       working-directory/         the files that nodes wrote there, if any
  *       results.edn                written last, so a run without it was killed

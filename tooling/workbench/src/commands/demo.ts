@@ -60,7 +60,7 @@ async function runDemo({ output, interruption, directory, version }: Context): P
     const options = parseTestArguments([...args.split(" "), "--module", "demo"]);
     const subject = { kind: "module", server } as const;
     const config = { subject, signal: interruption.signal, again: `${getCliName()} demo` };
-    const storeConfig = { root: resolve(directory, options.store), version };
+    const storeConfig = { root: resolve(directory, options.store), version, isRepeatableByTest: false };
     const { outcome, folder } = await runAndStore({ options, seed }, config, storeConfig);
     if (outcome.kind === "crashed") throw new Error(`${title}: ${outcome.reason}`);
     const url = writePage(folder, outcome.judged);

@@ -2,7 +2,6 @@
 import type { Finding, Phrase } from "@gossip-glomers/diagnostics";
 import { type JudgedRun, shellQuote } from "@gossip-glomers/engine/data";
 import { getCliName } from "../cli/cli-name.ts";
-import { findWorkloadFile } from "../shrink/stored-command.ts";
 
 /**
  * Returns the node that the first finding blames, or null.
@@ -35,13 +34,12 @@ function findSubject({ params }: Phrase): string | undefined {
  */
 export function debugCommandFor(
   folder: string,
-  { header, findings, again }: Pick<JudgedRun, "header" | "findings" | "again">,
+  { header, findings, workloadFile = null }: Pick<JudgedRun, "header" | "findings" | "workloadFile">,
 ): string | null {
   const { clock, nodes } = header;
   const isFailure = findings[0]?.severity === "error";
   if (!isFailure || clock === "virtual" || findBlamedNode(findings, nodes) === null) return null;
-  const file = again === null ? null : findWorkloadFile(again);
-  const args = file === null ? [folder] : ["-w", file, folder];
+  const args = workloadFile === null ? [folder] : ["-w", workloadFile, folder];
   return `${getCliName()} debug ${args.map(shellQuote).join(" ")}`;
 }
 

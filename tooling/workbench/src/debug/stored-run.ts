@@ -2,17 +2,19 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
+  buildRepeatCommand,
   createUnnamedFileError,
   OptionError,
   parseTestArguments,
+  shellQuote,
   type Workload,
 } from "@gossip-glomers/engine";
-import { type CheckedRun, parseStoredFlag } from "@gossip-glomers/engine/stored";
+import { type CheckedRun, parseStoredFlag, type RecordedOptions } from "@gossip-glomers/engine/stored";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../cli/argv.ts";
+import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
-import { findWorkloadFile, splitStoredCommand } from "../shrink/stored-command.ts";
 import { resolveBin } from "../subject/resolve-subject.ts";
 import { findBlamedNode } from "./blame.ts";
 import type { Program } from "./replay.ts";
@@ -50,19 +52,19 @@ export async function resolveProgram(
   const [testArguments, programArguments] = recordedArguments(checked);
   const file = bin ?? parseStoredFlag(testArguments, ["--bin"], (text) => text);
   if (file !== null) return { file: await resolveBin(file, directory), args: programArguments };
-  const again = findShortReplayCommand(checked, context);
-  if (again === null)
+  const { recorded } = checked;
+  if (recorded === null)
     throw new OptionError("The run does not contain the path of its program: set it with --bin FILE");
   if (ranGoProgram(checked, directory)) {
     throw new OptionError(
       "This run used virtual time, where a Go program runs as WebAssembly, out of a debugger's reach. " +
         "For a debugger, run go build, test the executable with --bin, and debug that run. " +
-        `Or print with log.Printf, and add --log-stderr to this command:\n${again}`,
+        `Or print with log.Printf, and add --log-stderr to this command:\n${buildReplayCommand(checked, recorded, getCliName(), context)}`,
     );
   }
   throw new OptionError(
     "This run used virtual time, where all nodes share one process and behave the same every time. Debug that process instead:\n" +
-      `node --inspect-brk ${glomersPath} ${again.slice(again.indexOf(" test ") + 1)}`,
+      buildReplayCommand(checked, recorded, `node --inspect-brk ${shellQuote(glomersPath)}`, context),
   );
 }
 
@@ -74,25 +76,34 @@ function ranGoProgram(checked: CheckedRun, directory: string): boolean {
   return checked.header?.options.preempt !== undefined;
 }
 
-/** Moves a long script to a file in the run's folder, as in the report of a shrunk run. */
-function findShortReplayCommand(checked: CheckedRun, { directory, readFile }: Context): string | null {
-  const { again, header } = checked;
-  const [testArguments, programArguments] = recordedArguments(checked);
-  if (again === null || header === null || !testArguments.includes("--at")) return again;
+/**
+ * Moves a long script to a file in the run's folder, as in the report of a shrunk run.
+ *
+ * @param program - the words that start `glomers`
+ */
+function buildReplayCommand(
+  checked: CheckedRun,
+  { testArguments, programArguments, seed }: RecordedOptions,
+  program: string,
+  { directory, readFile }: Context,
+): string {
+  const again = buildRepeatCommand(["test", ...testArguments], programArguments, seed, program);
+  if (!testArguments.includes("--at")) return again;
   const options = parseTestArguments(testArguments, programArguments, readFile, requireWorkload(checked));
-  return shortenReplayCommand({ options, seed: header.seed, again }, checked.directory, directory);
+  return shortenReplayCommand({ options, seed, again }, checked.directory, directory, program);
 }
 
 /** @throws {OptionError} if the run's workload is a file that the user has not named */
-export function requireWorkload({ config, again }: CheckedRun): Workload {
+export function requireWorkload({ config, workloadFile }: CheckedRun): Workload {
   if (config.definition !== null) return config.definition;
-  throw createUnnamedFileError((again === null ? null : findWorkloadFile(again)) ?? `of ${config.workload}`);
+  throw createUnnamedFileError(workloadFile ?? `of ${config.workload}`);
 }
 
 /** The arguments that the run was started with, before and after `--`. */
 export function recordedArguments({
-  again,
+  recorded,
   arguments: argv,
 }: CheckedRun): ReturnType<typeof splitAtTerminator> {
-  return again === null ? splitAtTerminator(argv ?? []) : splitStoredCommand(again);
+  if (recorded === null) return splitAtTerminator(argv ?? []);
+  return [recorded.testArguments, recorded.programArguments];
 }

@@ -86,7 +86,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const isWorthShrinking = subject.kind !== "guest" || failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, setup) : null;
   if (scriptedFailure === null) {
-    printRun(failure, storeRun(failure, storage), context);
+    printRun(failure, storeRun(failure, { ...storage, isRepeatableByTest: false }), context);
     return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);
   }
   const shrunk = await shrinkAndReport(scriptedFailure, setup, SHRINK_BUDGET_MS, storage.root, context);

@@ -1,6 +1,6 @@
 /** Writes a run to its own folder in the store. Both functions throw a `StoreError` if that fails. */
 import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-glomers/engine";
-import { toFindingsFile } from "@gossip-glomers/engine/stored";
+import { toFindingsFile, toRecordedOptions } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import {
@@ -16,6 +16,8 @@ export interface StoreConfig {
   readonly root: string;
   /** The version of `glomers`, which is recorded with each run. */
   readonly version: string;
+  /** False if the options alone do not repeat the run, so that they are not recorded. */
+  readonly isRepeatableByTest?: boolean;
 }
 
 export interface StoredRun extends CompletedRun {
@@ -70,10 +72,17 @@ function listFiles({ files, options, outcome }: CompletedRun): readonly SavedFil
   return [...files, toFindingsFile(outcome.judged.findings)];
 }
 
-function openStore({ options, seed }: TestCase, command: string, { root, version }: StoreConfig): RunStore {
+function openStore({ options, seed }: TestCase, command: string, config: StoreConfig): RunStore {
+  const { root, version, isRepeatableByTest = true } = config;
   return createRunStore(root, {
     header: buildTraceHeader(options, seed),
     startedAt: new Date(),
-    run: { command, workbench: version, node: process.version, platform: process.platform },
+    run: {
+      command,
+      options: isRepeatableByTest ? toRecordedOptions(options, seed) : null,
+      workbench: version,
+      node: process.version,
+      platform: process.platform,
+    },
   });
 }

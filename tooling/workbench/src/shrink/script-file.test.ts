@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildTestCommand, parseTestArguments } from "@gossip-glomers/engine";
+import { buildTestCommand, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";
 import { expect, onTestFinished, test } from "vitest";
 import { createTempDirectory } from "../../test/glomers.ts";
+import { splitAtTerminator } from "../cli/argv.ts";
 import { shortenReplayCommand } from "./script-file.ts";
-import { splitStoredCommand } from "./stored-command.ts";
 
 function shortenScriptOf(operationCount: number) {
   const { path, remove } = createTempDirectory();
@@ -22,7 +22,9 @@ test("a long script moves to a file, and the command gives the same options", ()
     / test -w unique-ids --bin \.\/ids --node-count 1 --script script.txt --seed 7 -- -v$/,
   );
   const readFile = (file: string) => readFileSync(join(path, file), "utf8");
-  expect(parseTestArguments(...splitStoredCommand(command), readFile)).toEqual(options);
+  const words = splitShellWords(command);
+  const argv = words.slice(words.indexOf("test") + 1);
+  expect(parseTestArguments(...splitAtTerminator(argv), readFile)).toEqual(options);
 });
 
 test("a short script stays in the command", () => {

@@ -15,17 +15,19 @@ const MAX_COMMAND_CHARS = 120;
  * Returns the command to print for a stored run. If that names a script file, the file has been written.
  *
  * @param directory - the directory in which the user will run the command
+ * @param program - the words with which `again` starts `glomers`
  */
 export function shortenReplayCommand(
   { options, seed, again }: Pick<CompletedRun, "options" | "seed" | "again">,
   folder: string,
   directory: string,
+  program: string = getCliName(),
 ): string {
   if (options.script === null || again.length <= MAX_COMMAND_CHARS) return again;
   const file = join(folder, SCRIPT_FILE);
   const testArguments = toTestArguments({ ...options, script: null });
   const argv = ["test", ...testArguments, "--script", displayPath(file, directory)];
-  const command = buildRepeatCommand(argv, options.subject.args, seed, getCliName());
+  const command = buildRepeatCommand(argv, options.subject.args, seed, program);
   if (command.length >= again.length) return again;
   writeFileSync(file, `${formatScript(options.script, options.nodes).join("\n")}\n`);
   return command;

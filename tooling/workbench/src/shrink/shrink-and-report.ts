@@ -18,7 +18,6 @@ import {
 } from "./regression-test.ts";
 import { shortenReplayCommand } from "./script-file.ts";
 import { measureRun, shrink } from "./shrink.ts";
-import { findWorkloadFile } from "./stored-command.ts";
 import { Trials } from "./trials.ts";
 
 /** In real time, the search gets this fraction of the budget. The rest is for repeating the finalists. */
@@ -60,7 +59,7 @@ export async function shrinkAndReport(
     writeFileSync(testFile, source);
 
     const budgetSeconds = budgetMs / 1000;
-    const command = buildShrinkCommand(again, displayPath(folder, directory), budgetSeconds * BUDGET_GROWTH);
+    const command = buildShrinkCommand(shrunk, displayPath(folder, directory), budgetSeconds * BUDGET_GROWTH);
     const lines = describeProgress({
       seed: found.seed,
       runCount: trials.count,
@@ -76,8 +75,8 @@ export async function shrinkAndReport(
   return { ...shrunk, folder };
 }
 
-function buildShrinkCommand(again: string, folder: string, budgetSeconds: number): string {
-  const workloadFile = findWorkloadFile(again);
+function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSeconds: number): string {
+  const { workloadFile } = options;
   const workload = workloadFile === null ? [] : ["-w", workloadFile];
   const words = ["shrink", ...workload, "--budget", String(Math.ceil(budgetSeconds)), folder];
   return [getCliName(), ...words.map(shellQuote)].join(" ");

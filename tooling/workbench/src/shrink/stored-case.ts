@@ -1,15 +1,14 @@
-/** Loads the options and seed of a stored run from the command in its run.json. */
+/** Loads the options and seed of a stored run from its run.json. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { OptionError, parseTestArguments, type ReadFile, type TestOptions } from "@gossip-glomers/engine";
-import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { checkRun, NO_OVERRIDES, readRecordedOptions } from "@gossip-glomers/engine/stored";
 import { disk, findRuns, readTrace, traceFile } from "@gossip-glomers/history/store";
 import type { TestCase } from "../run/run-case.ts";
 import type { NamedWorkload } from "../workload/stored-run-option.ts";
 import { withLatency } from "./changes.ts";
-import { splitStoredCommand } from "./stored-command.ts";
 
 interface StoredCase extends TestCase {
   readonly folder: string;
@@ -29,18 +28,17 @@ export function loadStoredCase(
 ): StoredCase {
   const path = resolve(directory, name);
   const folder = existsSync(path) ? path : findRunBySeed(name, resolve(directory, store));
-  const file = join(folder, "run.json");
-  const command: unknown = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")).command : undefined;
-  if (typeof command !== "string" || !command.includes(" test ")) {
+  const recorded = readRecordedOptions(folder, disk);
+  if (recorded === null) {
     throw new OptionError(
-      `${file} does not contain the command of the run: pass the folder of a glomers run`,
+      `${join(folder, "run.json")} does not contain the command of the run: pass the folder of a glomers run`,
     );
   }
-  const [testArguments, programArguments] = splitStoredCommand(command);
+  const { testArguments, programArguments, seed } = recorded;
   // The last -w wins.
   const argv = named === null ? testArguments : [...testArguments, "-w", named.reference];
   const options = parseTestArguments(argv, programArguments, readFile, named?.workload);
-  return { options: withRecordedLatency(options, folder), seed: options.seed ?? 0, folder };
+  return { options: withRecordedLatency(options, folder), seed, folder };
 }
 
 /** The default latency depends on the program, and was always 0 in older runs. The trace has the actual one. */
@@ -58,15 +56,11 @@ export function readLeadingError(folder: string, named: NamedWorkload | null): F
 
 function findRunBySeed(seed: string, store: string): string {
   const runs = /^\d+$/.test(seed) && existsSync(store) ? findRuns(store) : [];
-  const found = runs.findLast((run) => readSeed(join(run, "run.json")) === seed);
+  const found = runs.findLast((run) => readRecordedOptions(run, disk)?.seed === Number(seed));
   if (found === undefined) {
     throw new OptionError(
       `There is no folder ${seed} and no run with this seed in ${store}: pass a failing run`,
     );
   }
   return found;
-}
-
-function readSeed(file: string): string | undefined {
-  return existsSync(file) ? /--seed (\d+)/.exec(readFileSync(file, "utf8"))?.[1] : undefined;
 }

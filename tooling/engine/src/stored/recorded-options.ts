@@ -1,0 +1,81 @@
+/**
+ * The options of one of our runs, as its run.json records them for `shrink` and `debug`.
+ *
+ * They are the arguments of `glomers test`, because those keep their meaning in every later version. Unlike the
+ * command that the user typed, they need no other file: a script is spelled out in them.
+ */
+import { type Files, joinPath, readUtf8 } from "@gossip-glomers/history";
+import { splitOperands } from "../options/command-line.ts";
+import type { TestOptions } from "../options/read-options.ts";
+import { splitShellWords } from "../options/shell.ts";
+import { toTestArguments } from "../options/write-options.ts";
+import { isWorkloadFile } from "../workloads/registry.ts";
+import { parseStoredFlag } from "./check-config.ts";
+
+export type RecordedOptions = {
+  readonly testArguments: readonly string[];
+  /** The arguments after `--`. */
+  readonly programArguments: readonly string[];
+  readonly seed: number;
+};
+
+export function toRecordedOptions(options: TestOptions, seed: number): RecordedOptions {
+  return { testArguments: toTestArguments(options), programArguments: options.subject.args, seed };
+}
+
+/** Returns null for a run that `glomers test` cannot repeat, and if run.json is missing or malformed. */
+export function readRecordedOptions(directory: string, files: Files): RecordedOptions | null {
+  const content = readJson(joinPath(directory, "run.json"), files);
+  if (!isObject(content)) return null;
+  if ("options" in content) return isRecordedOptions(content.options) ? content.options : null;
+  return typeof content.command === "string" ? migrateCommand(content.command) : null;
+}
+
+/** Returns the path of the run's workload file, as the user typed it. Null if the workload has a name. */
+export function findWorkloadFile({ testArguments }: RecordedOptions): string | null {
+  const reference = parseStoredFlag(testArguments, ["-w", "--workload"], String);
+  return reference !== null && isWorkloadFile(reference) ? reference : null;
+}
+
+/**
+ * Older runs recorded only their command, as it was typed. The words that start `glomers` vary in number, the
+ * program's arguments may lack the `--` before them, and `--no-color` was the only option of all commands.
+ */
+function migrateCommand(command: string): RecordedOptions | null {
+  const words = splitShellWords(command);
+  const subcommand = words.indexOf("test", 1);
+  if (subcommand < 0) return null;
+  const argv = words.slice(subcommand + 1);
+  const terminator = argv.includes("--") ? argv.indexOf("--") : argv.length;
+  const { options, operands } = splitOperands(argv.slice(0, terminator));
+  const seed = Number(parseStoredFlag(options, ["--seed"], String) ?? 0);
+  if (!Number.isSafeInteger(seed)) return null;
+  return {
+    testArguments: options.filter((option) => option !== "--no-color"),
+    programArguments: [...operands, ...argv.slice(terminator + 1)],
+    seed,
+  };
+}
+
+function readJson(path: string, files: Files): unknown {
+  try {
+    return JSON.parse(readUtf8(files, path));
+  } catch {
+    return null;
+  }
+}
+
+function isRecordedOptions(value: unknown): value is RecordedOptions {
+  if (!isObject(value)) return false;
+  return (
+    isTextList(value.testArguments) && isTextList(value.programArguments) && Number.isSafeInteger(value.seed)
+  );
+}
+
+function isObject(value: unknown): value is { readonly [field: string]: unknown } {
+  return typeof value === "object" && value !== null;
+}
+
+function isTextList(value: unknown): boolean {
+  return Array.isArray(value) && value.every((item) => typeof item === "string");
+}
