@@ -7,6 +7,7 @@ export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts"
 export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";
 export type { Symptom } from "./model/symptom.ts";
 export { explainMessageCost, isEmptyRequest } from "./performance/message-cost.ts";
+export { diagnoseOverload, diagnoseSlowStart, type MachineLoad } from "./performance/overload.ts";
 export {
   explainLatency,
   type Propagation,
@@ -20,6 +21,8 @@ export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
+export { findIdlePartitions } from "./stored/idle-partitions.ts";
+export { findSilentNodes } from "./stored/silent-nodes.ts";
 export {
   plainStory,
   type StepRole,

@@ -3,6 +3,7 @@
  * runs. Commands that run nothing import this entry point, and start faster.
  */
 
+export type { MachineLoad } from "@gossip-glomers/diagnostics";
 export * from "./challenges/challenges.ts";
 export { deriveMetrics } from "./challenges/derived-metrics.ts";
 export {
@@ -25,7 +26,7 @@ export * from "./options/shell.ts";
 export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
 export { judgeRun } from "./run/judge-run.ts";
-export type { JudgedRun, MachineLoad, RunOutcome, RunResult } from "./run/outcome.ts";
+export type { JudgedRun, RunOutcome, RunResult } from "./run/outcome.ts";
 export { adviseOnTypeScript } from "./run/typescript-advice.ts";
 export { formatScript } from "./script/notation.ts";
 export { buildWorkload } from "./workloads/define/build-workload.ts";

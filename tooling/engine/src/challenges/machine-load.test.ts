@@ -1,5 +1,5 @@
+import type { MachineLoad } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
-import type { MachineLoad } from "../run/outcome.ts";
 import { CHALLENGES, type Challenge, withoutVirtualTargets } from "./challenges.ts";
 import { computeToleranceMs, describeLoad } from "./machine-load.ts";
 

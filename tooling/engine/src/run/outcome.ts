@@ -1,6 +1,6 @@
 /** The outcome of a run: a verdict, or a crash that left nothing to judge. */
 import type { Run, Validity } from "@gossip-glomers/checkers";
-import type { Finding } from "@gossip-glomers/diagnostics";
+import type { Finding, MachineLoad } from "@gossip-glomers/diagnostics";
 import type { DatumRecord, Nanoseconds, TraceEvent, TraceHeader } from "@gossip-glomers/history";
 
 export type RunOutcome = JudgedOutcome | CrashedOutcome;
@@ -44,16 +44,6 @@ export interface RunResult {
   readonly again: string;
   /** The file that defines the workload, as the user typed it, if it is not built in. */
   readonly workloadFile?: string | null;
-}
-
-/** How busy the machine was during a run in real time. */
-export interface MachineLoad {
-  /** The duration of the measurement. */
-  readonly seconds: number;
-  /** The longest delay of a timer, in milliseconds. */
-  readonly latestMs: number;
-  /** The number of seconds in which the processors had almost no idle time. */
-  readonly starvedSeconds: number;
 }
 
 /** The part of a result that live and stored runs have in common. */

@@ -1,5 +1,6 @@
 /** Builds the simulator's objects for one run: a clock, a host, a network, services, a workload and faults. */
 import type { SearchMonitor } from "@gossip-glomers/checkers";
+import type { MachineLoad } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds, TraceEvent, TraceSink } from "@gossip-glomers/history";
 import {
   attachServices,
@@ -14,7 +15,6 @@ import type { TestOptions } from "../options/read-options.ts";
 import { selectWorkload } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import type { CreateEnvironment } from "./environment.ts";
-import type { MachineLoad } from "./outcome.ts";
 
 /** The input of `runAndJudge`. */
 export interface RunConfig {

@@ -20,6 +20,8 @@ import {
 import {
   diagnose,
   type Finding,
+  findIdlePartitions,
+  findSilentNodes,
   getTraits,
   historyValue,
   phrase,
@@ -54,11 +56,9 @@ import {
   type ExpectedDifference,
   withoutDurations,
 } from "./compare-results.ts";
-import { findIdlePartitions } from "./idle-partitions.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import { findWorkloadFile, type RecordedOptions, readRecordedOptions } from "./recorded-options.ts";
-import { findSilentNodes } from "./silent-nodes.ts";
 import { readStoredFindings } from "./stored-findings.ts";
 import { detectUnfinished, type Unfinished } from "./unfinished.ts";
 import {

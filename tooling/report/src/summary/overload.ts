@@ -1,18 +1,5 @@
-/**
- * Detects that the machine or the nodes were overloaded.
- *
- * Overload alone may explain a failure, so it is reported before any advice: "resend lost messages" does
- * not help a node whose messages are waiting in a queue.
- */
-
-import { latencies, type Run } from "@gossip-glomers/checkers";
-import {
-  type Finding,
-  getTraits,
-  type Phrase,
-  phrase,
-  rulesOutBusyMachine,
-} from "@gossip-glomers/diagnostics";
+/** Collects the facts from which diagnostics decide whether the machine or the nodes were overloaded. */
+import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   describeLoad,
@@ -24,8 +11,6 @@ import {
   withoutTargets,
 } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
-import { involvesClient } from "@gossip-glomers/history";
-import { MS_PER_SECOND, NS_PER_SECOND } from "../format.ts";
 
 export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {
   readonly findings?: readonly Pick<Finding, "kind" | "story">[];
@@ -34,45 +19,25 @@ export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "resul
 /** For a run without limits on latency, load matters only once it makes clients time out. */
 const NO_LIMITS = { limit: null, targets: [] };
 
-/** A start that failed sooner than this did not time out: the node exited by itself. */
-const MIN_SLOW_START_SECONDS = 5;
-
-/** The shortest timeout of any workload's clients, which is lin-kv's. */
-const MIN_CLIENT_TIMEOUT_NS = NS_PER_SECOND;
-
-/** A node may consult others before it replies, but hardly over more network hops than this. */
-const MAX_HOPS_PER_REQUEST = 10;
-
-/** Empty if the load affected neither a client nor a challenge, or cannot have caused the failure. */
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
+  const { header, valid, run, machineLoad, findings = [] } = measured;
   const missedChallenge = findChallengeMissedUnderLoad(measured);
-  const saturation = explainSaturation(measured, clientLatencies);
-  const symptoms = describeLoad(measured.machineLoad, missedChallenge ?? NO_LIMITS);
-  if (saturation === null) {
-    const hadEffect = symptoms !== null && (missedChallenge !== null || hasTimeouts(measured.run));
-    if (!hadEffect) return [];
-  }
-  if (isNodesOwnDoing(measured, missedChallenge !== null)) return [];
-  if (measured.valid === false && !mayBeCausedByLoad(measured, clientLatencies)) return [];
-  const headline = saturation ?? phrase("overload-machine");
-  return [headline, ...(symptoms === null ? [adviseOnSaturation(measured)] : describeSymptoms(symptoms))];
+  const symptoms = describeLoad(machineLoad, missedChallenge ?? NO_LIMITS);
+  const hasMissedLimit = missedChallenge !== null;
+  return diagnoseOverload({
+    header,
+    valid,
+    run,
+    findings,
+    machineLoad,
+    symptoms,
+    clientLatencies,
+    hasMissedLimit,
+  });
 }
 
-/** Explains a run in which not all nodes started. Empty if the machine was not the cause. */
 export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phrase[] {
-  if (machineLoad === null || machineLoad.seconds < MIN_SLOW_START_SECONDS) return [];
-  const symptoms = describeLoad(machineLoad, NO_LIMITS);
-  return symptoms === null ? [] : [phrase("overload-machine"), ...describeSymptoms(symptoms)];
-}
-
-function describeSymptoms(symptoms: string): readonly Phrase[] {
-  return [phrase("overload-symptoms", { text: symptoms }), phrase("advice-unload-machine")];
-}
-
-/** Slow nodes and a slow machine look the same in a trace, and a stored run has no record of the load. */
-function adviseOnSaturation({ machineLoad }: MeasuredRun): Phrase {
-  const wasMachineIdle = machineLoad !== null && machineLoad.starvedSeconds === 0;
-  return phrase(wasMachineIdle ? "advice-lower-rate-or-profile" : "advice-slow-nodes-or-machine");
+  return diagnoseSlowStart(machineLoad, describeLoad(machineLoad, NO_LIMITS));
 }
 
 function findChallengeMissedUnderLoad({
@@ -87,74 +52,4 @@ function findChallengeMissedUnderLoad({
       return challenge;
   }
   return null;
-}
-
-/** Whether the nodes caused the timeouts or the load themselves. That holds for a valid run, too. */
-function isNodesOwnDoing({ findings = [] }: MeasuredRun, hasMissedLimit: boolean): boolean {
-  if (findings.some(({ kind }) => kind === "flood" || kind === "exited")) return true;
-  // A missing reply explains a timeout, but not a missed limit on latency.
-  const [first] = findings;
-  if (hasMissedLimit || first === undefined) return false;
-  // The node kept replying to other requests.
-  if (first.kind === "unanswered" || first.kind === "unheard-answer") return true;
-  return rulesOutBusyMachine(first);
-}
-
-function mayBeCausedByLoad(measured: MeasuredRun, clientLatencies: Latencies | null): boolean {
-  const { findings = [], machineLoad } = measured;
-  const [first] = findings;
-  if (first === undefined) return true;
-  if (rulesOutBusyMachine(first)) return false;
-  if (first.kind === "unresponsive") {
-    // Any idle processor would have let the node run, so every second must have been starved.
-    return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;
-  }
-  const { absence, mayBeDueToLoad } = getTraits(first);
-  if (absence === "update") return mayUpdateBeQueued(measured, clientLatencies);
-  return mayBeDueToLoad;
-}
-
-/**
- * Whether an update can still have been on its way at the final reads. Clients' requests wait in the same
- * queues as updates do, so the slowest of them shows how long one hop can take.
- */
-function mayUpdateBeQueued(
-  { header, run, machineLoad }: MeasuredRun,
-  clientLatencies: Latencies | null,
-): boolean {
-  // A lone node that uses no service has every update that it acknowledged, however slow it is.
-  const isAlone = header.nodes.length === 1 && [...run.messages.values()].every(involvesClient);
-  if (isAlone) return false;
-  const { recovery: recoverySeconds } = header.options;
-  if (clientLatencies === null || typeof recoverySeconds !== "number" || hasTimeouts(run)) return true;
-  const slowestHopMs = Math.max(clientLatencies.max, machineLoad?.latestMs ?? 0);
-  return slowestHopMs * MAX_HOPS_PER_REQUEST >= recoverySeconds * MS_PER_SECOND;
-}
-
-function hasTimeouts(run: Run): boolean {
-  return latencies(run).some(({ type, latency }) => type !== "ok" && latency >= MIN_CLIENT_TIMEOUT_NS);
-}
-
-/** Detects that slow replies kept the clients below half of the requested rate. */
-function explainSaturation({ header, run }: MeasuredRun, clientLatencies: Latencies | null): Phrase | null {
-  // In virtual time, nodes take no time to compute.
-  if (clientLatencies === null || header.clock === "virtual") return null;
-  const { rate, concurrency, latency: networkLatencyMs, "time-limit": seconds } = header.options;
-  if (typeof rate !== "number" || typeof concurrency !== "number") return null;
-  if (typeof networkLatencyMs !== "number" || typeof seconds !== "number") return null;
-
-  // Little's law: the rate needs this many requests in flight, and each client has only one.
-  const requiredConcurrency = (clientLatencies.median / MS_PER_SECOND) * rate;
-  if (requiredConcurrency <= concurrency) return null;
-  const isNetworkBound = clientLatencies.median < MAX_HOPS_PER_REQUEST * networkLatencyMs;
-  const performed = countOperationsBegun(run, seconds);
-  const requested = Math.round(rate * seconds);
-  if (isNetworkBound || performed >= requested / 2) return null;
-  return phrase("overload-rate", { rate, performed, requested });
-}
-
-/** The final reads come after the time limit, and are not part of the rate. */
-function countOperationsBegun({ history }: Run, timeLimitSeconds: number): number {
-  const invocations = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
-  return invocations.filter(({ time }) => time < timeLimitSeconds * NS_PER_SECOND).length;
 }

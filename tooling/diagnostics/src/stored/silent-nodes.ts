@@ -5,8 +5,9 @@
  * which, and in Maelstrom's results it looks like slow operations. If `jepsen.log` names the cause, the node
  * already has a finding, and is skipped here.
  */
-import { type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { isClient, type JournalEvent, type Nanoseconds, type StoredRun } from "@gossip-glomers/history";
+import { type Finding, plainFinding } from "../finding.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A request only counts as unanswered if the journal continues this long. A healthy node replies sooner. */
 const MIN_SILENCE_NS = 1e9;

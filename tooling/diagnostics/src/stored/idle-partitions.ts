@@ -4,8 +4,9 @@
  */
 
 import type { Run } from "@gossip-glomers/checkers";
-import { type Finding, type Phrase, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { findNodes, findPartitions, flagValue, type StoredRun, wasAttempted } from "@gossip-glomers/history";
+import { type Finding, plainFinding } from "../finding.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run: Run): readonly Finding[] {
   const wasStarted = wasAttempted(run, "partition");
