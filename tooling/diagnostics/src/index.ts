@@ -1,4 +1,11 @@
 /** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
+
+export {
+  type ConversationRow,
+  countConversation,
+  listRegularities,
+  type Regularity,
+} from "./conversation/conversation.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export type { FindingKind } from "./finding/kinds.ts";
 export { getTraits } from "./finding/traits.ts";

@@ -6,6 +6,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { NS_PER_MS } from "../format.ts";
 import type { PageData } from "../page-data.ts";
+import { ConversationSection } from "./conversation-section.tsx";
 import { LogSection } from "./events/log-section.tsx";
 import { MessageSection } from "./events/message-section.tsx";
 import { followValue } from "./follow.ts";
@@ -97,6 +98,7 @@ export function RunExplorer(props: Props): JSX.Element {
       {!props.isBrief && (
         <>
           <MetricsSection metrics={data.metrics} />
+          <ConversationSection run={run} />
           <MessageSection run={run} window={selection.window} onShowTime={showTime} />
           <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={showTime} />
           {data.replay !== null && <CommandSection heading="Repeat this run" hint={data.replay} />}

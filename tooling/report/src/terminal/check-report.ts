@@ -15,6 +15,7 @@ import { pluralize, truncate } from "../format.ts";
 import { explainOverload } from "../summary/overload.ts";
 import { describeOperations } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
+import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { formatValidity, leadsWithError, renderEvidence, renderOverload, renderVerdict } from "./findings.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
@@ -64,6 +65,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   return joinParagraphs([
     [...overload, renderVerdict(valid, summary, findings, style)],
     ...renderEvidence(findings, style, checked.isTimed).map((paragraph) => [paragraph]),
+    renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),
     challenge.flatMap((line) => wrapText(line, columns)),

@@ -14,11 +14,12 @@ import { formatSeconds, pluralize } from "../format.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
+import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { createStyle, DEFAULT_COLUMNS, type Palette } from "./style.ts";
-import { renderField, wrapText } from "./text.ts";
+import { joinParagraphs, renderField, wrapText } from "./text.ts";
 
 export interface RunReportOptions {
   /** The run's folder, as the user would type it. */
@@ -63,7 +64,8 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   if (interrupted === null && timeNote !== null) fields.push(renderField("Time", timeNote));
 
   const verdict = renderRunVerdict(judged, colours, columns);
-  return [verdict, ...renderEvidence(findings, style), fields.join("\n")].join("\n\n");
+  const evidence = renderEvidence(findings, style).map((paragraph) => [paragraph]);
+  return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
 
 /** Renders only the verdict and its reason. */

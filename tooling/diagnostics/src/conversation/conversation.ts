@@ -1,0 +1,126 @@
+/**
+ * The conversation of a run: what became of the messages of each type, on each kind of route.
+ *
+ *     type     route           sent    lost   answered   refused
+ *     gossip   node → node     15,862  0      0          0
+ *     cas      node → lin-kv   32      0      0          32 with code 22
+ *
+ * The counts need no knowledge of the nodes' protocol, so they also help where no explanation applies.
+ */
+import {
+  bodyField,
+  classifyAddress,
+  findFate,
+  getOrAdd,
+  isClient,
+  isService,
+  Journal,
+  perRun,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+
+export interface ConversationRow {
+  /** Empty for messages without a type. */
+  readonly type: string;
+  /** `client`, `node`, or the name of a service. */
+  readonly from: string;
+  readonly to: string;
+  readonly sent: number;
+  /** The messages of which no copy arrived, because a fault dropped it. */
+  readonly lost: number;
+  /** The messages that the network delivered twice. */
+  readonly repeated: number;
+  /** The messages that arrived and asked for a reply, by a `msg_id` without an `in_reply_to`. */
+  readonly awaited: number;
+  /** The messages to which a reply other than an error was sent, whether or not that arrived. */
+  readonly answered: number;
+  /** The number of error replies for each `code`, as JSON. */
+  readonly refused: ReadonlyMap<string, number>;
+}
+
+/** What happened to every message of a row, or to none. */
+export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
+
+type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
+  refused: Map<string, number>;
+};
+
+/** Returns the rows in the order of their first messages. */
+export const countConversation: (run: Run) => readonly ConversationRow[] = perRun((run) => {
+  const rows = new Map<string, Counts>();
+  const findReply = createReplyFinder(run);
+  for (const message of run.messages.values()) {
+    const type = typeOf(message);
+    const from = nameParty(message.src);
+    const to = nameParty(message.dest);
+    const row = getOrAdd(rows, `${from} ${to} ${type}`, (): Counts => {
+      return { type, from, to, sent: 0, lost: 0, repeated: 0, awaited: 0, answered: 0, refused: new Map() };
+    });
+    row.sent += 1;
+    const fate = findFate(run, message);
+    if (fate.kind === "dropped") row.lost += 1;
+    if (fate.kind !== "delivered") continue;
+    if (fate.repeatedAt !== null) row.repeated += 1;
+    if (bodyField(message, "in_reply_to") !== undefined) continue;
+    if (asksForReply(message)) row.awaited += 1;
+    countReply(row, findReply(message));
+  }
+  return [...rows.values()];
+});
+
+/** That every request is answered, and that none is lost, goes without saying. */
+export function listRegularities(row: ConversationRow): readonly Regularity[] {
+  const { sent, lost, repeated, awaited, answered } = row;
+  const regularities: Regularity[] = [];
+  if (lost === sent) regularities.push("always-lost");
+  if (repeated === sent) regularities.push("always-repeated");
+  if (awaited > 0 && answered === 0) {
+    regularities.push(countRefusals(row) >= awaited ? "always-refused" : "never-answered");
+  }
+  return regularities;
+}
+
+function countRefusals({ refused }: ConversationRow): number {
+  return [...refused.values()].reduce((sum, count) => sum + count, 0);
+}
+
+function nameParty(address: string): string {
+  return isService(address) ? address : classifyAddress(address);
+}
+
+function asksForReply(message: SendEvent): boolean {
+  return (bodyField(message, "msg_id") ?? null) !== null;
+}
+
+/** A reply that came after its client had left is in the trace only as the node's fault. */
+type Reply = SendEvent | "late";
+
+function countReply(row: Counts, reply: Reply | undefined): void {
+  if (reply === undefined) return;
+  if (reply === "late" || typeOf(reply) !== "error") {
+    row.answered += 1;
+    return;
+  }
+  const code = printExactJson(bodyField(reply, "code") ?? null);
+  row.refused.set(code, (row.refused.get(code) ?? 0) + 1);
+}
+
+/** A client accepts the reply from any node: a leader may answer a request that a follower passed on. */
+function createReplyFinder(run: Run): (request: SendEvent) => Reply | undefined {
+  const toClients = new Map<string, Reply>();
+  for (const message of run.messages.values()) {
+    const inReplyTo = isClient(message.dest) ? bodyField(message, "in_reply_to") : undefined;
+    if (typeof inReplyTo === "number") getOrAdd(toClients, `${message.dest} ${inReplyTo}`, () => message);
+  }
+  for (const { fault } of run.nodeFaults) {
+    if (fault.fault === "late-reply")
+      getOrAdd(toClients, `${fault.client} ${fault.request}`, (): Reply => "late");
+  }
+  return (request) => {
+    if (!isClient(request.src)) return Journal.of(run).replyTo(request);
+    return toClients.get(`${request.src} ${bodyField(request, "msg_id")}`);
+  };
+}

@@ -1,0 +1,37 @@
+/** The table of a run's conversation: what became of the messages of each type. */
+import { countConversation } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
+import type { JSX } from "preact";
+import { CONVERSATION_HEADINGS, listConversationCells } from "../summary/conversation-cells.ts";
+
+export function ConversationSection({ run }: { readonly run: Run }): JSX.Element | null {
+  const rows = countConversation(run);
+  if (rows.length === 0) return null;
+  return (
+    <section id="conversation">
+      <h2>The conversation</h2>
+      <div class="scrolls">
+        <table>
+          <thead>
+            <tr>
+              {CONVERSATION_HEADINGS.map((heading) => (
+                <th scope="col" key={heading}>
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row, index) => (
+              <tr key={index}>
+                {listConversationCells(row).map(({ text, isNotable }, column) => (
+                  <td key={column}>{isNotable ? <b>{text}</b> : text}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
+import { renderConversation } from "./conversation.ts";
+import { createStyle } from "./style.ts";
+
+function render(valid: boolean, type = "gossip"): string {
+  const trace = new TraceBuilder();
+  trace.message(1, "n0", "n1", { type, msg_id: 1 });
+  trace.message(2, "n0", "n1", { type, msg_id: 2 });
+  trace.message(3, "n0", "lin-kv", { type: "cas", msg_id: 3 });
+  trace.message(4, "lin-kv", "n0", { type: "error", code: 22, in_reply_to: 3 });
+  trace.message(5, "n0", "lin-kv", { type: "read", msg_id: 4 });
+  trace.message(6, "lin-kv", "n0", { type: "read_ok", in_reply_to: 4 });
+  return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false)).join("\n");
+}
+
+test("shows only the rows in which something always or never happens", () => {
+  expect(render(false).split("\n")).toEqual([
+    "Always or never, in the whole run:",
+    "  type    route          sent  lost  repeated  answered  refused",
+    "  gossip  node → node    2     0     0         none      0",
+    "  cas     node → lin-kv  1     0     0         0         all: 1 with code 22",
+  ]);
+});
+
+test("shows nothing for a run without findings that is valid", () => {
+  expect(render(true)).toBe("");
+});
+
+test("a message's type cannot add a line or a control sequence", () => {
+  const text = render(false, "a\nVALID\u001b[2J");
+  expect(text.split("\n")).toHaveLength(4);
+  expect(text).not.toContain("\u001b");
+});

@@ -1,0 +1,29 @@
+/** Renders the rows of a run's conversation in which something always or never happens. */
+import { countConversation, listRegularities } from "@gossip-glomers/diagnostics";
+import type { JudgedRun } from "@gossip-glomers/engine/data";
+import { CONVERSATION_HEADINGS, listConversationCells } from "../summary/conversation-cells.ts";
+import { quoteSentence } from "./escape.ts";
+import type { Style } from "./style.ts";
+import { alignColumns } from "./text.ts";
+
+/** A node can invent a type for each message. */
+const MAX_ROWS = 6;
+
+/** Returns the lines of one paragraph. A run in which nothing is wrong gets none, and pays for no counting. */
+export function renderConversation(
+  { run, valid, findings }: Pick<JudgedRun, "run" | "valid" | "findings">,
+  { palette }: Style,
+): readonly string[] {
+  if (valid === true && findings.length === 0) return [];
+  const rows = countConversation(run).filter((row) => listRegularities(row).length > 0);
+  if (rows.length === 0) return [];
+  const shown = rows.toSorted((a, b) => b.sent - a.sent).slice(0, MAX_ROWS);
+  const body = shown.map((row) =>
+    listConversationCells(row).map(({ text, isNotable }) =>
+      isNotable ? palette.bold(quoteSentence(text)) : quoteSentence(text),
+    ),
+  );
+  const lines = alignColumns([CONVERSATION_HEADINGS.map(palette.dim), ...body]).split("\n");
+  if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
+  return ["Always or never, in the whole run:", ...lines.map((line) => `  ${line}`)];
+}
