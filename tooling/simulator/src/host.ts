@@ -6,7 +6,7 @@ export { PauseGate } from "./host/in-process/pause-gate.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";
-export { drawStartWallTime } from "./host/start-time.ts";
+export { createWallTimeReader, type ReadWallTime, toUnixMs, type WallTime } from "./host/wall-time.ts";
 export type { Envelope } from "./network/message.ts";
 export type { SimulatedNetwork } from "./network/simulated-network.ts";
 export { Random } from "./random/random.ts";

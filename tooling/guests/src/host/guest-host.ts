@@ -11,7 +11,7 @@ import {
 import {
   type Clock,
   classifyOverlongLine,
-  drawStartWallTime,
+  createWallTimeReader,
   type Envelope,
   FaultReporter,
   type Host,
@@ -20,9 +20,11 @@ import {
   PauseGate,
   quoteLine,
   type Random,
+  type ReadWallTime,
   type Scheduled,
   type SimulatedNetwork,
   sendOutputLine,
+  toUnixMs,
 } from "@gossip-glomers/simulator/host";
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
 import { GuestLog } from "./guest-log.ts";
@@ -50,7 +52,7 @@ export interface GuestHostOptions {
 /** The state that all nodes of a run share. */
 interface Machine {
   readonly clock: Clock;
-  readonly startWallTimeMs: number;
+  readonly readWallTime: ReadWallTime;
   /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
   lastReading: Nanoseconds;
   readonly stdoutQuota: OutputQuota;
@@ -69,7 +71,7 @@ export class GuestHost implements Host {
     this.#options = options;
     this.#machine = {
       clock,
-      startWallTimeMs: drawStartWallTime(random),
+      readWallTime: createWallTimeReader(random),
       lastReading: 0,
       stdoutQuota: new OutputQuota(),
       stderrQuota: new OutputQuota(),
@@ -105,8 +107,8 @@ export class GuestHost implements Host {
   }
 
   #getDisk(node: string): MemoryDisk {
-    const { clock, startWallTimeMs } = this.#machine;
-    const disk = this.#disks.get(node) ?? new MemoryDisk(() => startWallTimeMs + clock.now() / 1e6);
+    const { clock, readWallTime } = this.#machine;
+    const disk = this.#disks.get(node) ?? new MemoryDisk(() => toUnixMs(readWallTime(node, clock.now())));
     this.#disks.set(node, disk);
     return disk;
   }
@@ -129,7 +131,7 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly node: string;
   readonly random: Random;
   readonly sharedRandom: Random;
-  readonly startWallTimeMs: number;
+  readonly toWallTime: GuestSystem["toWallTime"];
   readonly files: ProcessFiles;
   readonly #context: NodeContext;
   /** Holds back input and timers during a pause. */
@@ -150,7 +152,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.node = name;
     this.random = context.random;
     this.sharedRandom = context.sharedRandom;
-    this.startWallTimeMs = machine.startWallTimeMs;
+    this.toWallTime = (at) => machine.readWallTime(name, at);
     this.files = context.files;
     this.#context = context;
     this.#gate = new PauseGate(machine.clock);

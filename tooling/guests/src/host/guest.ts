@@ -5,7 +5,7 @@
  * wait. It gets time, randomness and I/O from its `GuestSystem` alone, so a run is a function of the seed.
  */
 import type { Nanoseconds, NodeFault, Preemption, SourceLocation } from "@gossip-glomers/history";
-import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
+import type { Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
 import type { ProcessFiles } from "./process-files.ts";
 
 /** The simulator's stand-in for the operating system. Each start of a node gets its own. */
@@ -16,8 +16,8 @@ export interface GuestSystem {
   readonly random: Random;
   /** The same stream for all nodes of the run. Only split it: a draw would couple the nodes. */
   readonly sharedRandom: Random;
-  /** The Unix time at which the run began, in whole milliseconds. All nodes share it. */
-  readonly startWallTimeMs: number;
+  /** Returns what the node's wall clock shows at a time of the run, such as a result of `readClock`. */
+  readonly toWallTime: (at: Nanoseconds) => WallTime;
   /** The node's disk, which is empty at the start of a run and survives a restart. */
   readonly files: ProcessFiles;
 

@@ -236,11 +236,9 @@ class GoGuest implements Guest, GoProcess {
       },
       "runtime.nanotime1": (sp) => memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + system.readClock()),
       "runtime.walltime": (sp) => {
-        // Nanoseconds since 1970 would exceed the precision of a number.
-        const ns = (system.startWallTimeMs % 1_000) * NS_PER_MS + system.readClock();
-        const seconds = Math.floor(system.startWallTimeMs / 1_000) + Math.floor(ns / NS_PER_SECOND);
-        memory.writeInt64(wordAt(sp, 0), seconds);
-        memory.writeUint32(wordAt(sp, 1), ns % NS_PER_SECOND);
+        const [wholeMs, remainder] = system.toWallTime(system.readClock());
+        memory.writeInt64(wordAt(sp, 0), Math.floor(wholeMs / 1_000));
+        memory.writeUint32(wordAt(sp, 1), (wholeMs % 1_000) * NS_PER_MS + remainder);
       },
       "runtime.scheduleTimeoutEvent": (sp) =>
         memory.writeUint32(wordAt(sp, 1), this.#startTimer(memory.readInt64(wordAt(sp, 0)))),

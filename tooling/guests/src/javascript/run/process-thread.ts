@@ -1,7 +1,7 @@
 /** The thread of a process that may block on stdin. Its system calls go to `threaded-guest.ts`. */
 import { setImmediate } from "node:timers/promises";
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
-import { Random, type Scheduled } from "@gossip-glomers/simulator/host";
+import { Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import { DiskError, MemoryDisk } from "../../host/memory-disk.ts";
 import { ProcessFiles } from "../../host/process-files.ts";
@@ -28,16 +28,14 @@ export async function runProcessThread(data: ThreadData): Promise<never> {
 
 class RemoteSystem implements ProcessSystem {
   readonly node: string;
-  readonly startWallTimeMs: number;
   readonly random: Random;
   readonly files: ProcessFiles;
   readonly #channel: LockstepChannel<SystemCall, Command>;
   readonly #timers = new Map<number, () => void>();
   #lastTimerId = 0;
 
-  constructor({ node, startWallTimeMs, seed }: ThreadData, channel: LockstepChannel<SystemCall, Command>) {
+  constructor({ node, seed }: ThreadData, channel: LockstepChannel<SystemCall, Command>) {
     this.node = node;
-    this.startWallTimeMs = startWallTimeMs;
     this.random = Random.fromSeed(seed);
     this.#channel = channel;
     // The target only lends its type. The disk must outlive this thread, so every call goes to the simulator's.
@@ -55,6 +53,11 @@ class RemoteSystem implements ProcessSystem {
 
   readClock(): Nanoseconds {
     return Number(this.#call({ kind: "readClock" }));
+  }
+
+  toWallTime(at: Nanoseconds): WallTime {
+    const [wholeMs, remainder] = Object(this.#call({ kind: "toWallTime", at }));
+    return [Number(wholeMs), Number(remainder)];
   }
 
   setTimer(delay: Nanoseconds, callback: () => void): Scheduled {

@@ -1,5 +1,6 @@
 /** The `process`, `performance`, `console` and `node:os` of a JavaScript guest. They are the same on every machine. */
 import { Console } from "node:console";
+import { toUnixMs } from "@gossip-glomers/simulator/host";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { ProcessSystem } from "./process-system.ts";
@@ -74,7 +75,7 @@ export function createProcess(
 
 export function createPerformance({ system, startedAt, unsupported }: ProcessParts): { now(): number } {
   const performance = {
-    timeOrigin: system.startWallTimeMs + startedAt / NS_PER_MS,
+    timeOrigin: toUnixMs(system.toWallTime(startedAt)),
     now: () => (system.readClock() - startedAt) / NS_PER_MS,
     mark: unsupported.createFunction("performance.mark", REASONS.missing),
     measure: unsupported.createFunction("performance.measure", REASONS.missing),

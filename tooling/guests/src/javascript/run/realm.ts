@@ -9,6 +9,7 @@ import {
   moveMessagePortToContext,
   receiveMessageOnPort,
 } from "node:worker_threads";
+import { toUnixMs } from "@gossip-glomers/simulator/host";
 import type { EventLoop } from "./event-loop.ts";
 import type { ProcessParts } from "./process.ts";
 import { acceptThreadValues } from "./shared-types.ts";
@@ -71,7 +72,7 @@ export class Realm {
     for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
     Object.assign(global, timers, nodeGlobals, {
       global,
-      Date: createDate(global.Date, () => Math.floor(system.startWallTimeMs + system.readClock() / 1e6)),
+      Date: createDate(global.Date, () => Math.floor(toUnixMs(system.toWallTime(system.readClock())))),
       AbortSignal: createAbortSignal(timers),
       queueMicrotask: (task: () => void) => queueMicrotask(() => loop.guard(task)),
       structuredClone: (value: unknown) => this.#clone(value),

@@ -13,7 +13,7 @@ import { DiskError } from "../../host/memory-disk.ts";
 import { type ChannelEnd, createChannelEnds, LockstepChannel } from "./lockstep-channel.ts";
 import type { JavaScriptProgram } from "./program.ts";
 
-export interface ThreadData extends Pick<GuestSystem, "node" | "startWallTimeMs"> {
+export interface ThreadData extends Pick<GuestSystem, "node"> {
   readonly program: JavaScriptProgram;
   readonly seed: number;
   readonly channel: ChannelEnd;
@@ -31,6 +31,7 @@ export type Command =
 /** From the process to the simulator. */
 export type SystemCall =
   | { readonly kind: "idle" | "blocked" | "now" | "readClock" }
+  | { readonly kind: "toWallTime"; readonly at: Nanoseconds }
   | { readonly kind: "setTimer"; readonly id: number; readonly delay: Nanoseconds }
   | { readonly kind: "cancelTimer"; readonly id: number }
   | { readonly kind: "writeStdout"; readonly text: string; readonly source: SourceLocation | undefined }
@@ -50,8 +51,8 @@ export class ThreadedGuest implements Guest {
   /** @param threadUrl - a module that calls `runProcessThread` */
   constructor(system: GuestSystem, program: JavaScriptProgram, threadUrl: URL) {
     const [ownEnd, channel] = createChannelEnds();
-    const { node, startWallTimeMs, random } = system;
-    const workerData: ThreadData = { node, startWallTimeMs, program, channel, seed: random.integer(2 ** 32) };
+    const { node, random } = system;
+    const workerData: ThreadData = { node, program, channel, seed: random.integer(2 ** 32) };
     this.#system = system;
     this.#channel = new LockstepChannel(ownEnd);
     this.#thread = new Worker(threadUrl, { workerData, transferList: [channel.port] });
@@ -99,6 +100,8 @@ export class ThreadedGuest implements Guest {
       case "now":
       case "readClock":
         return system[call.kind]();
+      case "toWallTime":
+        return system.toWallTime(call.at);
       case "setTimer":
         return this.#setTimer(call.id, call.delay);
       case "cancelTimer":

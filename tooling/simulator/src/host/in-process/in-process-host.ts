@@ -18,7 +18,7 @@ import { milliseconds } from "../../vocabulary.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
-import { drawStartWallTime } from "../start-time.ts";
+import { createWallTimeReader, type ReadWallTime, toUnixMs } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 
@@ -52,12 +52,12 @@ export interface InProcessHostOptions {
 
 export class InProcessHost implements Host {
   readonly #options: InProcessHostOptions;
-  readonly #startWallTimeMs: number;
+  readonly #readWallTime: ReadWallTime;
   readonly #startCounts = new Map<string, number>();
 
   constructor(options: InProcessHostOptions) {
     this.#options = options;
-    this.#startWallTimeMs = drawStartWallTime(options.random);
+    this.#readWallTime = createWallTimeReader(options.random);
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
@@ -66,7 +66,7 @@ export class InProcessHost implements Host {
     const context: NodeContext = {
       name,
       clock,
-      startWallTimeMs: this.#startWallTimeMs,
+      readWallTime: this.#readWallTime,
       network,
       random: this.#createNodeStream(name),
       events,
@@ -95,8 +95,7 @@ export class InProcessHost implements Host {
 interface NodeContext {
   readonly name: string;
   readonly clock: Clock;
-  /** The wall time at the start of the run, in milliseconds since the Unix epoch. All nodes share it. */
-  readonly startWallTimeMs: number;
+  readonly readWallTime: ReadWallTime;
   readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly events: HostEvents;
@@ -159,7 +158,8 @@ class InProcessNode implements HostedNode, Runtime {
   }
 
   wallTime(): number {
-    return this.#context.startWallTimeMs + this.now();
+    const { name, clock, readWallTime } = this.#context;
+    return toUnixMs(readWallTime(name, clock.now()));
   }
 
   random(): number {
