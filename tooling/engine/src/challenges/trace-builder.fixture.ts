@@ -31,7 +31,7 @@ export class TraceBuilder {
     const process = this.#process++;
     const request = this.message(from, "c1", node, { type: f, msg_id: this.#messages });
     this.#operation(from, { type: "invoke", process, f, value: f === "read" ? null : value }, node);
-    const reply = this.message(to, node, "c1", { type: `${f}_ok` });
+    const reply = this.message(to, node, "c1", { type: `${f}_ok`, in_reply_to: request });
     return this.#operation(to, { type, process, f, value }, node, { request, reply });
   }
 

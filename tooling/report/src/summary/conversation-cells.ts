@@ -17,6 +17,8 @@ export interface ConversationCell {
   readonly text: string;
   /** Whether the cell says that something always or never happened. */
   readonly isNotable: boolean;
+  /** Whether it counts nothing, and that is nothing special. */
+  readonly isEmpty: boolean;
 }
 
 const MAX_TYPE_LENGTH = 24;
@@ -28,19 +30,22 @@ const NOT_APPLICABLE = "–";
 
 export function listConversationCells(row: ConversationRow): readonly ConversationCell[] {
   const regularities = listRegularities(row);
-  const plain = (text: string): ConversationCell => ({ text, isNotable: false });
-  const cell = (regularity: Regularity, notable: string, text: string): ConversationCell =>
-    regularities.includes(regularity) ? { text: notable, isNotable: true } : plain(text);
-  const isRequest = row.awaited > 0 || row.answered > 0 || row.refused.size > 0;
+  const label = (text: string): ConversationCell => ({ text, isNotable: false, isEmpty: false });
+  function cell(regularity: Regularity, notableText: string, count: number, text: string): ConversationCell {
+    if (regularities.includes(regularity)) return { text: notableText, isNotable: true, isEmpty: false };
+    return { text, isNotable: false, isEmpty: count === 0 };
+  }
+  const { type, from, to, sent, lost, repeated, awaited, answered, refused } = row;
+  const isRequest = awaited > 0 || answered > 0 || refused.size > 0;
   const refusals = formatRefusals(row);
   return [
-    plain(row.type === "" ? "(no type)" : truncate(row.type, MAX_TYPE_LENGTH)),
-    plain(`${row.from} → ${row.to}`),
-    plain(groupDigits(row.sent)),
-    cell("always-lost", "all", groupDigits(row.lost)),
-    cell("always-repeated", "all", groupDigits(row.repeated)),
-    cell("never-answered", "none", isRequest ? groupDigits(row.answered) : NOT_APPLICABLE),
-    cell("always-refused", `all: ${refusals}`, isRequest ? refusals : NOT_APPLICABLE),
+    label(type === "" ? "(no type)" : truncate(type, MAX_TYPE_LENGTH)),
+    label(`${from} → ${to}`),
+    label(groupDigits(sent)),
+    cell("always-lost", "all", lost, groupDigits(lost)),
+    cell("always-repeated", "all", repeated, groupDigits(repeated)),
+    cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
+    cell("always-refused", `all: ${refusals}`, refused.size, isRequest ? refusals : NOT_APPLICABLE),
   ];
 }
 

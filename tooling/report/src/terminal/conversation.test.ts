@@ -17,9 +17,9 @@ function render(valid: boolean, type = "gossip"): string {
 test("shows only the rows in which something always or never happens", () => {
   expect(render(false).split("\n")).toEqual([
     "Always or never, in the whole run:",
-    "  type    route          sent  lost  repeated  answered  refused",
-    "  gossip  node → node    2     0     0         none      0",
-    "  cas     node → lin-kv  1     0     0         0         all: 1 with code 22",
+    "  type    route          sent  answered  refused",
+    "  gossip  node → node    2     none      0",
+    "  cas     node → lin-kv  1     0         all: 1 with code 22",
   ]);
 });
 

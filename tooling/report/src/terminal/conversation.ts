@@ -1,7 +1,11 @@
 /** Renders the rows of a run's conversation in which something always or never happens. */
 import { countConversation, listRegularities } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
-import { CONVERSATION_HEADINGS, listConversationCells } from "../summary/conversation-cells.ts";
+import {
+  CONVERSATION_HEADINGS,
+  type ConversationCell,
+  listConversationCells,
+} from "../summary/conversation-cells.ts";
 import { quoteSentence } from "./escape.ts";
 import type { Style } from "./style.ts";
 import { alignColumns } from "./text.ts";
@@ -18,12 +22,14 @@ export function renderConversation(
   const rows = countConversation(run).filter((row) => listRegularities(row).length > 0);
   if (rows.length === 0) return [];
   const shown = rows.toSorted((a, b) => b.sent - a.sent).slice(0, MAX_ROWS);
-  const body = shown.map((row) =>
-    listConversationCells(row).map(({ text, isNotable }) =>
-      isNotable ? palette.bold(quoteSentence(text)) : quoteSentence(text),
-    ),
-  );
-  const lines = alignColumns([CONVERSATION_HEADINGS.map(palette.dim), ...body]).split("\n");
+  const cells = shown.map(listConversationCells);
+  // Columns of zeros are left out, so that the table fits a narrow terminal.
+  const isShown = (_: unknown, column: number): boolean =>
+    cells.some((row) => row[column]?.isEmpty === false);
+  const format = ({ text, isNotable }: ConversationCell): string =>
+    isNotable ? palette.bold(quoteSentence(text)) : quoteSentence(text);
+  const headings = CONVERSATION_HEADINGS.filter(isShown).map(palette.dim);
+  const lines = alignColumns([headings, ...cells.map((row) => row.filter(isShown).map(format))]).split("\n");
   if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
   return ["Always or never, in the whole run:", ...lines.map((line) => `  ${line}`)];
 }
