@@ -51,7 +51,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
         {key !== null && `, for key ${abbreviateMiddle(key, MAX_CELL_CHARS)}`}
       </h2>
       <div class="tables">
-        <div class="scroller">
+        <div class="order-table">
           <div class="drawing">
             <LaneDrawing lanes={lanes} height={lines.length * LINE_HEIGHT_PX} active={hovered ?? selected} />
           </div>
@@ -197,7 +197,7 @@ function Alternatives({ blocked, linearization }: AlternativesProps): JSX.Elemen
     MAX_COMPARED_CHARS,
   );
   return (
-    <div class="scroller">
+    <div class="order-table">
       <table>
         <thead>
           <tr>
