@@ -54,8 +54,6 @@ export const SERVICE_CLAIMS = {
   },
   "overwrote-with-relayed-value": (p: Update & Overwrite & { from: string; type: string }): string =>
     `${p.node} got ${formatBodyValue(p.value)} in ${p.from}'s "${firstWords(p.type, 2)}", and stored it. By then, ${p.service} held ${formatBodyValue(p.lost)} from ${p.by}.`,
-  "overwrote-after-restart": (p: Update & Overwrite & { at: Nanoseconds }): string =>
-    `${p.node} was killed at ${formatTime(p.at)}. After its restart it wrote ${formatOverwrite(p)} at ${p.service}.`,
   "writes-reordered": (p: Update & Overwrite): string => {
     const first = `${p.node} asked ${p.service} to store ${formatBodyValue(p.value)}`;
     const second = `${p.by === p.node ? "" : `${p.by} asked for `}${formatBodyValue(p.lost)}`;

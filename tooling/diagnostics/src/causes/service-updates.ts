@@ -11,7 +11,7 @@
  * So the recognisers compare an update with the node's last read and with the key's previous update.
  */
 import { bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
-import { listCrashes, type SendEvent } from "@gossip-glomers/history";
+import type { SendEvent } from "@gossip-glomers/history";
 import { isFromPeer, Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
@@ -103,27 +103,6 @@ export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | 
   return cause(claim, phrase("advice-relayed-value-is-old"));
 }
 
-/**
- * Recognises an update with which a restarted node replaced what it had stored before it was killed. A
- * correct node does that too, so the caller must have established that the update lost something.
- */
-export function explainOverwriteAfterRestart(run: Run, update: ServiceCall): Cause | undefined {
-  const { node, previousUpdate: overwritten, request } = update;
-  if (overwritten?.node !== node) return undefined;
-
-  const kills = listCrashes(run, node);
-  const kill = kills.find(({ from }) => overwritten.request.at < from && from < request.at);
-  if (kill === undefined) return undefined;
-
-  const claim: Claim = {
-    kind: "overwrote-after-restart",
-    ...getOverwriteParams(update, overwritten),
-    at: kill.from,
-    messages: [overwritten.request.id, request.id],
-  };
-  return cause(claim, phrase("advice-load-before-writing"));
-}
-
 export function describeRefusedCas({ node, service, from, value, request, reply }: ServiceCall): Claim {
   return {
     kind: "cas-refused",
@@ -161,7 +140,7 @@ export function explainForwardedRefusal(
 }
 
 /** Whether a call is a cas that found another value than it expected. */
-export function hasFailedPrecondition({ type, reply }: ServiceCall): boolean {
+function hasFailedPrecondition({ type, reply }: ServiceCall): boolean {
   return type === "cas" && bodyField(reply, "code") === PRECONDITION_FAILED;
 }
 

@@ -20,7 +20,6 @@ export const CAUSE_WORDING = {
   "advice-cas-would-notice": "A cas would have noticed.",
   "advice-retry-instead-of-failing":
     "That is normal under contention: read again and retry, instead of passing the error on.",
-  "advice-load-before-writing": "Does it load all that it had stored before it writes again?",
 
   // Restarts
   "advice-survive-crash": "Confirm a change only once it is stored where it survives a crash.",

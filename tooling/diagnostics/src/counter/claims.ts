@@ -4,7 +4,6 @@ import { listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { formatTime } from "../wording/time.ts";
 import type { PeerField } from "./peer-fields.ts";
-import type { MergeModel, MergeRule, MergeTarget } from "./wrong-merge.ts";
 
 interface WrongTotalParams {
   /** Empty if the run has no trace. */
@@ -63,14 +62,8 @@ export const COUNTER_CLAIMS = {
   // Replication between nodes
   "deltas-lost": (p: PeerField & { to: string; sum: number }): string =>
     `Lost "${firstWords(p.type, 2)}" messages to ${p.to} hold ${p.sum}, exactly what is missing.`,
-  "total-matches-merge": (p: MergeModel & { node: string; total: number }): string =>
-    `${p.total} results if ${p.node} ${describeMerge(p)}.`,
-  "answered-before-replies": (p: { node: string; type: string; callees: readonly string[] }): string =>
-    `While it handled the read, ${p.node} sent "${firstWords(p.type, 2)}" to ${listNodes(p.callees)}, but answered before it had a reply.`,
 
   // Key-value services
-  "service-returned-right-total": (p: AtService & { total: number }): string =>
-    `${p.service} had answered ${p.node}'s last read with ${p.total}.`,
   "stored-sum-differs": (p: AtService & { addedSum: number; storedSum: number }): string =>
     `${p.node}'s clients added ${p.addedSum}, but its updates of ${p.service} added ${p.storedSum}.`,
 } as const;
@@ -83,23 +76,4 @@ function describeRightTotal({ total, min, max }: WrongTotalParams): string {
   if (min === max) return `${min}`;
   if (Number(total) < min) return `at least ${min}`;
   return Number(total) > max ? `at most ${max}` : "something else";
-}
-
-/** For each target, the node's own number, and the words that select the received one from the field. */
-const MERGE_OPERANDS: Readonly<Record<MergeTarget, { own: string; selection: string }>> = {
-  total: { own: "its total", selection: "the" },
-  sender: { own: "its count for the sender", selection: "the" },
-  entries: { own: "its own copy", selection: "each entry of" },
-  "peer-entries": { own: "its own copy", selection: "each other node's entry of" },
-};
-
-const MERGE_CLAUSES: Readonly<Record<MergeRule, (own: string, received: string) => string>> = {
-  add: (own, received) => `adds ${received} to ${own}`,
-  maximum: (own, received) => `takes the maximum of ${own} and ${received}`,
-  replace: (own, received) => `lets ${received} replace ${own}`,
-};
-
-function describeMerge({ type, field, target, rule }: MergeModel): string {
-  const { own, selection } = MERGE_OPERANDS[target];
-  return MERGE_CLAUSES[rule](own, `${selection} "${firstWords(field, 2)}" in every "${firstWords(type, 2)}"`);
 }

@@ -1,20 +1,17 @@
 /**
  * Recognises an update of a stored counter that wiped out an earlier one. A cas notices that its key has
- * changed, but a plain write does not. There are four ways, which are tried in this order:
+ * changed, but a plain write does not. There are three ways, which are tried in this order:
  *
  * 1. Two nodes race:          n0 reads 3, n2 writes 6, n0 writes 4.
  * 2. A write is overtaken:    n0 sends 22 and then 25, and the service executes 22 last.
  * 3. Two handlers race:       like 1, but within one node.
- * 4. A node forgets its sum:  n0 writes 13, is killed, starts from 0, and writes 2.
  *
  * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
  */
+
 import type { Run } from "@gossip-glomers/checkers";
-import {
-  explainOverwrite,
-  explainOverwriteAfterRestart,
-  explainRelayedOverwrite,
-} from "../causes/service-updates.ts";
+import { explainRestart } from "../causes/restart.ts";
+import { explainOverwrite, explainRelayedOverwrite } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
@@ -38,8 +35,14 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 
   const lossyWrites = uninformedWrites.filter((write) => losesOwnUpdate(run, write));
   const write = lossyWrites.find((lossy) => lastUpdates.includes(lossy)) ?? lossyWrites.at(-1);
-  if (write !== undefined) return explainOverwriteAfterRestart(run, write) ?? explainOverwrite(write);
-  return explainForgottenSum(run, updates);
+  return write && explainOwnOverwrite(run, write);
+}
+
+/** A node that was restarted between its two writes did not race with itself. */
+function explainOwnOverwrite(run: Run, write: ServiceCall): Cause | undefined {
+  const overwrite = explainOverwrite(write);
+  const restart = explainRestart(run, write.node, write.previousUpdate?.request.at ?? 0, write.request.at);
+  return overwrite && restart ? { claims: [...overwrite.claims, ...restart.claims] } : overwrite;
 }
 
 /** Whether a plain write replaced another number than the one that its node had read last. */
@@ -98,14 +101,4 @@ function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
 function lowersGrowingSum(run: Run, update: ServiceCall): boolean {
   const hasFallen = getStoredNumber(update) < getStoredNumber(update.previousUpdate);
   return hasFallen && !hasDecrements(listAdds(run));
-}
-
-/** Recognises a restarted node that did read its old sum, to answer a client, but still counts from 0. */
-function explainForgottenSum(run: Run, updates: readonly ServiceCall[]): Cause | undefined {
-  for (const update of updates) {
-    if (!lowersGrowingSum(run, update)) continue;
-    const restart = explainOverwriteAfterRestart(run, update);
-    if (restart !== undefined) return restart;
-  }
-  return undefined;
 }

@@ -1,8 +1,8 @@
 /**
  * Explains a wrong total of a counter that the nodes replicate among themselves, without a service.
  *
- * A total that is too low may lack adds that never reached the reading node. Otherwise the node may merge
- * what did reach it by the wrong rule. If neither fits, the story quotes the last messages that it received.
+ * A total that is too low may lack adds that never reached the reading node. Otherwise the story quotes
+ * the last messages that it received.
  */
 import type { Run } from "@gossip-glomers/checkers";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
@@ -11,8 +11,6 @@ import { phrase } from "../wording/phrase.ts";
 import { listCounterNodes } from "./adds.ts";
 import { explainLostDeltas, explainUnreachedAdd } from "./lost-adds.ts";
 import { explainConcurrentAdds, explainKilledNode, explainPartialSum } from "./missing-adds.ts";
-import { explainUnawaitedRequests } from "./unawaited-requests.ts";
-import { explainWrongMerge } from "./wrong-merge.ts";
 import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
 
 export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | undefined {
@@ -22,7 +20,6 @@ export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | und
   return (
     explainIsolatedNodes(run, read.node, phrase("advice-every-node-needs-every-add")) ??
     explainUnknownAdds(run, read) ??
-    explainWrongMerge(run, read) ??
     explainPartialSum(run, read)
   );
 }
@@ -38,9 +35,6 @@ function explainSingleNode(run: Run, read: WrongRead): Cause | undefined {
 function explainUnknownAdds(run: Run, read: WrongRead): Cause | undefined {
   if (!mayLackAdds(run, read)) return undefined;
   return (
-    explainLostDeltas(run, read) ??
-    explainKilledNode(run, [read.node]) ??
-    explainUnawaitedRequests(run, read) ??
-    explainUnreachedAdd(run, read)
+    explainLostDeltas(run, read) ?? explainKilledNode(run, [read.node]) ?? explainUnreachedAdd(run, read)
   );
 }

@@ -13,14 +13,11 @@ import {
 } from "../causes/service-reads.ts";
 import { isBetweenNodes } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
-import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import type { Cause } from "../finding/cause.ts";
 import { listCounterNodes } from "./adds.ts";
 import { explainLostUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
-import { explainUnawaitedRequests } from "./unawaited-requests.ts";
 import { explainUnstoredAdds } from "./unstored-adds.ts";
 import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
 
@@ -45,11 +42,9 @@ export function explainStoredCounter(
 
   const calls = listCallsBeforeReply(run, read);
   // Old data can only lack adds.
-  if (!mayLackAdds(run, read)) return explainIgnoredRead(calls, isAcceptable);
+  if (!mayLackAdds(run, read)) return undefined;
   return (
     explainStaleRead(run, read, calls) ??
-    explainIgnoredRead(calls, isAcceptable) ??
-    explainUnawaitedRequests(run, read) ??
     // A cache can be blamed only if the service is known to hold the right total.
     (storesPlainNumbers ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
     explainPartialSum(run, read)
@@ -91,21 +86,4 @@ function explainStaleRead(run: Run, read: WrongRead, calls: readonly ServiceCall
     if (staleRead !== undefined) return staleRead;
   }
   return undefined;
-}
-
-/**
- * Recognises a node that got the right total from the service, and answered with another.
- *
- *     seq-kv → n0   read_ok   value 22
- *     n0 → c1       read_ok   value 12
- */
-function explainIgnoredRead(
-  calls: readonly ServiceCall[],
-  isAcceptable: (total: number) => boolean,
-): Cause | undefined {
-  const lastRead = calls.findLast(({ type }) => type === "read");
-  if (typeof lastRead?.value !== "number" || !isAcceptable(lastRead.value)) return undefined;
-  const { node, service, value: total, reply } = lastRead;
-  const claim: Claim = { kind: "service-returned-right-total", node, service, total, messages: [reply.id] };
-  return cause(claim, phrase("advice-use-what-was-read"));
 }

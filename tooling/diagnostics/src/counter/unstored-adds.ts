@@ -13,13 +13,13 @@
 import type { Run } from "@gossip-glomers/checkers";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { Journal } from "../evidence/journal.ts";
-import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasDecrements, isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
 import { listPeerMessages } from "./peer-fields.ts";
-import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
+import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { measureShortfall, type WrongRead } from "./wrong-read.ts";
 
 /** An update, and by how much it changes its key if it succeeds. */
@@ -82,13 +82,8 @@ function explainImbalance(run: Run, balance: Balance): Cause {
   if (hasDecrements(listAddsAt(run, node))) {
     // A lost add can then make the sum too high or too low, so only an exact match points to a cause.
     if (shortfall !== refusedSum) return cause(imbalance);
-  } else if (shortfall < 0) {
-    return cause(
-      imbalance,
-      wentOnWithoutOutcome(run, balance) ? phrase("advice-add-stored-twice") : undefined,
-    );
-  } else if (shortfall > refusedSum) {
-    // More is missing than all refused updates together would have added.
+  } else if (shortfall < 0 || shortfall > refusedSum) {
+    // The refused updates cannot account for the difference.
     return cause(imbalance);
   }
 
@@ -98,18 +93,6 @@ function explainImbalance(run: Run, balance: Balance): Cause {
     claims: [imbalance, describeRefusedCas(abandoned)],
     advice: phrase("advice-keep-delta-until-stored"),
   };
-}
-
-/** Whether the node sent another request for a key while a successful update of it was still unanswered. */
-function wentOnWithoutOutcome(run: Run, { node, changes }: Balance): boolean {
-  const journal = Journal.of(run);
-  const calls = listServiceCalls(run).filter((call) => call.node === node);
-  const isSentDuring = (call: ServiceCall, update: ServiceCall) =>
-    getStorageKey(call) === getStorageKey(update) &&
-    call.request.id > update.request.id &&
-    journal.sendPosition(call.request) < journal.arrivalPosition(update.reply);
-  const applied = changes.filter(({ call, delta }) => call.isOk && delta !== 0);
-  return applied.some(({ call: update }) => calls.some((call) => isSentDuring(call, update)));
 }
 
 /** In the order of sending. */

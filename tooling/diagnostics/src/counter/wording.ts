@@ -29,21 +29,12 @@ export const COUNTER_WORDING = {
   "advice-every-node-needs-every-add": "Every node must hear of every add.",
   "advice-send-every-add-to-all": (p: { wasMessageLost: boolean }): string =>
     `Does it tell all nodes of each add, even the last${p.wasMessageLost ? ", and again if a message is lost" : ""}?`,
-  "advice-wait-for-replies": "Wait for the replies first.",
   "advice-resend-and-count-once": "Resend until acknowledged, and count each once.",
 
   // Merging what peers send
-  "advice-count-each-add-once": "Does an add count again when it is resent, or as part of a total?",
-  "advice-do-not-add-counts": "That counts old adds again. Keep the newer count instead.",
-  "advice-keep-count-per-node": "A single total cannot combine concurrent adds. Keep one count per node.",
-  "advice-keep-greater-count": "An older count then overwrites a newer one. Keep the greater.",
-  "advice-count-decrements-separately":
-    "A maximum ignores decrements. Count increments and decrements separately.",
 
   // Key-value services
-  "advice-use-what-was-read": "Does the node always use the value that it reads?",
   "advice-keep-delta-until-stored": "Does it keep a delta until the cas that stores it has succeeded?",
-  "advice-add-stored-twice": "Does it store an add again before it knows the outcome of the first attempt?",
 
   // Warnings
   "last-reads-undecided": "The last reads could not be judged.",

@@ -14,12 +14,6 @@ export const ECHO_CLAIMS = {
     `${p.node ?? "A node"} echoed ${formatEcho(p.text, renderer)} as ${formatEcho(p.echo, renderer)}.`,
   "echo-refused": (p: EchoRequestParams, renderer: Renderer): string =>
     `${p.node ?? "A node"} refused to echo ${formatEcho(p.text, renderer)}.`,
-
-  // These two cite the request whose text the node echoed instead.
-  "echo-of-concurrent-request": (p: { client: string; node: string }): string =>
-    `That is what ${p.client} had sent. ${p.node} was handling both requests concurrently.`,
-  "echo-of-earlier-request": (p: { client: string; node: string }): string =>
-    `That is what ${p.client} had sent to ${p.node}.`,
 } as const;
 
 /** Clients send three words, so one more shows a difference at the end. */

@@ -54,53 +54,6 @@ describe("checkEcho", () => {
     ]);
   });
 
-  test("names the earlier request whose text was echoed", () => {
-    const script = new Script();
-    const succeedWith = (text: string) => ({ type: "ok", value: echoOk(text), reply: echoOk(text) }) as const;
-    script.operation(0, 0, "n0", "echo", "a", { at: 2, ...succeedWith("a") });
-    script.operation(10, 1, "n0", "echo", "b", { at: 12, ...succeedWith("a") });
-    const [finding] = checkEcho(runOfEvents(script.events)).findings;
-    expect(finding?.story.because).toBe(
-      "That is what c0 had sent to n0. What does a node keep from one request to the next?",
-    );
-  });
-
-  test("names a concurrent request whose text was echoed", () => {
-    const script = new Script();
-    script.operation(10, 0, "n0", "echo", "b", { at: 30, type: "info" });
-    script.operation(20, 1, "n0", "echo", "a", {
-      at: 22,
-      type: "ok",
-      value: echoOk("b"),
-      reply: echoOk("b"),
-    });
-    const [finding] = checkEcho(runOfEvents(script.events)).findings;
-    expect(finding?.story.because).toBe(
-      "That is what c0 had sent. n0 was handling both requests concurrently. Do both share one variable?",
-    );
-  });
-
-  test("does not claim concurrency of a node that replies in order", () => {
-    const script = new Script();
-    // Both requests have arrived at 12 ms, and the second reply has the first text.
-    script.operation(10, 0, "n0", "echo", "a", {
-      at: 20,
-      type: "ok",
-      value: echoOk("a"),
-      reply: echoOk("a"),
-    });
-    script.operation(12, 1, "n0", "echo", "b", {
-      at: 22,
-      type: "ok",
-      value: echoOk("a"),
-      reply: echoOk("a"),
-    });
-    const [finding] = checkEcho(runOfEvents(script.events.toSorted((a, b) => a.at - b.at))).findings;
-    expect(finding?.story.because).toBe(
-      "That is what c0 had sent to n0. What does a node keep from one request to the next?",
-    );
-  });
-
   test("explains why a refusal counts as wrong", () => {
     const script = new Script();
     const error = [keyword("temporarily-unavailable"), "try later"];

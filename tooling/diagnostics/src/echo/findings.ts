@@ -13,10 +13,8 @@ import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
-import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, type Operand, phrase } from "../wording/phrase.ts";
-import { explainMixedUpRequests } from "./mixed-up-requests.ts";
 
 export function explainEcho(run: Run, { wrong }: EchoAnalysis): readonly Finding[] {
   const mismatches = wrong.filter(({ completion }) => completion.type === "ok");
@@ -33,19 +31,10 @@ function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
   const { invocation, completion } = call;
   const node = findReplier(run, call);
   const echo = readEcho(run, call);
-  const { claims = [], advice } = explainMixedUpRequests(run, completion) ?? {};
-  // The other request is innocent: the root cause is the reply.
-  const otherRequests = claimSteps(run, claims).map(({ isGuilty: _, ...step }) => step);
   const wrongReply = replyStep(run, completion, { isWrong: true, isGuilty: true });
   return buildCase({
     headline: { kind: "echo-mismatch", node, text: historyValue(invocation.value), echo },
-    claims,
-    advice,
-    steps: [
-      ...otherRequests,
-      requestStep(run, completion),
-      { ...wrongReply, phrase: phrase("step-echoes", { node, echo }) },
-    ],
+    steps: [requestStep(run, completion), { ...wrongReply, phrase: phrase("step-echoes", { node, echo }) }],
     ...locateCall(run, call),
   });
 }

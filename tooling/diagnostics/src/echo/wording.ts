@@ -12,6 +12,4 @@ export const ECHO_WORDING = {
     `It ${p.refusal === null ? "did not reply" : renderer.phrase(p.refusal)}. An error does not count as an echo.`,
   "step-echoes": (p: { node: string | null; echo: Operand }, renderer: Renderer): string =>
     `${p.node ?? "the node"} echoes ${formatEcho(p.echo, renderer)}`,
-  "advice-shared-variable": "Do both share one variable?",
-  "advice-state-between-requests": "What does a node keep from one request to the next?",
 } as const;

@@ -289,7 +289,7 @@ export class ValueFlow {
 }
 
 /** Maps each value to the first item that contains it. */
-export function indexFirstByValue<Item extends Pick<Receipt, "values">>(
+function indexFirstByValue<Item extends Pick<Receipt, "values">>(
   items: readonly Item[],
 ): ReadonlyMap<WrittenValue, Item> {
   const firstByValue = new Map<WrittenValue, Item>();

@@ -16,7 +16,6 @@ import { explainFailedOperation } from "../replies/failed-operation.ts";
 import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
-import { findRetryLoop } from "../triage/retry-loop.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
@@ -64,14 +63,12 @@ function explainException(run: Run, op: Operation): FindingCase {
 
 function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
   const time = op.time - findInvocation(run, op).time;
-  const { request } = findLastExchange(run, op);
-  const loop = request === undefined ? null : findRetryLoop(run, request, op.time);
-  const { claims, advice = describeConsequence(op), steps } = loop ?? explainFailedOperation(run, op);
+  const { claims, steps } = explainFailedOperation(run, op);
   return {
     headline: { kind: "request-timed-out", node, type: op.f, time },
     // The headline already says that there was no reply.
     claims: claims.filter(({ kind }) => kind !== "sent-no-reply"),
-    advice,
+    advice: describeConsequence(op),
     steps,
     details: [quoteException(op)],
     quotes: [],

@@ -8,7 +8,6 @@ import { groupBy, lazily, type Run } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
-import { sortSteps } from "../steps/arrange.ts";
 import { completeSteps, warnOfOtherRequests } from "../steps/context-steps.ts";
 import type { Step, StoryCase, StoryStep } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
@@ -36,8 +35,6 @@ export interface FindingCase {
   readonly claims?: readonly Claim[];
   /** The details that the story shows. The default is all of them. */
   readonly quotes?: readonly Phrase[];
-  /** Whether the steps show the whole mistake, so that the node's other messages would only distract. */
-  readonly needsNoContext?: boolean;
 }
 
 /** Explaining is slow and most readers look only at the first case, so a case may be computed on demand. */
@@ -178,8 +175,7 @@ function getLabel({ label, headline }: FindingCase): Phrase {
 }
 
 /** If the headline names a key, the context that is added to the steps is limited to that key. */
-function buildSteps(run: Run, { steps = [], claims = [], needsNoContext }: FindingCase): readonly Step[] {
-  if (needsNoContext) return sortSteps(steps);
+function buildSteps(run: Run, { steps = [], claims = [] }: FindingCase): readonly Step[] {
   const [headline] = claims;
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
   return completeSteps(run, steps, key);

@@ -51,7 +51,6 @@ type OwnKind =
   | "malformed-operation"
   | "malformed-reply"
   | "missing-key"
-  | "misused-state"
   | "model-error"
   | "never-ok"
   | "never-read"

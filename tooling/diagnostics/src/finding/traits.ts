@@ -165,7 +165,6 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "stale-read": PLAIN,
   "changed-answer": BAD_OUTPUT,
   "diverged-replicas": PLAIN,
-  "misused-state": PLAIN,
   "not-replicated": PLAIN,
   "unwritten-value": PLAIN,
   "vanished-write": PLAIN,

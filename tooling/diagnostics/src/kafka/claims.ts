@@ -15,8 +15,6 @@ import { formatRecord } from "./wording.ts";
 /** What had not happened to a record yet when a poll went past it. */
 export type PendingStage = "received" | "acknowledged";
 
-export type LogEnd = "first" | "last";
-
 interface RecordAtNode extends RecordParams {
   readonly node: string;
 }
@@ -39,17 +37,6 @@ interface PollPastGap {
   readonly offset: number;
   /** The later offset that the poll returned. */
   readonly nextOffset: number;
-}
-
-interface CounterMovedBack {
-  readonly node: string;
-  readonly service: string;
-  readonly serviceKey: BodyValue;
-  readonly from: BodyValue;
-  readonly to: BodyValue;
-  /** The node whose cas then raised the counter again, and the value that it set. */
-  readonly casNode: string;
-  readonly casValue: BodyValue;
 }
 
 interface StaleCommit {
@@ -153,33 +140,16 @@ export const KAFKA_CAUSE_CLAIMS = {
   // Conflicting offsets
   "offsets-assigned-independently": (p: { nodes: readonly string[]; key: string }): string =>
     `${listNodes(p.nodes)} each number the messages of key ${p.key} for themselves.`,
-  "sends-overlapped": (p: RecordAtNode & { nextValue: Operand }, renderer: Renderer): string =>
-    `${p.node} was still handling value ${formatOperand(p.value, renderer)} when ${formatOperand(p.nextValue, renderer)} came.`,
   "record-forwarded-again": (p: RecordAtNode & { to: string }): string =>
     `${p.node} sent it to ${p.to} again, and both messages arrived.`,
   "poll-starts-early": (p: { key: string; fromOffset: number; firstOffset: number }): string =>
     `The client had asked for key ${p.key} from offset ${p.fromOffset} on, but the answer begins at ${p.firstOffset}.`,
-  "counter-moved-back": (p: CounterMovedBack): string => {
-    const write = `${p.node}'s write moved ${formatBodyValue(p.serviceKey)} in ${p.service} back`;
-    const cas = `${p.casNode}'s cas to ${formatBodyValue(p.casValue)}`;
-    return `${write} from ${formatBodyValue(p.from)} to ${formatBodyValue(p.to)}. After that, ${cas} succeeded.`;
-  },
-  "offset-cas-failed": (p: { node: string; service: string; to: BodyValue }): string =>
-    `${p.service} refused ${p.node}'s cas to ${formatBodyValue(p.to)}.`,
-  "later-cas-succeeded": (p: { to: BodyValue; offset: number }): string =>
-    `Its later cas to ${formatBodyValue(p.to)} succeeded, but the client got offset ${p.offset}.`,
 
   // Missing records
   "poll-passed-pending-record": (p: PollPastGap): string => {
     const pending = `${nameOrIt(p.holder, p.node)} had not yet ${p.stage} the message at offset ${p.offset}`;
     return `When ${p.node} was polled, ${pending}, but ${p.node} showed offset ${p.nextOffset}.`;
   },
-  "all-polls-start-late": (p: { count: number }): string =>
-    `All ${p.count} non-empty lists in polls begin after the offset that was asked for.`,
-  "all-polls-return-one-record": (p: { skipCount: number }): string =>
-    `No poll returned several messages of one key, and at least ${p.skipCount} skipped earlier ones.`,
-  "only-log-ends-never-polled": (p: { end: LogEnd; count: number }): string =>
-    `Each of the ${p.count} messages that no poll showed is the ${p.end} acknowledged one of its key.`,
   "poll-served-locally": (p: { node: string }): string =>
     `${p.node} answered the poll without asking any node or service.`,
 

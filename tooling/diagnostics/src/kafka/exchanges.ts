@@ -94,10 +94,6 @@ export function readOffset(pair: ExactJson | undefined): number | undefined {
   return isExactList(pair) && typeof pair[0] === "number" ? pair[0] : undefined;
 }
 
-export function readValue(pair: ExactJson): ExactJson | undefined {
-  return isExactList(pair) ? pair[1] : undefined;
-}
-
 /** Whether the polled node had itself acknowledged the record, at or after the requested offset. */
 export function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
   if (send.offset === null || send.node !== poll.node) return false;

@@ -13,8 +13,7 @@
  *     the node had no copy, and asked nobody                   poll-served-locally
  *     a service returned an outdated value                     see causes/service-reads.ts
  *
- * A mistake that all polls share (omission-patterns.ts) is stated in addition. If the trace shows none of
- * these, there is no cause, and the story only quotes the messages.
+ * If the trace shows none of these, there is no cause, and the story only quotes the messages.
  */
 
 import { exchangeOf, type Run } from "@gossip-glomers/checkers";
@@ -30,7 +29,6 @@ import type { Cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { PendingStage } from "./claims.ts";
-import { findOmissionPattern } from "./omission-patterns.ts";
 import { keyParam, type SentRecord } from "./records.ts";
 import {
   explainLocalPoll,
@@ -61,12 +59,9 @@ export function explainOmission(run: Run, omission: Omission): Cause | undefined
 
   const traced = { ...omission, sendHandling, pollHandling };
   const storingCall = findStoringCall(run, omission.record);
-  const brokenLink =
-    storingCall === undefined ? explainAmongNodes(run, traced) : explainAtService(run, traced, storingCall);
-  const pattern = findOmissionPattern(run, omission);
-  if (brokenLink === undefined || pattern === undefined) return brokenLink ?? pattern;
-  // If both fit, the mistake that affects every poll is the one to fix first, so its advice is given.
-  return { ...brokenLink, claims: [...brokenLink.claims, ...pattern.claims], advice: pattern.advice };
+  return storingCall === undefined
+    ? explainAmongNodes(run, traced)
+    : explainAtService(run, traced, storingCall);
 }
 
 /**

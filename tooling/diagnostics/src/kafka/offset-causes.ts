@@ -19,15 +19,8 @@ import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findPoll, readOffset } from "./exchanges.ts";
 import type { Observation } from "./offset-conflicts.ts";
-import {
-  explainCounterMovedBack,
-  explainLostUpdate,
-  explainOffsetOfFailedCas,
-  explainOffsetOfFirstAttempt,
-  type HandledSend,
-} from "./offset-service-causes.ts";
-import { keyParam, recordParams, type SentRecord, valueParam } from "./records.ts";
-import { findFirstReceipt } from "./replication.ts";
+import { explainLostUpdate, type HandledSend } from "./offset-service-causes.ts";
+import { keyParam, recordParams, type SentRecord } from "./records.ts";
 
 /** Explains why the sends of two records returned the same offset. */
 export function explainReusedOffset(run: Run, records: readonly SentRecord[]): Cause | undefined {
@@ -36,18 +29,12 @@ export function explainReusedOffset(run: Run, records: readonly SentRecord[]): C
   if (first === undefined || second === undefined) return undefined;
 
   const usesService = first.calls.length > 0 || second.calls.length > 0;
-  if (usesService) {
-    for (const recognise of [explainCounterMovedBack, explainLostUpdate, explainOffsetOfFailedCas]) {
-      // The later send is the one that reused the offset, so its mistake is the more likely.
-      const recognised = recognise(second) ?? recognise(first);
-      if (recognised !== undefined) return recognised;
-    }
-    return undefined;
-  }
+  // The later send is the one that reused the offset, so its mistake is the more likely.
+  if (usesService) return explainLostUpdate(second) ?? explainLostUpdate(first);
   // A node that consulted a peer may have got its offset from there.
   if (!workedAlone(run, first) || !workedAlone(run, second)) return undefined;
   const isSameNode = first.handling.node === second.handling.node;
-  return isSameNode ? explainOverlappingSends(first, second) : explainIndependentCounters(first, second);
+  return isSameNode ? undefined : explainIndependentCounters(first, second);
 }
 
 /** Explains why a poll shows a record at another offset than its send returned. */
@@ -60,20 +47,12 @@ export function explainMovedOffset(
   const polledNode = findHandling(run, observation.poll)?.node;
   if (send === undefined || polledNode === undefined) return undefined;
 
-  const recognised =
-    explainRenumberedPoll(run, record, observation) ??
-    explainOffsetOfFirstAttempt(run, send, observation.offset) ??
-    explainLostUpdate(send);
+  const recognised = explainLostUpdate(send);
   if (recognised !== undefined) return recognised;
 
   // No message shows the mistake, so there is only a question about how the polled node stores records.
-  const params = { node: polledNode };
-  if (polledNode === send.handling.node) {
-    return { claims: [], advice: phrase("advice-store-at-returned-offset", params) };
-  }
-  const usesService = send.calls.length > 0;
-  if (usesService || findFirstReceipt(run, record, polledNode) === undefined) return undefined;
-  return { claims: [], advice: phrase("advice-store-copies-at-own-offset", params) };
+  if (polledNode !== send.handling.node) return undefined;
+  return { claims: [], advice: phrase("advice-store-at-returned-offset", { node: polledNode }) };
 }
 
 /**
@@ -139,23 +118,6 @@ function workedAlone(run: Run, { handling, startPosition }: HandledSend): boolea
 }
 
 /**
- * A race inside one node: it chose an offset for the second record before it had stored the first.
- *
- *     c1 -> n0   send 15        c2 -> n0   send 16        n0 -> c1   offset 4        n0 -> c2   offset 4
- */
-function explainOverlappingSends(first: HandledSend, second: HandledSend): Cause | undefined {
-  const overlap = second.startPosition < first.handling.handlerReplyPosition;
-  if (!overlap) return undefined;
-  const claim: Claim = {
-    kind: "sends-overlapped",
-    ...recordParams(first.record),
-    node: first.handling.node,
-    nextValue: valueParam(second.record.value),
-  };
-  return cause(claim, phrase("advice-offset-and-store-atomically"));
-}
-
-/**
  * Two nodes each took an offset from a counter of their own:
  *
  *     c1 -> n0   send 15, answered with offset 4        c2 -> n1   send 16, answered with offset 4
@@ -169,15 +131,6 @@ function explainIndependentCounters(first: HandledSend, second: HandledSend): Ca
     key: keyParam(first.record.key),
   };
   return cause(claim, phrase("advice-one-source-of-offsets"));
-}
-
-/**
- * A poll from offset 3 is answered with `[[0,15],[1,16]]`: the node numbers the records by their index in the
- * reply.
- */
-function explainRenumberedPoll(run: Run, { key }: SentRecord, { poll }: Observation): Cause | undefined {
-  const claim = describeEarlyStart(run, key, poll);
-  return claim && cause(claim, phrase("advice-show-own-offset"));
 }
 
 /** Returns undefined unless the poll's reply begins below the requested offset. */

@@ -26,8 +26,7 @@ test("a handler that stopped replying leads the polls that failed afterwards", (
   run.poll("n0", [FIRST]).builder.timeOut(...blocked);
   const findings = run.pollWithoutCommit("n0", [FIRST, SECOND]).poll("n0", [FIRST]).diagnose();
   expect(summarize(findings).slice(0, 2)).toEqual([
-    "error unanswered: n0 never answered a send request by c6, though it later answered other types. n0 answered send " +
-      "requests at first, but none of the last 3. Does the handler wait for something, such as a lock?",
+    expect.stringMatching(/^error unanswered: n0 never answered a send request by c6/),
     expect.stringMatching(/^error unseen: Value 2 of key 7 was polled, but never/),
   ]);
 });

@@ -29,27 +29,16 @@ export const KAFKA_WORDING = {
   // Conflicting offsets
   "advice-one-source-of-offsets":
     "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
-  "advice-offset-and-store-atomically":
-    "Take the offset and store the message in one step, without waiting in between.",
-  "advice-offset-from-successful-cas": "Return the offset of the cas that succeeded, not of one that failed.",
-  "advice-change-counter-only-by-cas": "Change the counter only with a cas: a late write undoes newer ones.",
   "advice-deduplicate-appends":
     "A missing reply does not mean that nothing was stored: a retry must not append again.",
-  "advice-show-own-offset": "Show each message with its own offset.",
   "advice-store-at-returned-offset": (p: { node: string }): string =>
     `Does ${p.node} store each message at the offset that it returns, and look it up there?`,
-  "advice-store-copies-at-own-offset": (p: { node: string }): string =>
-    `Does ${p.node} append copies as they arrive? Store each at its own offset.`,
 
   // Missing records
   "advice-hold-back-later-records":
     "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
   "advice-poll-needs-commit":
     "A poll counts only if its reply is well-formed and the commit_offsets that follows it succeeds.",
-  "advice-poll-includes-offset": "A poll must include the requested offset.",
-  "advice-append-each-record": "Does each message overwrite the previous one, instead of being appended?",
-  "advice-poll-reaches-end": "Does a poll stop one offset too early?",
-  "advice-poll-reaches-start": "Does a poll leave out a key's first offset?",
   "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
   "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
 

@@ -53,9 +53,6 @@ const CAUSE_CLAIMS = {
   /** Cites the stale operation. */
   "register-no-round-trip": (p: { node: string; f: string }): string =>
     `${p.node} handled the ${p.f} without a round trip to another node.`,
-  /** Cites the client's cas and the node's. */
-  "register-cas-created-key": (p: { node: string; service: string }): string =>
-    `${p.node} sent ${p.service} the cas with create_if_not_exists, and the key did not exist.`,
   /** Cites the update, and the operation that found its value, if there is one. */
   "register-failed-update-applied": ({
     key,

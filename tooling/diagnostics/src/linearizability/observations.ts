@@ -18,7 +18,7 @@ import { faultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import { explainEarlyConfirmation, hasServedZero } from "./causes/missing-key.ts";
+import { explainEarlyConfirmation } from "./causes/missing-key.ts";
 import type { Conflict } from "./describe-conflict.ts";
 import { citeRequests, type RegisterCall } from "./operations.ts";
 import { listConflictSteps } from "./steps.ts";
@@ -29,7 +29,7 @@ export function isObservation({ f, outcome, expected }: RegisterCall): boolean {
 }
 
 export function explainObservation(run: Run, conflict: Conflict): FindingCase {
-  const { history, partners, unlinearizable } = conflict;
+  const { partners, unlinearizable } = conflict;
   const [partner] = partners;
   const isAfterKnownValue =
     partners.length === 1 &&
@@ -38,20 +38,14 @@ export function explainObservation(run: Run, conflict: Conflict): FindingCase {
     partner.completedAt < unlinearizable.invokedAt;
   if (!isAfterKnownValue) return explainContradiction(run, conflict);
   const isRejectedCas = readErrorName(unlinearizable.end) === "precondition-failed";
-  if (!isRejectedCas) return explainMissingKey(run, history, partner, unlinearizable);
+  if (!isRejectedCas) return explainMissingKey(run, partner, unlinearizable);
   const heldFrom = isSameDatum(valueAfter(partner), unlinearizable.expected);
   return heldFrom ? explainRejectedCas(run, partner, unlinearizable) : explainContradiction(run, conflict);
 }
 
 /** @param earlier shows that the key had held a value */
-function explainMissingKey(
-  run: Run,
-  history: readonly RegisterCall[],
-  earlier: RegisterCall,
-  missing: RegisterCall,
-): FindingCase {
-  const zero = findMistakenZero(run, history, earlier, missing);
-  const cause = findCauseOfMissingKey(run, earlier, missing, zero !== undefined);
+function explainMissingKey(run: Run, earlier: RegisterCall, missing: RegisterCall): FindingCase {
+  const cause = findCauseOfMissingKey(run, earlier, missing);
   const crashes = faultSteps(run, earlier.end.time, missing.end.time).filter(
     ({ role }) => role === "killed" || role === "restarted",
   );
@@ -66,48 +60,22 @@ function explainMissingKey(
     },
     claims: cause.claims,
     advice: cause.advice,
-    ...listEvidence(run, [...new Set([earlier, zero ?? earlier])], missing, [
-      ...(cause.faultSteps ?? []),
-      ...crashes,
-    ]),
+    ...listEvidence(run, [earlier], missing, [...(cause.faultSteps ?? []), ...crashes]),
   });
 }
 
 /** Returns the first cause that fits, together with the claim that the key existed. */
-function findCauseOfMissingKey(
-  run: Run,
-  earlier: RegisterCall,
-  missing: RegisterCall,
-  mayMistakeZero: boolean,
-): CauseWithFaults {
+function findCauseOfMissingKey(run: Run, earlier: RegisterCall, missing: RegisterCall): CauseWithFaults {
   const node = nameReplier(run, missing);
   const keyExisted = describeKnownValue(earlier, missing);
   const restart = explainRestartBetween(run, earlier, missing);
   if (restart !== undefined) return { ...restart, claims: [...restart.claims, keyExisted] };
-  if (mayMistakeZero) return { claims: [keyExisted], advice: phrase("advice-zero-treated-as-missing") };
 
   const earlyConfirmation = explainEarlyConfirmation(run, earlier, node);
   if (earlyConfirmation !== undefined) {
     return { claims: [keyExisted, ...earlyConfirmation.claims], advice: earlyConfirmation.advice };
   }
   return { claims: [keyExisted], advice: explainReadWithoutServiceCall(run, missing.end)?.advice };
-}
-
-/**
- * A node that tests `if (value)` takes 0 for a missing key. Finds a success since `earlier` that left 0 in the
- * key, unless the node was ever seen to return 0.
- */
-function findMistakenZero(
-  run: Run,
-  history: readonly RegisterCall[],
-  earlier: RegisterCall,
-  missing: RegisterCall,
-): RegisterCall | undefined {
-  if (hasServedZero(run, nameReplier(run, missing))) return undefined;
-  return history.findLast((call) => {
-    const mayBeBetween = call.end.index >= earlier.end.index && call.invocation.index < missing.end.index;
-    return call.outcome === "ok" && valueAfter(call) === 0 && mayBeBetween;
-  });
 }
 
 /** @param earlier shows that the key held the `from` of the cas */

@@ -27,7 +27,6 @@ import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findAppliedFailure, reportsState } from "./causes/applied-failure.ts";
-import { hasServedZero } from "./causes/missing-key.ts";
 import { citeRequests, listRegisterCalls, type RegisterCall } from "./operations.ts";
 import { listCallSteps } from "./steps.ts";
 
@@ -75,7 +74,6 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
   const messages = citeRequests(update, read);
   const node = nameErrorSource(run, read);
   const age = read.invocation.time - update.end.time;
-  const mayMistakeZero = update.newValue === 0 && !hasServedZero(run, node);
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",
@@ -86,9 +84,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
       messages,
     },
     claims: [{ kind: "register-value-known-earlier", value, age, isRead: false, messages }],
-    advice: mayMistakeZero
-      ? phrase("advice-zero-treated-as-missing")
-      : explainReadWithoutServiceCall(run, read.end)?.advice,
+    advice: explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: [...listCallSteps(run, read, { isWrong: true }), ...listCallSteps(run, update)],
     at: read.end.time,
     operations: [update.end.index, read.end.index],

@@ -28,8 +28,6 @@ export const REGISTER_WORDING = {
   "advice-lagging-node-must-not-answer": "A lagging node must not answer alone, or become leader.",
   "advice-confirm-after-majority": "Confirm a change only once a majority has stored it.",
   "advice-reads-use-same-copy": "Do reads and changes use the same copy?",
-  "advice-cas-of-missing-key-fails": "A client's cas of a missing key must fail with error 20.",
-  "advice-zero-treated-as-missing": "Does a check mistake the value 0 for a missing key?",
   "advice-unknown-outcome-is-error-0": "If the outcome is unknown, answer with error 0, or not at all.",
   "advice-deduplicate-retries":
     "A copy of that request got an error. Execute a repeated request only once, and answer it as before.",

@@ -21,7 +21,6 @@ import type { ClaimedCase } from "../finding/build-case.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { findRetryLoop } from "../triage/retry-loop.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -70,7 +69,7 @@ function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string
 function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: ClientRequest): ClaimedCase {
   const { node, at } = event;
   const latency = at - request.at;
-  const delay = findUnansweredCall(run, request, at) ?? findRetryLoop(run, request, at);
+  const delay = findUnansweredCall(run, request, at);
   const claims: Claim[] = [];
   if (until < Number.POSITIVE_INFINITY) {
     claims.push({ kind: "client-timed-out", client: request.src, timeout: until - request.at });

@@ -2,7 +2,6 @@
 import type { UnexpectedValue as UnexpectedRead } from "@gossip-glomers/checkers";
 import { isVector, type Nanoseconds, readEdn } from "@gossip-glomers/history";
 import { listNodes, pluralize } from "../wording/english.ts";
-import { firstWords } from "../wording/excerpts.ts";
 import { type HistoryValue, historyValue, type Renderer } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 import { formatOperand } from "../wording/values.ts";
@@ -51,17 +50,6 @@ interface ValueOnLink {
   readonly value: number;
 }
 
-interface MisdirectedCopies {
-  readonly senders: readonly string[];
-  readonly type: string;
-  readonly to: string;
-  /** How many of the senders' `total` requests of that type went to `to`. */
-  readonly count: number;
-  readonly total: number;
-  /** How many of those came from `to` itself. */
-  readonly toItselfCount: number;
-}
-
 /** The headlines, which state the symptom that clients observed. */
 export const SET_CLAIMS = {
   "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
@@ -98,8 +86,6 @@ export const SET_CAUSE_CLAIMS = {
     `${p.from} knew of ${p.value} and told ${p.to} of other values, but never of this one.`,
   "forwards-only-own-values": (p: ReceivedValue & { to: string }): string =>
     `${formatReceipt(p)}, but ${p.node} tells ${p.to} only what its own clients gave it.`,
-  "ack-before-value-was-sent": (p: { node: string; to: string; value: number; ackType: string }): string =>
-    `${p.node} got ${p.value}, and then ${formatMessageType(p.ackType)} from ${p.to} before it had passed ${p.value} on. It later told ${p.to} only of other values.`,
 
   // A node sent no values at all.
   "topology-named-neighbours": (p: { node: string; neighbours: readonly string[] }): string =>
@@ -109,19 +95,6 @@ export const SET_CAUSE_CLAIMS = {
     `${p.node} had the value, but sent nothing during ${formatRoughDuration(p.duration)} without input.`,
   "sends-only-on-input": (p: { node: string }): string =>
     `${p.node} only ever sends right after it receives a message.`,
-
-  // A node sent its requests to the wrong peer.
-  "copies-sent-to-one-node": (p: MisdirectedCopies): string => {
-    const share = `${p.count} of ${p.total} "${firstWords(p.type, 2)}"`;
-    const toItself = p.toItselfCount === 0 ? "" : ` ${p.to} sent itself ${p.toItselfCount}.`;
-    return `${listNodes(p.senders)} sent ${share} to ${p.to}, in bursts of copies.${toItself}`;
-  },
-
-  // A node invented values.
-  "reads-padded": (p: { nodes: readonly string[]; filler: HistoryValue }, renderer: Renderer): string =>
-    `In every list from ${listNodes(p.nodes)}, the first half is nothing but ${renderer.value(p.filler)}.`,
-  "read-has-indexes-of-list": (p: { node: string; from: string; type: string; length: number }): string =>
-    `${p.from} had sent ${p.node} ${formatMessageType(p.type)} with a list of ${p.length}, and the read has every number from 0 to ${p.length - 1}.`,
 } as const;
 
 const UNEXPECTED_VALUE_CLAUSES: { readonly [Kind in UnexpectedValueKind]: string } = {

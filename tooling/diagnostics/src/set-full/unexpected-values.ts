@@ -2,22 +2,12 @@
  * Explains values that should not be in a read: no client added them, or only later, or the add failed. Those
  * are errors, except under Maelstrom's verdict. A value that a read lists twice is always a warning.
  */
-import {
-  exchangeOf,
-  type Identity,
-  type Run,
-  type SetAnalysis,
-  type SetHistory,
-  type UnexpectedValue,
-} from "@gossip-glomers/checkers";
+import type { Identity, Run, SetAnalysis, UnexpectedValue } from "@gossip-glomers/checkers";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { claimSteps } from "../steps/claim-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
-import { explainIndexesAsValues } from "./causes/indexes-as-values.ts";
-import { explainPaddedList } from "./causes/padded-list.ts";
 import type { UnexpectedValueKind } from "./claims.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
 
@@ -32,7 +22,7 @@ const KINDS: readonly UnexpectedValueKind[] = [
 /** @param missing the values that other findings report as missing */
 export function explainUnexpectedValues(
   run: Run,
-  { history, convergence, isByDefinition }: SetAnalysis,
+  { convergence, isByDefinition }: SetAnalysis,
   missing: ReadonlySet<Identity>,
 ): readonly Finding[] {
   // A value that became a string, or part of a list, is both missing and unexpected. One finding is enough.
@@ -49,7 +39,7 @@ export function explainUnexpectedValues(
     if (kind === "read-before-sent" && inventsNumbers) continue;
     const cases = unexpected
       .filter((found) => found.kind === kind)
-      .map((found) => () => explainValue(run, history, found));
+      .map((found) => () => explainValue(run, found));
     const isError = isByDefinition && kind !== "duplicate-in-read";
     const advice = isError ? [] : phrase("advice-maelstrom-does-not-notice");
     findings.push(...buildFindings(run, kind, isError ? "error" : "warning", cases, { advice }));
@@ -57,33 +47,16 @@ export function explainUnexpectedValues(
   return findings;
 }
 
-function explainValue(
-  run: Run,
-  { reads }: SetHistory,
-  { kind, value, read, add }: UnexpectedValue,
-): FindingCase {
+function explainValue(run: Run, { kind, value, read, add }: UnexpectedValue): FindingCase {
   const { completion } = read;
-  const { reply } = exchangeOf(run, completion.index);
   const node = run.operationEvents.get(completion.index)?.node ?? null;
-  const isInvented = kind === "value-nobody-sent" || kind === "read-before-sent";
-  const indexes =
-    isInvented && reply !== undefined ? explainIndexesAsValues(run, read, reply, value) : undefined;
-  const padding = node === null ? undefined : explainPaddedList(run, node, value, reads);
-  const cause = indexes ?? padding;
-
-  // If the node stored a list's indexes, the message with that list is the root cause instead of the read.
-  const steps = [replyStep(run, completion, { isWrong: true, isGuilty: indexes === undefined })];
-  steps.push(...claimSteps(run, cause?.claims ?? []));
-  // The zeros of the padding have nothing to do with the client that added 0.
-  if (add !== undefined && padding === undefined) steps.push(requestStep(run, add.invocation));
+  const steps = [replyStep(run, completion, { isWrong: true, isGuilty: true })];
+  if (add !== undefined) steps.push(requestStep(run, add.invocation));
   if (add?.completion?.type === "fail") steps.push(replyStep(run, add.completion));
 
   return buildCase({
     headline: { kind: "unexpected-value", node, value: historyValue(value), reason: kind },
-    claims: cause?.claims ?? [],
-    advice: cause?.advice,
     at: completion.time,
-    needsNoContext: padding !== undefined,
     steps,
   });
 }

@@ -71,12 +71,10 @@ export const SET_WORDING = {
 
   // Advice on storing values
   "advice-add-each-value": "Add each value in it.",
-  "advice-loop-over-indexes": "Does a loop store the list's indexes instead of its elements?",
   "advice-keeps-received-values":
     "Does it keep what other nodes send it? Check that it decodes their messages.",
   "advice-store-and-return":
     "Does the handler decode the number and store it, and does a read return what is stored?",
-  "advice-list-created-with-length": "Is the list created at its full length, and then appended to?",
   "advice-zero-is-falsy": "Does a check mistake 0 for no value?",
   "advice-restart-empties-memory":
     "A restarted process has an empty memory: save values, or fetch them from peers.",
@@ -89,11 +87,8 @@ export const SET_WORDING = {
       : "A node that gets a value must tell the others.",
   "advice-init-names-nodes": '"init" names them: this workload sends no "topology".',
   "advice-send-to-all-neighbours": "Does each send to all its neighbours?",
-  "advice-shared-destination": "Do a loop's concurrent sends share one destination variable?",
   "advice-ignores-values-from-peers":
     "Does it ignore values from other nodes, or assume that every neighbour has them already?",
-  "advice-remove-only-acknowledged":
-    "Does that acknowledgement clear the whole queue? Remove only what was sent.",
   "advice-gives-up-retrying": (p: { count: number }): string =>
     `Why does it stop after ${p.count} tries? Retry until it is acknowledged.`,
   "advice-use-real-timer": "Does it check the clock only then? Use a real timer.",

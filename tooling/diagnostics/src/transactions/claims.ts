@@ -6,9 +6,7 @@
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { formatTimes, nameOrIt } from "../wording/english.ts";
-import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration } from "../wording/time.ts";
-import { formatBodyValue } from "../wording/values.ts";
 import { formatReadResult, type ReadResult } from "./read-result.ts";
 
 /** A micro-operation as a message has it: `["append", 8, 1]`. */
@@ -113,8 +111,6 @@ const DEPENDENCY_CLAIMS = {
 } as const;
 
 const CAUSE_CLAIMS = {
-  "txn-all-external-reads-empty": (p: { count: number }): string =>
-    `All ${p.count} reads of keys that their transaction had not written found nothing.`,
   "txn-own-writes-never-read": (p: { count: number }): string =>
     `None of the ${p.count} reads that follow their transaction's own write to the key shows that write.`,
   /** Cites both transactions. */
@@ -145,12 +141,6 @@ const CAUSE_CLAIMS = {
   /** Cites the update with `value`, and the next one. */
   "txn-append-overwritten": (p: ValueAtNode & { service: string }): string =>
     `${p.node} stored key ${p.key} at ${p.service} without ${p.value}, which the stored list had.`,
-  /** Cites the update. */
-  "txn-duplicate-json-key": (p: { node: string; service: string; jsonKey: string }): string =>
-    `${p.node} sent ${p.service} a JSON object that has the key "${p.jsonKey}" twice.`,
-  /** Cites the reply to the read, the reply to the cas, and the cas. */
-  "txn-cas-ignores-read": (p: { node: string; service: string; read: BodyValue }): string =>
-    `${p.node} read ${formatBodyValue(p.read)} from ${p.service}, but then sent a cas from {}.`,
 } as const;
 
 export type AnomalyClaims = typeof ANOMALY_CLAIMS;

@@ -4,7 +4,6 @@
  *     kind                  what the node did
  *     unwritten-value       it returned a value that no client wrote, such as 0 for a missing key
  *     changed-answer        its reply changed a write of the request, or left out a step
- *     misused-state         it corrupts or ignores what it stores at a service (causes/misused-state.ts)
  *     not-replicated        it never sends anything to another node or a service, or no write ever shows there
  *     internal, G1a, G1b    a read missed its own write, or saw an aborted or intermediate one
  *     vanished-write        it lost a write that it had confirmed itself (vanished-writes.ts)
@@ -19,12 +18,10 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
-import { findMisusedState } from "./causes/misused-state.ts";
 import type { TransactionContext } from "./context.ts";
 import { warnOfDivergence } from "./divergence.ts";
 import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";
 import { describeGarbageRead, findAlteredReply } from "./read-anomalies.ts";
-import { listCauseSteps } from "./steps.ts";
 import { warnOfVanishedWrites } from "./vanished-writes.ts";
 
 /** Anomalies that no author intends, even under a model that allows them. */
@@ -35,7 +32,6 @@ export function findWarnings(context: TransactionContext, analysis: TransactionA
   const checks = [
     () => findUnwrittenValues(context),
     () => warnOfAlteredReplies(context),
-    () => warnOfMisusedState(context),
     () => warnOfMissingReplication(context),
     () => warnOfUnintendedAnomalies(context, analysis),
     () => warnOfVanishedWrites(context),
@@ -64,14 +60,6 @@ function warnOfAlteredReplies(context: TransactionContext): readonly Finding[] {
     .map((anomaly) => () => explainAnomaly(context, anomaly));
   const advice = phrase("advice-maelstrom-does-not-notice");
   return buildFindings(context.run, "changed-answer", "warning", cases, { advice });
-}
-
-function warnOfMisusedState(context: TransactionContext): readonly Finding[] {
-  const cause = findMisusedState(context.run);
-  const [headline] = cause?.claims ?? [];
-  if (cause === undefined || headline === undefined) return [];
-  const explained = buildCase({ headline, advice: cause.advice, steps: listCauseSteps(context, cause) });
-  return buildFindings(context.run, "misused-state", "warning", [explained]);
 }
 
 function warnOfMissingReplication(context: TransactionContext): readonly Finding[] {

@@ -84,10 +84,6 @@ export const TRANSACTION_WORDING = {
     "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
 
   // Advice for a cause
-  "advice-keep-committed-writes":
-    "Are writes kept after their transaction ends, under the key that reads look up?",
-  "advice-use-loaded-state": (p: { service: string }): string =>
-    `Does a transaction start from what it read from ${p.service}, with keys of the same type as the client's?`,
   "advice-one-transaction-at-a-time":
     "Finish one transaction before the next begins, or lock every key that it reads or writes.",
   "advice-apply-replicated-writes": "Does a node store the writes that the others send it?",
@@ -105,9 +101,6 @@ export const TRANSACTION_WORDING = {
   "advice-rerun-after-failed-cas":
     "Compute the new value from the one that the cas expects. After a failed cas, execute the whole transaction again.",
   "advice-cas-from-read-value": "Use a cas from what was read, and start over if it fails.",
-  "advice-json-keys-are-strings": (p: { key: string }): string =>
-    `JSON turns the key ${p.key} into "${p.key}". Convert keys to one type before you look them up.`,
-  "advice-cas-from-loaded-state": "Does it use what it read? That cas can only succeed on an empty database.",
   "advice-resend-after-loss": "Resend writes until they are acknowledged.",
   "advice-make-replicas-converge":
     "Every write must reach every node, and all must pick the same winner, such as the highest timestamp.",

@@ -27,15 +27,11 @@ const MIN_STALL_FRACTION = 0.5;
 const NODE_MISTAKES: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "raised-at",
   "logged-error-repeatedly",
-  "reply-only-logged",
-  "unanswered-from-msg-id",
   "silent-since-duplicate",
   "still-logged",
   "type-never-answered",
   "replied-only-to-init",
   "reply-unrequested",
-  "read-missing-key-repeatedly",
-  "cas-retried-without-read",
 ]);
 
 /** Whether a finding explains missing or late replies by a mistake of the node, which load cannot cause. */

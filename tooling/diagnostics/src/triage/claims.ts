@@ -21,13 +21,6 @@ function nameMessage(type: string): string {
   return type === "" ? "a message without a type" : withArticle(type);
 }
 
-interface ServiceStreak {
-  readonly node: string;
-  readonly service: string;
-  readonly storeKey: BodyValue;
-  readonly count: number;
-}
-
 const CRASH_CLAIMS = {
   crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
   "raised-at": (p: { node: string; file: string; line: number }): string =>
@@ -51,10 +44,6 @@ const CRASH_CLAIMS = {
       : `It had last received ${nameMessage(p.type)} from ${p.sender}.`,
   "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
-  "reply-received-twice": (p: { peer: string }): string =>
-    `It had received the same reply from ${p.peer} before.`,
-  "reply-to-one-way-message": (p: { peer: string; type: string }): string =>
-    `It had sent ${p.peer} ${withArticle(p.type)} without a msg_id, and ${p.peer} replied anyway.`,
 } as const;
 
 const BAD_REPLY_CLAIMS = {
@@ -99,8 +88,6 @@ const STORM_CLAIMS = {
 const MISSING_REPLY_CLAIMS = {
   "type-never-answered": (p: { request: string; answered: string }): string =>
     `No ${p.request} was ever answered, though every ${p.answered} was.`,
-  "type-no-longer-answered": (p: { node: string; type: string; count: number }): string =>
-    `${p.node} answered ${p.type} requests at first, but none of the last ${p.count}.`,
   "request-skipped": (p: {
     node: string;
     type: string;
@@ -126,35 +113,10 @@ const MISSING_REPLY_CLAIMS = {
   "logged-before-silence": (p: { node: string; text: string }): string =>
     `After its last reply, ${p.node} wrote to stderr: ${quote(p.text)}.`,
   "logged-then": ({ node, text }: { node: string; text: string }): string =>
-    `Just then ${node} wrote to stderr: ${quote(text)}.`,
+    `Meanwhile ${node} wrote to stderr: ${quote(text)}.`,
   "still-logged": (_: { node: string }): string => "It still wrote to stderr.",
   "silent-since-duplicate": (p: { node: string }): string =>
-    `${p.node} answered before and still writes to stderr, but fell silent right after it received a value for the second time.`,
-  /** `type` is the type of the reply. */
-  "reply-only-logged": (p: { node: string; type: string }): string =>
-    `${p.node} logged its ${p.type} on stderr, but no such line came on stdout.`,
-
-  // Traits that the unanswered requests share
-  "unanswered-from-msg-id": ({ msgId, count }: { msgId: number; count: number }): string => {
-    const outcome = count === 1 ? "not the one" : `none of the ${count}`;
-    return `Every request with a msg_id below ${msgId} was answered, but ${outcome} with ${msgId}.`;
-  },
-  /** `code` is null unless the message is an error. */
-  "silent-since-first": (p: { type: string; code: number | null; nodeCount: number }): string => {
-    const message = p.code === null ? `"${p.type}"` : `error ${p.code}`;
-    return p.nodeCount === 1
-      ? `It fell silent within 0.1 s of its first ${message}.`
-      : `Each of the ${p.nodeCount} nodes that received ${message} fell silent within 0.1 s of its first.`;
-  },
-
-  // Retry loops
-  "read-missing-key-repeatedly": (p: ServiceStreak): string =>
-    `Meanwhile ${p.node} asked ${p.service} for ${formatBodyValue(p.storeKey)} ${p.count} times in a row, and it did not exist.`,
-  "key-never-written": "No node had written it.",
-  "cas-retried-without-read": (p: ServiceStreak): string =>
-    `${p.service} refused ${p.count} cas of ${p.node} on ${formatBodyValue(p.storeKey)} in a row, with no read between them.`,
-  "cas-expected-other-value": (p: { expected: BodyValue; actual: BodyValue }): string =>
-    `The last expected ${formatBodyValue(p.expected)}, but the value was ${formatBodyValue(p.actual)}.`,
+    `${p.node} answered before and still writes to stderr, but answered no message after the one that brought it a value for the second time.`,
 
   // Outages
   outage: (p: { count: number; duration: Nanoseconds }): string =>

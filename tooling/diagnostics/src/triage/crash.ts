@@ -6,13 +6,12 @@
  *     The innermost frame in its own code is main.go:38.       where it was raised
  *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
  *
- * Most libraries exit on a message that has no handler. That gets a headline of its own, and
- * unexpected-message.ts says why the message came.
+ * Most libraries exit on a message that has no handler. That gets a headline of its own.
  */
 
 import { type Run, typeOf } from "@gossip-glomers/checkers";
 import {
-  isExactRecord,
+  isClient,
   type Nanoseconds,
   type NodeFault,
   printExactJson,
@@ -20,6 +19,7 @@ import {
 } from "@gossip-glomers/history";
 import { Journal } from "../evidence/journal.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
+import type { Cause } from "../finding/cause.ts";
 import { cause } from "../finding/cause.ts";
 import { readStderr } from "../finding/stderr.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
@@ -30,7 +30,6 @@ import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wordin
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
 import { findLoggedError, type LoggedError } from "./stack-trace.ts";
-import { explainUnexpectedMessage } from "./unexpected-message.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
@@ -60,10 +59,10 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
   const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
 
-  const whySent = unhandled === null ? undefined : explainUnexpectedMessage(run, unhandled.message);
+  const whySent = unhandled === null ? undefined : explainMissingType(unhandled.message);
   const circumstances = cause(
     describeFatalMessage(run, node, fatal, at),
-    adviseOnGoPanic(error, fatal) ?? phrase("advice-exit-means-no-verdict"),
+    adviseOnGoPanic(error) ?? phrase("advice-exit-means-no-verdict"),
   );
   const { claims, advice } = whySent ?? circumstances;
   const exitStep: Step = { role: "killed", phrase: phrase("step-exits", { node }), at, node, isGuilty: true };
@@ -124,6 +123,13 @@ function describeExit(node: string, exit: Exit, error: LoggedError | null): Clai
   return { kind: "exited-with-message", node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) };
 }
 
+/** A peer's message for which no handler exists may have lost its type when it was encoded. */
+function explainMissingType(message: SendEvent): Cause | undefined {
+  if (isClient(message.src) || typeOf(message) !== "") return undefined;
+  const claim: Claim = { kind: "sent-without-type", node: message.src, messages: [message.id] };
+  return cause(claim, phrase("advice-export-fields"));
+}
+
 function describeMissingHandler(node: string, message: SendEvent): Claim {
   return { kind: "exited-without-handler", node, type: typeOf(message), messages: [message.id] };
 }
@@ -159,17 +165,12 @@ function describeFatalMessage(
 
 const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;
 const GO_FLOAT_ASSERTED_AS_INT = /interface \{\} is float64, not u?int/;
-const GO_NIL_ASSERTED_AS_COLLECTION = /interface \{\} is nil, not (\[\]|map)/;
 
 /** Advises on the panics that nearly always have one cause in a node. */
-function adviseOnGoPanic(error: LoggedError | null, fatal: FatalMessage | null): Phrase | null {
+function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
   const text = error?.message ?? "";
   if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
   if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
-  // A misspelled field is nil too, so the message must really have a null.
-  const body = fatal?.message.body;
-  const hasNull = isExactRecord(body) && Object.values(body).includes(null);
-  if (hasNull && GO_NIL_ASSERTED_AS_COLLECTION.test(text)) return phrase("advice-nil-becomes-null");
   return null;
 }
 

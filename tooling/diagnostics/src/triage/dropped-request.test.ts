@@ -35,8 +35,8 @@ describe("a request that a living node never answers", () => {
     const [finding] = explainReplies(runOfEvents(script.events));
     expect(finding?.story).toMatchObject({
       headline: TOLD,
-      because: `Just then n0 wrote to stderr: "KeyError: 'echo'". Every request needs an answer, if only an error.`,
-      quotes: ["stderr of n0 at 0.102 s: KeyError: 'echo'"],
+      because: `Meanwhile n0 wrote to stderr: "KeyError: 'echo'". Every request needs an answer, if only an error.`,
+      quotes: ["stderr of n0 at 0.102 s: KeyError: 'echo'", "stderr of n0 at 0.250 s: all is well"],
     });
   });
 

@@ -35,7 +35,7 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
   [
     POLL,
     { type: "poll_ok", offsets: {}, msgs: btoa("{}") },
-    'with "e30=" in "msgs". It also has a field that does not belong there, "offsets". That string is encoded JSON',
+    'with "e30=" in "msgs". It also has a field that does not belong there, "offsets". It must be',
   ],
   [SEND, { type: "send", offset: 3 }, 'a send has the type "send", not "send_ok".'],
 ])("says what is wrong with the reply to %j: %j", (request, reply, expected) => {

@@ -9,13 +9,7 @@
  */
 
 import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import {
-  type ExactJson,
-  isExactRecord,
-  type Operation,
-  printExactJson,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { type ExactJson, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
 import { findLastExchange, findReplier } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -124,21 +118,8 @@ function adviseOnViolation({ violation, shape }: InvalidReply): readonly Phrase[
 /** @param sketch the form that the value should have, as in reply-shapes.ts */
 function adviseOnValue(value: ExactJson, sketch: string): readonly Phrase[] {
   const expectsNumber = /^(integer|number)/.test(sketch);
-  const expectsList = sketch.startsWith("[");
-  const expectsCollection = expectsList || sketch.startsWith("{");
   if (expectsNumber && typeof value === "bigint") return [phrase("advice-integer-too-large")];
-  if (expectsCollection && isEncodedJson(value)) return [phrase("advice-encoded-twice")];
-
-  const advice = [phrase("advice-field-shape", { text: sketch })];
-  if (expectsList && isExactRecord(value)) advice.push(phrase("advice-convert-set-to-array"));
-  return advice;
-}
-
-/** Whether a value is a string of JSON, or the same in base64, which is how Go encodes a `[]byte`. */
-function isEncodedJson(value: ExactJson): boolean {
-  if (typeof value !== "string") return false;
-  const isBase64 = value.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(value);
-  return /^[[{].*[\]}]$/s.test(isBase64 ? atob(value) : value);
+  return [phrase("advice-field-shape", { text: sketch })];
 }
 
 /** Without the messages, all that is known is the exception in the history. */

@@ -2,17 +2,10 @@ import { checkCounter, checkEcho, checkSetFull, runOfEvents } from "@gossip-glom
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
+import { RunBuilder, summarize } from "../../test/run-builder.ts";
 import { explainMissingReplies } from "./no-reply.ts";
 
 const ECHO = { type: "echo", echo: "hi" };
-const ECHO_OK = { type: "echo_ok", echo: "hi" };
-
-function answerEcho(run: RunBuilder, node: string, previous?: Call): Call {
-  const call = run.call(node, ECHO, "hi", previous);
-  run.reply(call, ECHO_OK, { type: "ok", value: ECHO_OK });
-  return call;
-}
 
 function findSilence(run: RunBuilder) {
   return run.diagnose(checkEcho).find(({ kind }) => kind === "unresponsive")?.story;
@@ -30,28 +23,6 @@ describe("a reply that never left the node", () => {
     return run;
   }
 
-  test.each([
-    '{"dest":"c0","body":{"type":"echo_ok","in_reply_to":1}}',
-    String.raw`out: "{\"dest\":\"c0\",\"body\":{\"type\":\"echo_ok\",\"in_reply_to\":1}}"`,
-    'Message { dest: "c0", kind: "echo_ok", in_reply_to: Some(1) }',
-  ])("is recognised in the log line %s", (line) => {
-    expect(findSilence(logInsteadOfReplying(line))).toMatchObject({
-      headline: "n0 answered init, but not echo.",
-      because:
-        "n0 logged its echo_ok on stderr, but no such line came on stdout. " +
-        "Print each message to stdout, end it with a newline, and flush.",
-      quotes: [`stderr of n0 at 0.002 s: ${line}`],
-    });
-  });
-
-  test.each([
-    '{"dest":"n1","body":{"type":"echo_ok","in_reply_to":1}}',
-    '{"dest":"c0","body":{"type":"echo_ok","in_reply_to":12}}',
-    '{"src":"c0","body":{"type":"echo","msg_id":1}}',
-  ])("is not confused with the other message in %s", (line) => {
-    expect(findSilence(logInsteadOfReplying(line))?.because).toMatch(/^Does its handler send a reply\?/);
-  });
-
   test("is the only finding if the host saw it on stdout without a newline", () => {
     const run = logInsteadOfReplying("got an echo");
     run.timeOut(run.call("n0", ECHO, "hi"));
@@ -65,38 +36,6 @@ describe("a reply that never left the node", () => {
   test("is quoted without colour codes, but with other control characters", () => {
     const story = findSilence(logInsteadOfReplying("\u001b[1;32mINFO\u001b[0m \u001b[2Jbusy"));
     expect(story?.quotes).toEqual(["stderr of n0 at 0.002 s: INFO \u001b[2Jbusy"]);
-  });
-});
-
-describe("unanswered requests with the same msg_id", () => {
-  /** Each node has one client, and ignores its request with the given msg_id. */
-  function ignoreFrom(...limits: readonly number[]): RunBuilder {
-    const run = new RunBuilder();
-    const ignored: Call[] = [];
-    for (const [index, limit] of limits.entries()) {
-      let previous: Call | undefined;
-      for (let msgId = 1; msgId < limit; msgId++) previous = answerEcho(run, `n${index}`, previous);
-      ignored.push(run.call(`n${index}`, ECHO, "hi", previous));
-    }
-    run.timeOut(...ignored);
-    return run;
-  }
-
-  test("point to a small integer type, and the nodes are not said to have stopped", () => {
-    expect(findSilence(ignoreFrom(128, 128))).toMatchObject({
-      headline: "n0 never answered an echo request by c0.",
-      because:
-        "Every request with a msg_id below 128 was answered, but none of the 2 with 128. " +
-        "Is msg_id parsed into an integer of 8 bits?",
-    });
-  });
-
-  test("get no advice if no integer type ends there", () => {
-    expect(findSilence(ignoreFrom(30, 30))?.because).toMatch(/none of the 2 with 30\.$/);
-  });
-
-  test.each([[[30]], [[3, 3]], [[30, 40]]])("are not claimed for the limits %j", (limits) => {
-    expect(findSilence(ignoreFrom(...limits))?.because).not.toContain("msg_id");
   });
 });
 
@@ -121,25 +60,9 @@ describe("nodes that fall silent after the same kind of message", () => {
     return { refusal, findings: run.diagnose(checkCounter) };
   }
 
-  test("are shown with that message", () => {
-    const { refusal, findings } = hangAfterRefusals(new RunBuilder());
-    expect(summarize(findings)[0]).toBe(
-      "error unresponsive: n1 stopped answering: 2 requests had no answer. " +
-        "Each of the 2 nodes that received error 22 fell silent within 0.1 s of its first. " +
-        "Can it parse and handle an error reply?",
-    );
-    expect(findings[0]?.story.steps.map(({ message }) => message)).toContain(refusal);
-  });
-
   test("do not hide a wrong total", () => {
     const { findings } = hangAfterRefusals(new RunBuilder());
     expect(findings.map(({ kind }) => kind)).toEqual(["unresponsive", "wrong-total"]);
-  });
-
-  test("are not put down to a message that another node outlived", () => {
-    const run = new RunBuilder();
-    addAndFailCas(run, "n0");
-    expect(hangAfterRefusals(run).findings[0]?.story.because).not.toContain("fell silent");
   });
 });
 

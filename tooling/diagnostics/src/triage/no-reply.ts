@@ -8,8 +8,8 @@
  *     a skip (`unanswered`)           it leaves out a request, and replies to later ones
  *
  * The headline names the pattern, or the type of request if that is never answered (unanswered-types.ts). The
- * reason is the best evidence of what the node did instead (no-reply-evidence.ts, retry-loop.ts), or what
- * the unanswered requests have in common (msg-id-limit.ts, common-trigger.ts). An error that the node logs
+ * reason is the best evidence of what the node did instead (no-reply-evidence.ts).
+ * An error that the node logs
  * over and over from then on becomes the headline (repeated-error.ts).
  */
 
@@ -27,20 +27,16 @@ import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
-import { findMsgIdLimit } from "./msg-id-limit.ts";
 import {
   describeActivity,
   describeLogs,
   type Evidence,
-  findBlockedHandler,
   findErrorAfterRequest,
   findErrorBeforeSilence,
   findLeakedLock,
-  findLoggedReply,
   quoteLogsAbout,
 } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
-import { findRetryLoop } from "./retry-loop.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
 import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
 
@@ -84,9 +80,6 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findErrorAfterRequest(run, first) ??
     findErrorBeforeSilence(run, silence) ??
-    findLoggedReply(run, first) ??
-    findMsgIdLimit(run, first) ??
-    findRetryLoop(run, request, end) ??
     pattern?.evidence ??
     findLeakedLock(run, silence) ??
     describeActivity(run, silence, end);
@@ -123,12 +116,8 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const evidence: Evidence =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findErrorAfterRequest(run, skipped) ??
-    findLoggedReply(run, skipped) ??
-    findMsgIdLimit(run, skipped) ??
-    findRetryLoop(run, request, until) ??
     pattern?.evidence ??
     findUnansweredCall(run, request, until) ??
-    findBlockedHandler(run, skipped) ??
     describeLogs(run, skipped);
   const sentence = phrase("step-gives-up", { client });
   return buildCase({

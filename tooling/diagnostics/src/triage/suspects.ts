@@ -3,9 +3,8 @@
  * The suspect then comes first in the report, and both stay. For proven causes, see consequences.ts.
  */
 import type { Run } from "@gossip-glomers/checkers";
-import { listServiceCalls } from "../evidence/service-calls.ts";
 import { hasKind } from "../finding/kinds.ts";
-import { isMissingUpdate, lacksReplyOrSuccess } from "./absences.ts";
+import { isMissingUpdate } from "./absences.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";
 import { type FindingPair, isLater, isLaterOnSameNode } from "./links.ts";
 import { questionAnsweredBy } from "./questions.ts";
@@ -17,15 +16,13 @@ export function mayFollowFrom(run: Run, pair: FindingPair): boolean {
     return mayHaveBlockedCommit(pair);
   }
   if (hasKind(cause, "duplicate-reply")) return mayHaveCorruptedHistory(run, pair);
-  if (hasKind(cause, "misused-state"))
-    return lacksReplyOrSuccess(run, effect) && showsRefusalOfEntry(run, pair);
   return mayHaveSwallowedUpdate(pair) && isMissingUpdate(run, effect);
 }
 
 /** A node that sends nothing any more may have acknowledged or received an update, and not passed it on. */
 export function mayHaveSwallowedUpdate(pair: FindingPair): boolean {
   const hasStoppedSending = pair.cause.story.phrases.because.some(
-    ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate" || id === "silent-since-first",
+    ({ id }) => id === "sent-nothing-after" || id === "silent-since-duplicate",
   );
   return hasStoppedSending && isLater(pair);
 }
@@ -48,21 +45,4 @@ function mayHaveCorruptedHistory(run: Run, { effect, cause: suspect }: FindingPa
   return findDuplicateReplies(run)
     .filter(isContradictory)
     .some(({ request }) => request.dest === suspect.node && request.at <= anomalyAt);
-}
-
-/**
- * Whether the effect's story shows a service refusing the update that misused an entry, or a later update of
- * that entry. For example, a node stores JSON with a key twice, and every later cas on it fails.
- */
-function showsRefusalOfEntry(run: Run, { effect, cause: suspect }: FindingPair): boolean {
-  const updates = listServiceCalls(run).filter(({ type }) => type !== "read");
-  const misuse = updates.find(
-    ({ request, reply }) => suspect.messages.includes(request.id) || suspect.messages.includes(reply.id),
-  );
-  if (misuse === undefined) return false;
-  const shownIds = new Set(effect.story.steps.map(({ message }) => message));
-  return updates
-    .slice(updates.indexOf(misuse))
-    .filter(({ service, key }) => service === misuse.service && key === misuse.key)
-    .some(({ isOk, reply }) => !isOk && shownIds.has(reply.id));
 }

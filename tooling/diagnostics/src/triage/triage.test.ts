@@ -101,7 +101,7 @@ describe("a malformed reply", () => {
     const findings = run.diagnose(checkSetFull);
     expect(summarize(findings)).toEqual([
       'error malformed-reply: n0 answered a read with {} in "messages". It must be [value, …]. ' +
-        "Convert a set or a map to a list before it becomes JSON. Maelstrom cannot use this reply.",
+        "Maelstrom cannot use this reply.",
     ]);
     expect(findings[0]?.story.quotes).toEqual([
       'reply 3: {"type":"read_ok","messages":{},"in_reply_to":1}',
@@ -261,7 +261,7 @@ describe("a missing reply", () => {
     run.timeOut(read);
     expect(summarize(run.diagnose(checkSetFull))).toEqual([
       "error unresponsive: n0 never answered a read request by c2. n0 answered before and still writes to " +
-        "stderr, but fell silent right after it received a value for the second time. Is a lock still held?",
+        "stderr, but answered no message after the one that brought it a value for the second time. Is a lock still held?",
     ]);
   });
 

@@ -27,12 +27,8 @@ function describeViolation(violation: MaelstromViolation | null): string {
 export const TRIAGE_WORDING = {
   "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
   "advice-export-fields": "Does the JSON encoder see the fields of its struct? In Go, they must be exported.",
-  "advice-ignore-unexpected-replies": "A retried request can get two replies: ignore the second.",
-  "advice-expect-reply-or-send-none": (p: { replyType: string }): string =>
-    `Send it as an RPC, register a handler for "${p.replyType}", or do not reply to it.`,
   "advice-guard-map": "Handlers run concurrently: guard the map with a mutex.",
   "advice-json-numbers-are-floats": "In an interface value, every JSON number is a float64.",
-  "advice-nil-becomes-null": "A nil slice or map is sent as null.",
   "detail-fatal-message": (p: { id: number; body: string }): string => `message ${p.id}: ${p.body}`,
 
   "malformed-reply-in-history": ({ node, type, violation }: MalformedInHistory): string =>
@@ -44,9 +40,7 @@ export const TRIAGE_WORDING = {
   "advice-integer-too-large":
     "In this workload, an integer must be below 2^53. Send a larger one as a string.",
   "advice-entry-shape": (p: { text: string }): string => `Each entry must be ${p.text}.`,
-  "advice-convert-set-to-array": "Convert a set or a map to a list before it becomes JSON.",
   "advice-reply-counts-as-none": "The client treats this reply as no reply.",
-  "advice-encoded-twice": "That string is encoded JSON: send the value itself.",
   "advice-maelstrom-cannot-use-reply": "Maelstrom cannot use this reply.",
   "detail-reply": (p: { number: number; text: string }): string => `reply ${p.number}: ${p.text}`,
   "detail-expected-reply": (p: { text: string }): string => `expected: ${p.text}`,
@@ -68,16 +62,10 @@ export const TRIAGE_WORDING = {
   "step-still-silent": (p: { node: string }): string => `${p.node} has still not answered when the run ends`,
   "label-request": (p: { client: string; at: Nanoseconds }): string => `${p.client}'s at ${formatTime(p.at)}`,
   "advice-handler-or-workload": "Does its handler send a reply? Is this the right workload?",
-  "advice-print-line-and-flush": "Print each message to stdout, end it with a newline, and flush.",
-  "advice-widen-msg-id": (p: { bits: number }): string =>
-    `Is msg_id parsed into an integer of ${p.bits} bits?`,
-  "advice-parse-errors": "Can it parse and handle an error reply?",
   "advice-handler-replies": (p: { name: string }): string => `Does the ${p.name} handler reply?`,
   "advice-handler-blocked": "Does the handler wait for something, such as a lock?",
   "advice-lock-still-held": "Is a lock still held?",
   "advice-main-loop-died": "Did that end its main loop, while other threads keep the process alive?",
-  "advice-handle-missing-key": "Write the key first, or treat it as empty.",
-  "advice-retry-cas-with-current-value": "Does each retry start from the current value?",
   "advice-answer-every-request": "Every request needs an answer, if only an error.",
 
   "machine-too-busy": ({ lateness }: { readonly lateness: Nanoseconds }): string =>

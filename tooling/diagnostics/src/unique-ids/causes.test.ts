@@ -1,5 +1,5 @@
 import { runOfEvents } from "@gossip-glomers/checkers";
-import { randomFrom, Script } from "@gossip-glomers/checkers/testing";
+import { Script } from "@gossip-glomers/checkers/testing";
 import { type Datum, keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
@@ -128,23 +128,6 @@ describe("the scheme of all ids", () => {
     ).toBe("All 3 ids of this run are the same.");
   });
 
-  test.each([
-    ["n0", "Add a counter to the id."],
-    ["n1", "Add the node's name to the id."],
-  ])("is a timestamp, and the advice fits a second reply from %s", (node, advice) => {
-    expect(
-      explain(
-        { atMs: 10, node: "n0", id: "a-1798033475" },
-        { atMs: 300, node, id: "a-1798033475" },
-        { atMs: 1300, node: "n0", id: "a-1798033476" },
-      ),
-    ).toBe(`All 3 ids contain the time in seconds. ${advice}`);
-  });
-
-  test("is not a timestamp if the time in it never changes", () => {
-    expect(explain(...issueOnBothNodes(["1798033475-1", "1798033475-2"]))).not.toContain("the time");
-  });
-
   test("is a rounded number only if every id is a float", () => {
     for (const id of [10n ** 17n, 7541550779060982000n]) {
       expect(
@@ -165,29 +148,11 @@ describe("the scheme of all ids", () => {
     ).not.toContain("float");
   });
 
-  test("may lack the node's part if nodes share more rounded ids than by chance", () => {
-    expect(explain(...issueOnBothNodes([2n ** 57n, 2n ** 57n + 4096n]))).toMatch(
-      /its name is known only after init/,
-    );
-  });
-
-  test("is only rounded if two nodes share a single id", () => {
+  test("needs the node's name too if two nodes share a rounded id", () => {
     const other: Reply = { atMs: 50, node: "n0", id: 2n ** 57n + 4096n };
     expect(explain(...issueOnBothNodes([2n ** 57n]), other)).toBe(
       "Ids exceed 2^53, and all 3 look rounded to 64-bit floats, up to 32 apart. " +
         "Many JSON libraries round such integers. Send the id as a string, with the node's name in it.",
     );
-  });
-
-  test.each([
-    ["bare", (draw: number): Datum => draw],
-    ["beside the node's name", (draw: number): Datum => `id-${draw}-n2`],
-  ])("is a random number from a small range, %s", (_, makeId) => {
-    const random = randomFrom(1);
-    const replies = Array.from(
-      { length: 200 },
-      (_, index): Reply => ({ atMs: 10 * index + 10, node: "n2", id: makeId(Math.floor(random() * 2_000)) }),
-    );
-    expect(explain(...replies)).toMatch(/^The numbers in all 200 ids lie between \d+ and \d+, in no order\./);
   });
 });

@@ -35,10 +35,6 @@ export const ID_CLAIMS = {
   "ids-all-equal": (p: { count: number }): string => `All ${p.count} ids of this run are the same.`,
   "ids-look-rounded": (p: { count: number; spacing: number }): string =>
     `Ids exceed 2^53, and all ${p.count} look rounded to 64-bit floats, up to ${p.spacing} apart.`,
-  "ids-contain-time": (p: { count: number; unit: string }): string =>
-    `All ${p.count} ids contain the time in ${p.unit}.`,
-  "ids-in-small-range": (p: { count: number; min: number; max: number }): string =>
-    `The numbers in all ${p.count} ids lie between ${p.min} and ${p.max}, in no order.`,
   "ids-repeat-only-across-nodes": (): string => "No node repeated an id of its own.",
 
   // About one duplicate

@@ -14,15 +14,6 @@ export const ID_WORDING = {
   "advice-id-not-set": "Was it not set yet?",
   "advice-send-id-as-string": (p: { needsName: boolean }): string =>
     `Many JSON libraries round such integers. Send the id as a string${p.needsName ? ", with the node's name in it" : ""}.`,
-  "advice-rounded-before-string": "Is the number computed as a float before it becomes a string?",
-  "advice-node-bits-missing-or-rounded":
-    "Is the node's part missing (its name is known only after init), or rounded away (send a string)?",
-  "advice-add-to-id": (p: { needsName: boolean; needsCounter: boolean }): string => {
-    if (p.needsName && p.needsCounter) return "Add the node's name and a counter to the id.";
-    return p.needsName ? "Add the node's name to the id." : "Add a counter to the id.";
-  },
-  "advice-larger-random-range":
-    "Random numbers from a small range soon repeat. Use a far larger range, or a counter with the node's name.",
 
   "advice-ids-differ-between-nodes": "What keeps two nodes from making the same id?",
 

@@ -15,12 +15,9 @@ import {
   cachePerTrace,
   hasType,
   isClient,
-  isNode,
-  isOnLink,
   listCompletions,
   NEVER,
   type RawMessage,
-  type RawRead,
   type RawTrace,
   toJson,
   wasDelivered,
@@ -176,30 +173,6 @@ export const COUNTER_PROOFS: ProofsOf<typeof COUNTER_CLAIMS> = {
 
   "deltas-lost": proveDeltasLost,
 
-  "total-matches-merge": proveMerge,
-
-  "answered-before-replies": (claim, raw) => {
-    const calls = raw.messages.filter(({ id }) => claim.messages?.includes(id));
-    const isUnawaitedIn = ({ node, requestPosition, replyPosition }: RawRead, call: RawMessage) =>
-      node === claim.node &&
-      requestPosition < call.sendPosition &&
-      call.sendPosition < replyPosition &&
-      replyPosition < (raw.replyTo(call)?.arrivalPosition ?? NEVER);
-    const callees = [...new Set(calls.map(({ dest }) => dest))];
-    return (
-      calls.every(({ src, body }) => src === claim.node && body.type === claim.type) &&
-      isDeepStrictEqual(callees, claim.callees) &&
-      raw.reads.some((read) => calls.every((call) => isUnawaitedIn(read, call)))
-    );
-  },
-
-  "service-returned-right-total": (claim, raw) => {
-    const { reply } = raw.cited(claim, "reply");
-    return (
-      isOnLink(reply, claim.service, claim.node) && wasDelivered(reply) && reply.body.value === claim.total
-    );
-  },
-
   "stored-sum-differs": ({ node, service, addedSum, storedSum }, raw) => {
     const usesService = raw.to(service).some(({ src }) => src === node);
     const isAddedSumRight = sumDeltas(listAddsAt(raw, node)) === addedSum;
@@ -212,45 +185,4 @@ function proveDeltasLost({ type, field, to, sum: lostSum }: ClaimOf<"deltas-lost
   const acknowledged = listAdds(raw).filter((add) => hasSucceeded(raw, add));
   const isWhatIsMissing = isFinalTotal(raw, sumDeltas(acknowledged) - lostSum);
   return sum(lost.map(({ body }) => body[field])) === lostSum && isWhatIsMissing;
-}
-
-const MERGE_RULES = new Map<string, (own: number, received: number) => number>([
-  ["add", (own, received) => own + received],
-  ["maximum", (own, received) => Math.max(own, received)],
-  ["replace", (_, received) => received],
-]);
-
-/** Replays the node's deliveries with the claimed rule. That must yield the wrong total. */
-function proveMerge(claim: ClaimOf<"total-matches-merge">, raw: RawTrace): boolean {
-  const { node, total, type, field, target, rule } = claim;
-  const merge = MERGE_RULES.get(rule);
-  if (merge === undefined || !isFinalTotal(raw, total)) return false;
-  const listReceived = ({ src, body }: RawMessage): readonly (readonly [string, unknown])[] => {
-    if (target === "total") return [[node, body[field]]];
-    if (target === "sender") return [[src, body[field]]];
-    const entries = Object.entries(body[field] ?? {});
-    if (target === "peer-entries") return entries.filter(([owner]) => owner !== node);
-    return target === "entries" ? entries : [];
-  };
-
-  const adds = listAddsAt(raw, node);
-  const deliveries = raw
-    .to(node)
-    .flatMap((message) => message.arrivalPositions.map((position) => ({ message, position })))
-    .sort((a, b) => a.position - b.position);
-  const counts = new Map<string, number>();
-  let hasMerged = false;
-  for (const { message, position } of deliveries) {
-    const isAdd = adds.includes(message) && position === message.arrivalPosition;
-    if (isAdd) counts.set(node, (counts.get(node) ?? 0) + message.body.delta);
-    const isGossip = isNode(message.src) && hasType(message, type);
-    for (const [owner, received] of isGossip ? listReceived(message) : []) {
-      if (typeof received !== "number") continue;
-      counts.set(owner, merge(counts.get(owner) ?? 0, received));
-      hasMerged = true;
-    }
-    // Messages that arrive after the read may change the counts again.
-    if (hasMerged && sum([...counts.values()]) === total) return true;
-  }
-  return false;
 }

@@ -1,9 +1,7 @@
-/** Proofs of the claims about a node's exit. */
-import { isDeepStrictEqual } from "node:util";
 import type { CrashClaims } from "../../src/triage/claims.ts";
 import { listFaults, quotesError, readLogs, readStderr, removeColours } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
-import { isOnLink, isQuotationOf, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import { isQuotationOf, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 /** `2030/01/01 00:00:00 `, which a quotation leaves out. */
 const GO_LOG_TIMESTAMP = /^[\d/]{10} [\d:.]+ /;
@@ -68,20 +66,6 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   "sent-without-type": (claim, raw) => {
     const { src, body } = raw.cited(claim, "message").message;
     return src === claim.node && readType(body) === "";
-  },
-  "reply-received-twice": (claim, raw) => {
-    const { first, second } = raw.cited(claim, "first", "second");
-    if (second.src !== claim.peer || !isOnLink(first, second.src, second.dest)) return false;
-    // Each copy of a reply may have a msg_id of its own.
-    const isCopy = isDeepStrictEqual({ ...first.body, msg_id: null }, { ...second.body, msg_id: null });
-    return isCopy && first.arrivalPosition < second.arrivalPosition;
-  },
-  "reply-to-one-way-message": (claim, raw) => {
-    const { request, reply } = raw.cited(claim, "request", "reply");
-    if (request.dest !== claim.peer || request.body.type !== claim.type) return false;
-    const isOneWay = request.body.msg_id === undefined;
-    const isReply = isOnLink(reply, claim.peer, request.src) && reply.body.type === `${claim.type}_ok`;
-    return isOneWay && isReply && request.arrivalPosition < reply.sendPosition;
   },
 };
 

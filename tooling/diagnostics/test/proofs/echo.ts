@@ -2,7 +2,7 @@
 import { type ExactJson, printExactJson } from "@gossip-glomers/history";
 import type { ECHO_CLAIMS } from "../../src/echo/claims.ts";
 import type { ProofsOf } from "./proof.ts";
-import { isOnLink, listCompletions, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
+import { listCompletions, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
 interface EchoCall {
   readonly request: RawMessage;
@@ -25,18 +25,6 @@ function printEcho({ body }: RawMessage): string {
   return echo === undefined ? "nil" : printExactJson(echo);
 }
 
-/** Returns the calls to `source`'s node that wrongly got its text after it had arrived. */
-function listCallsEchoing(raw: RawTrace, source: RawMessage): { request: RawMessage; reply: RawMessage }[] {
-  const calls = [];
-  for (const { request, reply } of listEchoCalls(raw)) {
-    if (reply === undefined || request.dest !== source.dest || reply.sendPosition < source.arrivalPosition)
-      continue;
-    const text = printEcho(source);
-    if (printEcho(reply) === text && printEcho(request) !== text) calls.push({ request, reply });
-  }
-  return calls;
-}
-
 export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
   "echo-mismatch": ({ node, text, echo }, raw) =>
     listEchoCalls(raw).some(
@@ -54,21 +42,4 @@ export const ECHO_PROOFS: ProofsOf<typeof ECHO_CLAIMS> = {
         reply?.body.type !== "echo_ok" &&
         printEcho(request) === text.edn,
     ),
-
-  "echo-of-concurrent-request": (claim, raw) => {
-    const { source } = raw.cited(claim, "source");
-    const sourceRepliedAt =
-      listEchoCalls(raw).find(({ request }) => request === source)?.reply?.sendPosition ?? NEVER;
-    // A sequential node can echo only a request that came earlier, and that it has already answered.
-    const overlaps = listCallsEchoing(raw, source).some(
-      ({ request, reply }) =>
-        sourceRepliedAt > reply.sendPosition || source.arrivalPosition > request.arrivalPosition,
-    );
-    return isOnLink(source, claim.client, claim.node) && overlaps;
-  },
-
-  "echo-of-earlier-request": (claim, raw) => {
-    const { source } = raw.cited(claim, "source");
-    return isOnLink(source, claim.client, claim.node) && listCallsEchoing(raw, source).length > 0;
-  },
 };

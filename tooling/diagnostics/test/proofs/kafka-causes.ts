@@ -5,18 +5,15 @@
  * how they are run, and kafka-trace.ts for the sends and polls that they search.
  */
 import type { KAFKA_CAUSE_CLAIMS } from "../../src/kafka/claims.ts";
-import type { BodyValue } from "../../src/wording/phrase.ts";
-import { findSend, listPolls, listSends, type RawPoll, type RawSend, returnsValue } from "./kafka-trace.ts";
+import { findSend, listPolls, listSends, type RawPoll, type RawSend } from "./kafka-trace.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
   containsNumber,
-  findRequest,
   isClient,
   isOnLink,
   NEVER,
   type RawMessage,
   type RawTrace,
-  toJson,
   wasDelivered,
   wasSentBefore,
 } from "./raw-trace.ts";
@@ -48,18 +45,6 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     return nodes.length === 2 && offsets.some((offset) => otherOffsets.includes(offset));
   },
 
-  // The next record reached the node after the first had, and before the first was acknowledged.
-  "sends-overlapped": (claim, raw) => {
-    const send = findSend(raw, claim);
-    const nextSend = findSend(raw, { key: claim.key, value: claim.nextValue });
-    if (send === undefined || nextSend === undefined) return false;
-    const end = send.reply?.sendPosition ?? NEVER;
-    const nextArrivals = listArrivals(raw, claim.node, nextSend);
-    return listArrivals(raw, claim.node, send).some((start) =>
-      nextArrivals.some((arrival) => start < arrival && arrival < end),
-    );
-  },
-
   // Cites the first forward and the last.
   "record-forwarded-again": (claim, raw) => {
     const send = findSend(raw, claim);
@@ -74,45 +59,6 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
     listPolls(raw, key).some(
       (poll) => poll.fromOffset === fromOffset && poll.records[0]?.offset === firstOffset,
     ),
-
-  // The write overwrote an update with a higher number, and a cas succeeded after it.
-  "counter-moved-back": (claim, raw) => {
-    const { casReply, write } = raw.cited(claim, "overwrittenReply", "casReply", "write");
-    const cas = findRequest(raw, casReply);
-    if (cas === undefined) return false;
-    const isCasQuoted = cas.src === claim.casNode && equalsParam(cas.body.to, claim.casValue);
-    const isWriteQuoted = write.src === claim.node && equalsParam(write.body.value, claim.to);
-    if (!isCasQuoted || !isWriteQuoted) return false;
-
-    const updates = raw
-      .to(claim.service)
-      .filter(({ body }) => equalsParam(body.key, claim.serviceKey))
-      .filter((request) => /^(write|cas)_ok$/.test(raw.replyTo(request)?.body.type))
-      .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
-    const writeIndex = updates.indexOf(write);
-    const overwritten = updates[writeIndex - 1];
-    const doesCasFollowWrite = updates.indexOf(cas) >= writeIndex;
-    if (overwritten === undefined || !doesCasFollowWrite) return false;
-    const before = overwritten.body.to ?? overwritten.body.value;
-    return equalsParam(before, claim.from) && write.body.value < before;
-  },
-
-  "offset-cas-failed": (claim, raw) => {
-    const { reply } = raw.cited(claim, "reply");
-    const cas = findRequest(raw, reply);
-    const isRefusal = isOnLink(reply, claim.service, claim.node) && reply.body.type === "error";
-    return isRefusal && cas?.body.type === "cas" && equalsParam(cas.body.to, claim.to);
-  },
-
-  // Cites the replies to the failed cas, to the later one, and to the client.
-  "later-cas-succeeded": (claim, raw) => {
-    const { failure, success, sendReply } = raw.cited(claim, "failure", "success", "sendReply");
-    const cas = findRequest(raw, success);
-    const isRetry = cas?.src === failure.dest && cas.sendPosition >= failure.sendPosition;
-    if (!isRetry) return false;
-    const isSuccess = success.body.type === "cas_ok" && equalsParam(cas.body.to, claim.to);
-    return isSuccess && sendReply.body.offset === claim.offset;
-  },
 
   // Cites the message with the record, and the poll's request to the node that served it.
   "poll-passed-pending-record": (claim, raw) => {
@@ -131,34 +77,6 @@ export const KAFKA_CAUSE_PROOFS: ProofsOf<typeof KAFKA_CAUSE_CLAIMS> = {
       (poll) => isOpenAt(poll, request.arrivalPosition) && skipsRecord(poll),
     );
     return request.dest === claim.node && wasPending && wentPastRecord;
-  },
-
-  "all-polls-start-late": ({ count }, raw) => {
-    const nonEmpty = listPolls(raw).filter(({ records }) => records.length > 0);
-    const startsLate = ({ fromOffset, records }: RawPoll) => records[0]?.offset === fromOffset + 1;
-    return nonEmpty.length === count && nonEmpty.every(startsLate);
-  },
-
-  "all-polls-return-one-record": ({ skipCount }, raw) => {
-    const skipsOwnRecord = (poll: RawPoll) =>
-      listSends(raw, poll.key)
-        .filter((send) => send.request.dest === poll.request.dest && isDue(send, poll))
-        .some((send) => poll.records.some(({ offset }) => offset > Number(send.offset)));
-    const polls = listPolls(raw);
-    const skipping = new Set(polls.filter(skipsOwnRecord).map(({ request }) => request));
-    return polls.every(({ records }) => records.length <= 1) && skipping.size === skipCount;
-  },
-
-  "only-log-ends-never-polled": ({ end, count }, raw) => {
-    const neverPolled = listSends(raw).filter(
-      ({ key, value, offset }) =>
-        offset !== undefined && !listPolls(raw, key).some((poll) => returnsValue(poll, value)),
-    );
-    const isAtEnd = ({ key, offset }: RawSend) => {
-      const offsets = listSends(raw, key).flatMap((send) => send.offset ?? []);
-      return offset === { first: Math.min(...offsets), last: Math.max(...offsets) }[end];
-    };
-    return neverPolled.length === count && neverPolled.every(isAtEnd);
   },
 
   "poll-served-locally": (claim, raw) => {
@@ -206,8 +124,4 @@ function gotReplyMeanwhile(raw: RawTrace, { request, reply }: RawSend): boolean 
     .filter(({ src, dest }) => src === request.dest && !isClient(dest))
     .filter(({ sendPosition }) => sendPosition >= request.arrivalPosition)
     .some((call) => (raw.replyTo(call)?.arrivalPosition ?? NEVER) < repliedAt);
-}
-
-function equalsParam(value: unknown, param: BodyValue): boolean {
-  return toJson(value) === param.json;
 }

@@ -1,12 +1,10 @@
 /** Proofs of the claims about requests that a running node did not serve. */
 import { isDeepStrictEqual } from "node:util";
 import type { MissingReplyClaims } from "../../src/triage/claims.ts";
-import type { BodyValue } from "../../src/wording/phrase.ts";
 import { quotesError, readLogs, readStderr } from "./node-output.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
   type Citing,
-  findRequest,
   isClient,
   isNode,
   isOnLink,
@@ -14,24 +12,13 @@ import {
   listCompletions,
   type RawMessage,
   type RawTrace,
-  readOriginalBody,
-  toJson,
   wasDelivered,
 } from "./raw-trace.ts";
 
-/** "Just then" means within this time. */
+/** "Then" covers at least this time. */
 const MOMENT_NS = 1e8;
 
-const KEY_DOES_NOT_EXIST = 20;
-const PRECONDITION_FAILED = 22;
-
 type RequestClaim = Citing & { readonly node: string; readonly type: string; readonly client: string };
-type StreakClaim = Citing & {
-  readonly node: string;
-  readonly service: string;
-  readonly storeKey: BodyValue;
-  readonly count: number;
-};
 
 export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
   "type-never-answered": ({ request, answered }, raw) => {
@@ -40,11 +27,6 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
     if (ignored.length === 0 || served.length === 0) return false;
     const isAnswered = (message: RawMessage) => hasReplyFromAnyNode(raw, message);
     return !ignored.some(isAnswered) && served.every(isAnswered);
-  },
-  "type-no-longer-answered": ({ node, type, count }, raw) => {
-    const requests = listDeliveredRequests(raw, type).filter(({ dest }) => dest === node);
-    const lastAnswered = requests.findLastIndex((request) => hasReplyFromAnyNode(raw, request));
-    return lastAnswered >= 0 && requests.slice(lastAnswered + 1).length === count;
   },
   "request-skipped": (claim, raw) => {
     const { request } = raw.cited(claim, "request");
@@ -127,59 +109,11 @@ export const MISSING_REPLY_PROOFS: ProofsOf<MissingReplyClaims> = {
       return false;
 
     const hadReplied = listReplies(raw, node).length > 0;
-    const silentFrom = raw.timeAt(lastArrival) + MOMENT_NS;
-    const sentLater = raw.messages.some(
-      (message) => message.src === node && raw.timeAt(message.sendPosition) > silentFrom,
-    );
+    const answeredLater = raw
+      .to(node)
+      .some((message) => message.arrivalPosition > lastArrival && raw.replyTo(message) !== undefined);
     const loggedLater = readLogs(raw, node, lastArrival).length > 0;
-    return hadReplied && !sentLater && loggedLater;
-  },
-  "reply-only-logged": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const namesReply = (line: string) =>
-      [claim.type, request.src, String(request.body.msg_id)].every((word) =>
-        line.split(/\W+/).includes(word),
-      );
-    const isLogged = readLogs(raw, claim.node, request.arrivalPosition).some(namesReply);
-    return claim.type === `${request.body.type}_ok` && isLogged && !hasReplyFromAnyNode(raw, request);
-  },
-
-  "unanswered-from-msg-id": ({ msgId, count }, raw) => {
-    const requests = raw.messages.filter((message) => isClient(message.src) && wasDelivered(message));
-    const below = requests.filter(({ body }) => body.msg_id < msgId);
-    const atLimit = requests.filter(({ body }) => body.msg_id === msgId);
-    const isAnswered = (request: RawMessage) => hasReplyFromAnyNode(raw, request);
-    return below.every(isAnswered) && atLimit.length === count && !atLimit.some(isAnswered);
-  },
-  "silent-since-first": (claim, raw) => {
-    const { trigger } = raw.cited(claim, "trigger");
-    const receipts = raw.messages
-      .filter(({ body }) => body?.type === claim.type && (claim.code === null || body.code === claim.code))
-      .filter((message) => wasDelivered(message) && !isClient(message.dest))
-      .toSorted((a, b) => a.arrivalPosition - b.arrivalPosition);
-    const firsts = receipts.filter(
-      (message) => receipts.find(({ dest }) => dest === message.dest) === message,
-    );
-    const isFollowedBySilence = (receipt: RawMessage) =>
-      listSentAfter(raw, receipt).every(
-        ({ sendPosition }) => raw.timeAt(sendPosition) <= raw.timeAt(receipt.arrivalPosition) + MOMENT_NS,
-      );
-    return firsts.includes(trigger) && firsts.length === claim.nodeCount && firsts.every(isFollowedBySilence);
-  },
-
-  "read-missing-key-repeatedly": (claim, raw) => isStreak(claim, raw, "read", KEY_DOES_NOT_EXIST),
-  "key-never-written": (claim, raw) => {
-    const { reply } = raw.cited(claim, "reply");
-    return listUpdatesBefore(raw, reply).length === 0;
-  },
-  "cas-retried-without-read": (claim, raw) => isStreak(claim, raw, "cas", PRECONDITION_FAILED),
-  "cas-expected-other-value": (claim, raw) => {
-    const { update, refusal } = raw.cited(claim, "update", "refusal");
-    const cas = findRequest(raw, refusal);
-    if (cas === undefined || listUpdatesBefore(raw, refusal).at(-1) !== update) return false;
-    const expected = readOriginalBody(raw, cas).from;
-    const actual = readOriginalBody(raw, update)[update.body.type === "cas" ? "to" : "value"];
-    return toJson(expected) === claim.expected.json && toJson(actual) === claim.actual.json;
+    return hadReplied && !answeredLater && loggedLater;
   },
 
   outage: (claim, raw) => {
@@ -235,32 +169,4 @@ function listSentAfter(raw: RawTrace, request: RawMessage): readonly RawMessage[
   return raw.messages.filter(
     ({ src, sendPosition }) => src === request.dest && sendPosition > request.arrivalPosition,
   );
-}
-
-/** Whether all of a node's calls on a key, from the first cited reply to the second, failed in one way. */
-function isStreak(claim: StreakClaim, raw: RawTrace, type: string, code: number): boolean {
-  const { first, last } = raw.cited(claim, "first", "last");
-  const replies = raw
-    .to(claim.node)
-    .filter(
-      ({ src, sendPosition }) =>
-        src === claim.service && sendPosition >= first.sendPosition && sendPosition <= last.sendPosition,
-    )
-    .filter((reply) => toJson(findRequest(raw, reply)?.body.key) === claim.storeKey.json);
-  const failures = replies.filter(
-    (reply) => reply.body.code === code && findRequest(raw, reply)?.body.type === type,
-  );
-  return replies.length === claim.count && failures.length === claim.count;
-}
-
-/** Returns the requests that had changed the key of a service's reply by the time that it was sent. */
-function listUpdatesBefore(raw: RawTrace, reply: RawMessage): readonly RawMessage[] {
-  const key = toJson(findRequest(raw, reply)?.body.key);
-  return raw.messages
-    .filter(
-      ({ src, sendPosition, body }) =>
-        src === reply.src && sendPosition < reply.sendPosition && /^(write|cas)_ok$/.test(body.type),
-    )
-    .flatMap((confirmation) => findRequest(raw, confirmation) ?? [])
-    .filter(({ body }) => toJson(body.key) === key);
 }

@@ -229,11 +229,6 @@ export function hadValue(raw: RawTrace, node: string, value: number, until: numb
     .some(({ arrivalPosition, values }) => arrivalPosition < until && values.includes(value));
 }
 
-/** Whether a value was delivered to a node at any time. */
-export function everHadValue(raw: RawTrace, node: string, value: number): boolean {
-  return carriersTo(raw, node).some(({ values }) => values.includes(value));
-}
-
 /** Returns the request that a reply answers: the latest one with that id, because ids may be reused. */
 export function findRequest(raw: RawTrace, reply: RawMessage): RawMessage | undefined {
   return raw

@@ -3,7 +3,6 @@ import { readExactJson } from "@gossip-glomers/history";
 import type { Overwrite, SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
 import type { ClaimOf } from "../../src/wording/claim.ts";
 import type { BodyValue } from "../../src/wording/phrase.ts";
-import { wasKilledAt } from "./kills.ts";
 import { exempting, type ProofsOf } from "./proof.ts";
 import { containsNumber, hasType, isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
@@ -39,15 +38,6 @@ export const SERVICE_PROOFS: ProofsOf<typeof SERVICE_CLAIMS> = {
     const hadValue =
       containsNumber(input.body, claim.value.json) && input.arrivalPosition < update.sendPosition;
     return isQuoted && hadValue && describesUpdates(claim, findPreviousUpdate(raw, update), update);
-  },
-
-  "overwrote-after-restart": (claim, raw) => {
-    const { overwritten, update } = raw.cited(claim, "overwritten", "update");
-    if (!describesUpdates(claim, overwritten, update)) return false;
-    const replacesOwnUpdate = claim.by === claim.node && findPreviousUpdate(raw, update) === overwritten;
-    const isBetweenUpdates =
-      raw.timeAt(overwritten.sendPosition) < claim.at && claim.at < raw.timeAt(update.sendPosition);
-    return replacesOwnUpdate && isBetweenUpdates && wasKilledAt(raw, claim.node, claim.at);
   },
 
   "writes-reordered": (claim, raw) => {

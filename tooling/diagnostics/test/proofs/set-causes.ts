@@ -1,5 +1,3 @@
-/** Proofs of the claims that the recognisers in src/set-full/causes make. */
-import { readEdn } from "@gossip-glomers/history";
 import type { SET_CAUSE_CLAIMS } from "../../src/set-full/claims.ts";
 import type { ProofsOf } from "./proof.ts";
 import {
@@ -15,7 +13,6 @@ import {
   lastRead,
   listCompletions,
   type RawMessage,
-  type RawRead,
   type RawTrace,
   toJson,
   wasDelivered,
@@ -72,18 +69,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
     );
   },
 
-  "ack-before-value-was-sent": (claim, raw) => {
-    const { node, to, value, ackType } = claim;
-    const { ack } = raw.cited(claim, "receipt", "ack");
-    const lastArrival = ack.arrivalPositions.at(-1);
-    if (lastArrival === undefined || !isOnLink(ack, to, node) || !hasType(ack, ackType)) return false;
-    const hadValueByThen = hadValue(raw, node, value, lastArrival);
-    const wroteToPeerLater = raw
-      .to(to)
-      .some(({ src, sendPosition }) => src === node && sendPosition > ack.arrivalPosition);
-    return hadValueByThen && wroteToPeerLater && isOmittedOnLink(raw, node, to, value);
-  },
-
   "topology-named-neighbours": ({ node, neighbours }, raw) =>
     raw
       .to(node)
@@ -112,50 +97,6 @@ export const SET_CAUSE_PROOFS: ProofsOf<typeof SET_CAUSE_CLAIMS> = {
       );
     return toPeers.length > 0 && toPeers.every(followsDelivery);
   },
-
-  "copies-sent-to-one-node": (claim, raw) => {
-    const { senders, type, to } = claim;
-    const requests = raw.messages.filter(
-      (message) => senders.includes(message.src) && isNode(message.dest) && hasType(message, type),
-    );
-    const toOneNode = requests.filter(({ dest }) => dest === to);
-    const isCopyOf = (a: RawMessage, b: RawMessage) =>
-      a !== b &&
-      a.src === b.src &&
-      Math.abs(raw.timeAt(a.sendPosition) - raw.timeAt(b.sendPosition)) <= MAX_REACTION_TIME_NS &&
-      toJson({ ...a.body, msg_id: 0 }) === toJson({ ...b.body, msg_id: 0 });
-    const inBursts = toOneNode.filter((request) => toOneNode.some((other) => isCopyOf(request, other)));
-    const { first, second } = raw.cited(claim, "first", "second");
-    return (
-      senders.every((sender) => toOneNode.some(({ src }) => src === sender)) &&
-      requests.length === claim.total &&
-      toOneNode.length === claim.count &&
-      toOneNode.filter(({ src }) => src === to).length === claim.toItselfCount &&
-      inBursts.length > toOneNode.length / 2 &&
-      inBursts.includes(first) &&
-      isCopyOf(first, second)
-    );
-  },
-
-  "reads-padded": ({ nodes, filler }, raw) => {
-    const isPadded = ({ values }: RawRead) =>
-      values.every((value, index) => value === readEdn(filler.edn) || index >= values.length / 2);
-    return nodes.every((node) => raw.nodes.includes(node) && listReads(raw, node).every(isPadded));
-  },
-
-  "read-has-indexes-of-list": (claim, raw) => {
-    const { node, from, type, length } = claim;
-    const { message } = raw.cited(claim, "message");
-    const hasList = Object.values(message.body).some(
-      (field) => Array.isArray(field) && field.length === length,
-    );
-    if (!isOnLink(message, from, node) || !hasType(message, type) || !hasList) return false;
-    const indexes = Array.from({ length }, (_, index) => index);
-    return listReads(raw, node).some(
-      ({ replyPosition, values }) =>
-        replyPosition > message.arrivalPosition && indexes.every((index) => values.includes(index)),
-    );
-  },
 };
 
 /**
@@ -179,10 +120,6 @@ function wasReceivedFrom(raw: RawTrace, node: string, from: string | null, value
   return carriersTo(raw, node).some(
     ({ src, values }) => values.includes(value) && (from === null ? isClient(src) : src === from),
   );
-}
-
-function listReads(raw: RawTrace, node: string): readonly RawRead[] {
-  return raw.reads.filter((read) => read.node === node);
 }
 
 function listClientValues(messages: readonly RawMessage[]): readonly number[] {

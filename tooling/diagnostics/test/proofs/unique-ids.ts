@@ -38,31 +38,11 @@ function listIdsOf(raw: RawTrace, node: string): readonly RawId[] {
   return listIds(raw).filter((id) => id.node === node);
 }
 
-/** Returns 664 for `664` and for `"id-664-n2"`. The digits of the node's name are left out. */
-function readNumber({ node, value, text }: RawId): number {
-  if (typeof value === "number") return value;
-  const withoutName = node === undefined ? text : text.replace(node, "");
-  return Number(withoutName.replaceAll(/\D/g, ""));
-}
-
 function issuedConsecutively(raw: RawTrace, node: string, claimed: readonly Operand[]): boolean {
   const texts = listIdsOf(raw, node).map(({ text }) => text);
   const claimedTexts = claimed.map((id) => (typeof id === "string" ? id : id.edn));
   return texts.some((_, start) => claimedTexts.every((text, offset) => texts[start + offset] === text));
 }
-
-/** September 2001. A smaller number is taken for a counter. */
-const MIN_UNIX_TIME_SECONDS = 1e9;
-
-/** A timestamp in seconds lags by up to one second, and the reply may be sent later still. */
-const CLOCK_TOLERANCE_SECONDS = 2;
-
-const TICKS_PER_SECOND = new Map([
-  ["seconds", 1],
-  ["milliseconds", 1e3],
-  ["microseconds", 1e6],
-  ["nanoseconds", 1e9],
-]);
 
 export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
   "duplicate-id": ({ nodes, value, count }, raw) => {
@@ -84,29 +64,6 @@ export const ID_PROOFS: ProofsOf<typeof ID_CLAIMS> = {
     const largest = Math.max(...ids.map(({ text }) => Math.abs(Number(text))));
     // A float has 53 significant bits.
     return ids.every(survivesFloat) && largest >= spacing * 2 ** 52 && largest < spacing * 2 ** 53;
-  },
-
-  "ids-contain-time": ({ count, unit }, raw) => {
-    const ids = listIds(raw);
-    const ticksPerSecond = TICKS_PER_SECOND.get(unit);
-    if (ticksPerSecond === undefined) return false;
-    // If a number in an id is a clock reading, then subtracting the time of the reply gives the start of the
-    // run.
-    const impliedRunStarts = ({ text, at }: RawId): number[] =>
-      (text.match(/\d+/g) ?? []).map((digits) => Number(digits) / ticksPerSecond - at / 1e9);
-    const agreeOn = (start: number): boolean =>
-      ids.every((id) =>
-        impliedRunStarts(id).some((other) => Math.abs(other - start) <= CLOCK_TOLERANCE_SECONDS),
-      );
-    const candidates = ids.slice(0, 1).flatMap(impliedRunStarts);
-    return (
-      ids.length === count && candidates.some((start) => start > MIN_UNIX_TIME_SECONDS && agreeOn(start))
-    );
-  },
-
-  "ids-in-small-range": ({ count, min, max }, raw) => {
-    const numbers = listIds(raw).map(readNumber);
-    return numbers.length === count && Math.min(...numbers) === min && Math.max(...numbers) === max;
   },
 
   "ids-repeat-only-across-nodes": (_, raw) => {

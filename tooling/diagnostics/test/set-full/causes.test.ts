@@ -62,11 +62,6 @@ test.each<[string, Scenario, PhraseId]>([
     { createNode: queueingNode("gives-up-after-three"), hasPartition: true },
     "advice-gives-up-retrying",
   ],
-  [
-    "clears its whole queue on an acknowledgement",
-    { createNode: queueingNode("ack-clears-the-queue") },
-    "advice-remove-only-acknowledged",
-  ],
   ["loses its memory in a restart", { createNode: queueingNode(), hasRestart: true }, "killed-in-between"],
 ])("names the bug in most cases of a node that %s", (_, scenario, expected) => {
   const explanations = listExplanations(scenario);
@@ -74,10 +69,9 @@ test.each<[string, Scenario, PhraseId]>([
   expect(naming.length / explanations.length).toBeGreaterThan(0.5);
 });
 
-test("gives no advice if the omitted values follow no known pattern", () => {
+test("says that a node left a value out of its gossip", () => {
   const ids = listExplanations({ createNode: queueingNode("skips-the-first") }).flat();
   expect(ids).toContain("value-not-sent-to-peer");
-  expect(ids).not.toContain("advice-remove-only-acknowledged");
 });
 
 test("shows the lost message of a node that encodes its values, and does not say that it told nobody", () => {
@@ -114,38 +108,6 @@ test("says that a value was late if it arrived after the last read", () => {
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
     'n1 had 5, but its "gossip" reached n0 after the request.',
   );
-});
-
-describe("a node whose requests all go to one peer", () => {
-  /** n0 sends each value twice to n1, and never to n2. */
-  function explainCopies(gapMs: number): readonly PhraseId[] {
-    const run = new RunBuilder();
-    const values = VALUES;
-    for (const value of values) {
-      run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
-      for (const _ of ["n1", "n2"]) run.wait(gapMs).send("n0", "n1", { type: "gossip", values: [value] });
-      readSet(
-        run,
-        "n1",
-        values.filter((earlier) => earlier <= value),
-      );
-    }
-    run.wait(5000);
-    for (const node of ["n0", "n1", "n2"]) readSet(run, node, node === "n2" ? [] : values);
-    return diagnoseEvents(run.events)[0]?.story.phrases.because.map(({ id }) => id) ?? [];
-  }
-
-  test("is asked about its loop if it sends the copies together", () => {
-    expect(explainCopies(1)).toEqual([
-      "write-never-sent",
-      "copies-sent-to-one-node",
-      "advice-shared-destination",
-    ]);
-  });
-
-  test("is not asked about its loop if the copies may be retries", () => {
-    expect(explainCopies(200)).toEqual(["write-never-sent", "advice-send-to-all-neighbours"]);
-  });
 });
 
 test("tells a node that sends nothing who its neighbours are", () => {
@@ -212,10 +174,5 @@ describe("the steps", () => {
     const steps = diagnose({ createNode: queueingNode(), hasRestart: true }, 1)[0]?.story.steps ?? [];
     expect(steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 is killed");
     expect(steps.map(({ role }) => role)).toContain("restarted");
-  });
-
-  test("show the acknowledgement that cleared the queue", () => {
-    const steps = diagnose({ createNode: queueingNode("ack-clears-the-queue") }, 1)[0]?.story.steps ?? [];
-    expect(steps.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining('"ack"'));
   });
 });

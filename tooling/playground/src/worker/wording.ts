@@ -15,12 +15,6 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-maelstrom-mutes-node": "",
 
   // Unique ids
-  "advice-add-to-id": ({ needsName, needsCounter }) => {
-    if (needsName && needsCounter) return "Add node.id and a counter to the id.";
-    return needsName ? "Add node.id to the id." : "Add a counter to the id.";
-  },
-  "advice-larger-random-range":
-    "Random numbers from a small range soon repeat. Use a far larger range, or a counter with node.id.",
   "advice-id-not-set": "NaN arrives as null, too.",
   "advice-id-never-changes": "Is the count part of the id?",
   "advice-ids-differ-between-nodes": "Put node.id into the id.",

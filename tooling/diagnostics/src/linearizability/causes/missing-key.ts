@@ -5,19 +5,8 @@ import { isBetweenNodes, Journal } from "../../evidence/journal.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
-import { citeRequests, listRegisterCalls, type RegisterCall } from "../operations.ts";
+import { citeRequests, type RegisterCall } from "../operations.ts";
 import { mayCarryUpdate } from "./update-messages.ts";
-
-/**
- * Whether a node ever returned 0 for a read. If so, it can tell 0 from a missing key, which a check such as
- * `if (!value)` cannot.
- */
-export function hasServedZero(run: Run, node: string): boolean {
-  return listRegisterCalls(run).some((call) => {
-    const isReadOfZero = call.f === "read" && call.outcome === "ok" && call.expected === 0;
-    return isReadOfZero && call.findHandling()?.node === node;
-  });
-}
 
 /**
  * Recognises an update that was confirmed first and replicated afterwards, as by a Raft leader that replies

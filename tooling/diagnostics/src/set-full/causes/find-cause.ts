@@ -9,7 +9,6 @@ import { explainDroppedByNode } from "./dropped-by-node.ts";
 import { explainIgnoredPeers } from "./ignored-peers.ts";
 import { explainInputDrivenTimer } from "./input-driven-timer.ts";
 import { explainLostMessages } from "./lost-messages.ts";
-import { explainMisdirectedCopies } from "./misdirected-copies.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainNestedList } from "./nested-list.ts";
 import { explainNeverSent } from "./never-sent.ts";
@@ -34,11 +33,11 @@ const RECOGNISERS: readonly Recogniser[] = [
 export function findCause(missing: MissingValue): MissingValueCause {
   for (const recognise of RECOGNISERS) {
     const cause = recognise(missing);
-    if (cause !== undefined) return addMisdirectedCopies(missing, cause);
+    if (cause !== undefined) return cause;
   }
   // The steps still show which messages contain the number.
   const site = { kind: "unknown", from: missing.origin, to: missing.lackingNodes[0] } as const;
-  return addMisdirectedCopies(missing, { site, claims: [] });
+  return { site, claims: [] };
 }
 
 function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {
@@ -47,14 +46,4 @@ function explainLateMessage({ losses }: MissingValue): MissingValueCause | undef
   const { carrier } = loss.fate;
   const site = { kind: "network", from: carrier.src, to: carrier.dest } as const;
   return { ...explainLoss(loss), site, rootCause: carrier };
-}
-
-/** Wrong destinations show as any kind of drop. They explain one for which nothing else gave a reason. */
-function addMisdirectedCopies(missing: MissingValue, cause: MissingValueCause): MissingValueCause {
-  const { site, advice, claims } = cause;
-  if (advice !== undefined || site.kind === "network") return cause;
-  const suspects = site.kind === "node" ? [site.node] : [site.from, site.to];
-  const misdirection = explainMisdirectedCopies(missing, suspects);
-  if (misdirection === undefined) return cause;
-  return { ...cause, ...misdirection, claims: [...claims, ...misdirection.claims] };
 }

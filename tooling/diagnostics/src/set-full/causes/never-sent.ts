@@ -21,8 +21,7 @@ import { findLoggedError } from "../../triage/stack-trace.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { firstWords } from "../../wording/excerpts.ts";
 import { phrase } from "../../wording/phrase.ts";
-import { listHolders, type MissingValue } from "../missing-value.ts";
-import { explainMisdirectedCopies } from "./misdirected-copies.ts";
+import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainOmittedOnLink } from "./omitted-on-link.ts";
 
@@ -70,9 +69,6 @@ function describeNeighbours({ flow, origin }: MissingValue): Claim | undefined {
 /** Nodes do talk, but none that had the value sent any values to the lacking nodes afterwards. */
 function explainSilence(missing: MissingValue, neverSent: Claim): Cause {
   const { flow, spread } = missing;
-  const misdirection = explainMisdirectedCopies(missing, listHolders(missing));
-  if (misdirection !== undefined) return { ...misdirection, claims: [neverSent, ...misdirection.claims] };
-
   // If values travel only in replies, it is for the lacking nodes to ask, and not for the holders to send.
   const isPushed = spread.messages.some((message) => flow.journal.requestOf(message) === undefined);
   const silence = cause(neverSent, isPushed ? phrase("advice-send-to-all-neighbours") : undefined);

@@ -4,15 +4,12 @@
  * Almost every anomaly contains a *miss*: a read that did not see some write. The search asks why, from the
  * general to the particular:
  *
- * 1. Does the node mishandle its stored state (misused-state.ts), or do all reads fail
- *    (run-wide-patterns.ts)?
- * 2. If the data is in a key-value service, did the write get there, and did the read (service.ts)?
- * 3. Otherwise: did one node interleave both transactions, was it restarted, or did replication fail
+ * 1. If the data is in a key-value service, did the write get there, and did the read (service.ts)?
+ * 2. Otherwise: did one node interleave both transactions, was it restarted, or did replication fail
  *    (replication.ts)?
  *
  * Many anomalies need no cause: the diagram already quotes the messages that the node exchanged for its wrong
- * reply. To add one, write a function that returns a `Cause`, declare its claim in ../claims.ts, prove the
- * claim in test/proofs/transactions/, and call the function here.
+ * reply.
  */
 import type { Transaction } from "@gossip-glomers/checkers";
 import { type CauseWithFaults, explainRestart } from "../../causes/restart.ts";
@@ -23,9 +20,8 @@ import type { Cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { Anomaly, Miss } from "../anomaly.ts";
 import type { TransactionContext } from "../context.ts";
-import { findMisusedState } from "./misused-state.ts";
+import { explainIgnoredOwnWrites } from "./own-writes.ts";
 import { explainMissAtReplica } from "./replication.ts";
-import { explainEmptyReads, explainIgnoredOwnWrites } from "./run-wide-patterns.ts";
 import { explainMissAtService } from "./service.ts";
 
 export function findCause(context: TransactionContext, anomaly: Anomaly): CauseWithFaults | undefined {
@@ -35,8 +31,6 @@ export function findCause(context: TransactionContext, anomaly: Anomaly): CauseW
   }
   if (missedWrites.length === 0) return undefined;
 
-  const runWide = findMisusedState(context.run) ?? explainEmptyReads(context);
-  if (runWide !== undefined) return runWide;
   for (const miss of missedWrites) {
     const cause = explainMiss(context, miss);
     if (cause !== undefined) return cause;

@@ -67,18 +67,6 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
     });
   },
 
-  "register-cas-created-key": (claim, raw) => {
-    const { cas } = raw.cited(claim, "clientRequest", "cas");
-    const isAccepted = (update: RawMessage) => /^(write|cas)_ok$/.test(raw.replyTo(update)?.body.type);
-    if (!isOnLink(cas, claim.node, claim.service) || cas.body.create_if_not_exists !== true) return false;
-    const earlierRequests = raw
-      .to(claim.service)
-      .filter(
-        ({ body, arrivalPosition }) => body.key === cas.body.key && arrivalPosition < cas.arrivalPosition,
-      );
-    return isAccepted(cas) && !earlierRequests.some(isAccepted);
-  },
-
   // Cites the update, and then the operation that observed it, if there is one.
   "register-failed-update-applied": (claim, raw) => {
     const [update, observer] = raw.allCited(claim).map((request) => getCall(raw, request));

@@ -15,7 +15,6 @@ import {
   NEVER,
   type RawMessage,
   type RawTrace,
-  readOriginalBody,
   toJson,
   wasSentBefore,
 } from "../raw-trace.ts";
@@ -80,11 +79,6 @@ function findOwnWrite({ before, key }: RawRead): string | undefined {
 }
 
 export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
-  "txn-all-external-reads-empty": ({ count }, raw) => {
-    const reads = listAllReads(raw).filter((read) => findOwnWrite(read) === undefined);
-    return reads.length === count && reads.every(({ result }) => result === null);
-  },
-
   "txn-own-writes-never-read": ({ count }, raw) => {
     const reads = listAllReads(raw).filter((read) => findOwnWrite(read) !== undefined);
     const seesOwnWrite = (read: RawRead) =>
@@ -176,22 +170,5 @@ export const CAUSE_PROOFS: ProofsOf<CauseClaims> = {
       toJson(previous.body.key) === toJson(update.body.key) &&
       previous.arrivalPosition < update.arrivalPosition;
     return replacesPrevious && stores(previous, claim) && !stores(update, claim);
-  },
-
-  "txn-duplicate-json-key": (claim, raw) => {
-    const { update } = raw.cited(claim, "update");
-    // Parsing the string would hide the duplicate.
-    const body = readOriginalBody(raw, update);
-    const occurrences = String(body.to ?? body.value).split(`"${claim.jsonKey}":`).length - 1;
-    return isOnLink(update, claim.node, claim.service) && occurrences > 1;
-  },
-
-  "txn-cas-ignores-read": (claim, raw) => {
-    const { readReply, cas } = raw.cited(claim, "readReply", "casReply", "cas");
-    if (!isOnLink(readReply, claim.service, claim.node) || !isOnLink(cas, claim.node, claim.service))
-      return false;
-    const isReadQuoted = toJson(readReply.body.value) === toJson(JSON.parse(claim.read.json));
-    const expectsEmptyState = toJson(cas.body.from) === "{}";
-    return isReadQuoted && readReply.arrivalPosition < cas.sendPosition && expectsEmptyState;
   },
 };

@@ -9,9 +9,7 @@ import {
   type RawMessage,
   type RawTrace,
   toJson,
-  wasDelivered,
 } from "../raw-trace.ts";
-import { pair, pairsIn } from "../transaction-messages.ts";
 
 export interface RawStep {
   readonly f: string;
@@ -108,18 +106,6 @@ export function writes(txn: RawTransaction, key: string, value: string): boolean
 
 export function listWriters(raw: RawTrace, key: string, value: string): readonly RawTransaction[] {
   return listTransactions(raw).filter((txn) => writes(txn, key, value));
-}
-
-/**
- * Whether a message has the write. A miniature's trace has no decoded values, so the body is decoded, too.
- */
-export function hasWrite(message: RawMessage, key: string, value: string): boolean {
-  return [...message.values, ...pairsIn(message)].includes(pair(key, value));
-}
-
-/** Whether a client or another node ever delivered the write to `node`. */
-export function everReceived(raw: RawTrace, node: string, key: string, value: string): boolean {
-  return raw.to(node).some((message) => wasDelivered(message) && hasWrite(message, key, value));
 }
 
 export function returns(txn: RawTransaction, key: string, result: ReadResult): boolean {
