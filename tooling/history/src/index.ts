@@ -59,6 +59,15 @@ export {
 } from "./model/faults.ts";
 export { type Delivery, Journal, type TracePosition } from "./model/journal.ts";
 export {
+  type ClockSkew,
+  CRASH_EVENTS,
+  CRASH_SIDES,
+  type Crash,
+  type CrashPoint,
+  type LostWrite,
+  readClockSkew,
+} from "./model/machine-faults.ts";
+export {
   classifyNemesisOperation,
   type Grudge,
   hasNemesisActed,

@@ -1,12 +1,12 @@
 /** The parts from which another package builds a host of its own. */
 export type { Clock, Scheduled } from "./clock/clock.ts";
 export { FaultReporter } from "./host/fault-reporter.ts";
-export type { Host, HostEvents, HostedNode } from "./host/host.ts";
+export type { DiskCall, Host, HostEvents, HostedNode } from "./host/host.ts";
 export { PauseGate } from "./host/in-process/pause-gate.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";
-export { createWallTimeReader, type ReadWallTime, toUnixMs, type WallTime } from "./host/wall-time.ts";
+export { toUnixMs, WallClocks, type WallTime } from "./host/wall-time.ts";
 export type { Envelope } from "./network/message.ts";
 export type { SimulatedNetwork } from "./network/simulated-network.ts";
 export { Random } from "./random/random.ts";

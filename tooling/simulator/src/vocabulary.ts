@@ -17,7 +17,7 @@ export function milliseconds(count: number): Nanoseconds {
 }
 
 /** The kinds of random fault that Maelstrom does not have. They start and stop like its partitions. */
-export const FAULT_KINDS = ["pause", "kill", "one-way"] as const;
+export const FAULT_KINDS = ["pause", "kill", "one-way", "power-loss", "clock", "straggle"] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 

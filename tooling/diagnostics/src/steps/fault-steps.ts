@@ -25,13 +25,16 @@ export function drawStart(run: Run, fault: Fault): readonly Step[] {
         { role: "cut", phrase: phrase("step-paused", { node: fault.node }), node: fault.node, ...when },
       ];
     case "kill":
-      return [
-        { role: "killed", phrase: phrase("step-killed", { node: fault.node }), node: fault.node, ...when },
-      ];
+      return [{ role: "killed", phrase: describeKill(fault), node: fault.node, ...when }];
+    case "clock": {
+      const { node, skew } = fault;
+      return [{ role: "cut", phrase: phrase("step-clock-skewed", { node, ...skew }), node, ...when }];
+    }
     case "exit":
       return [
         { role: "killed", phrase: phrase("step-exits", { node: fault.node }), node: fault.node, ...when },
       ];
+    case "straggle":
     case "links":
     case "impairment":
       return [];
@@ -59,7 +62,12 @@ export function drawEnd(fault: Fault): readonly Step[] {
           ...when,
         },
       ];
+    case "clock": {
+      const { node } = fault;
+      return [{ role: "healed", phrase: phrase("step-clock-reset", { node }), node, ...when }];
+    }
     case "exit":
+    case "straggle":
     case "links":
     case "impairment":
       return [];
@@ -88,6 +96,11 @@ export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly S
     return nodeSteps.some(({ at }) => at < to) && nodeSteps.some(({ at }) => at >= to);
   });
   return crash === undefined ? [] : drawEnd(crash);
+}
+
+function describeKill({ node, point, lost }: Extract<Fault, { kind: "kill" }>): Step["phrase"] {
+  if (lost !== null) return phrase("step-power-lost", { node, point, lost });
+  return point === null ? phrase("step-killed", { node }) : phrase("step-killed-at", { node, point });
 }
 
 function describeCut(run: Run, grudge: Grudge): Pick<Step, "phrase" | "sides"> {

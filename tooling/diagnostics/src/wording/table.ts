@@ -15,6 +15,7 @@ import { REPLY_WORDING } from "../replies/wording.ts";
 import { RESULT_WORDING } from "../results/wording.ts";
 import { SET_WORDING } from "../set-full/wording.ts";
 import { STATS_WORDING } from "../stats/wording.ts";
+import { MACHINE_FAULT_WORDING } from "../steps/machine-fault-wording.ts";
 import { STEP_WORDING } from "../steps/wording.ts";
 import { STORED_RUN_WORDING } from "../stored/wording.ts";
 import { TRANSACTION_WORDING } from "../transactions/wording.ts";
@@ -30,6 +31,7 @@ export type Wording = ClaimWording &
   typeof EXCEPTION_WORDING &
   typeof FINDING_WORDING &
   typeof STEP_WORDING &
+  typeof MACHINE_FAULT_WORDING &
   typeof KAFKA_WORDING &
   typeof REGISTER_WORDING &
   typeof MODEL_WORDING &
@@ -53,6 +55,7 @@ export const WORDING: Wording = {
   ...EXCEPTION_WORDING,
   ...FINDING_WORDING,
   ...STEP_WORDING,
+  ...MACHINE_FAULT_WORDING,
   ...KAFKA_WORDING,
   ...REGISTER_WORDING,
   ...MODEL_WORDING,

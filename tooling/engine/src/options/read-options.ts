@@ -89,7 +89,35 @@ export function readTestOptions(
     script,
     isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
+  if (options.subject.kind === "bin") assertPossibleInRealTime(options);
   return { ...options, notes: collectNotes(reader, options) };
+}
+
+/** A process cannot be stopped in the middle of a handler. */
+function assertPossibleInRealTime({
+  faults,
+  aim,
+  script,
+}: Pick<TestOptions, "faults" | "aim" | "script">): void {
+  const scripted = script?.faults ?? [];
+  assertFaultsPossibleInRealTime([...faults, ...scripted.map(({ verb }) => verb)]);
+  if (scripted.some(({ point }) => point !== undefined)) throw createVirtualTimeError("A kill at an event");
+  if (aim) throw createVirtualTimeError("--aim");
+}
+
+/**
+ * A process has the machine's own disk and clock.
+ * @throws {OptionError} if one of the faults is theirs
+ */
+export function assertFaultsPossibleInRealTime(faults: readonly string[]): void {
+  const fault = faults.find((name) => name === "power-loss" || name === "clock");
+  if (fault !== undefined) throw createVirtualTimeError(`The fault ${fault}`);
+}
+
+function createVirtualTimeError(feature: string): OptionError {
+  return new OptionError(
+    `${feature} needs virtual time. Instead of --bin, use --module with the source of a program in Go, JavaScript or TypeScript`,
+  );
 }
 
 /** A script of operations reproduces one schedule, which a change of the default latency would spoil. */

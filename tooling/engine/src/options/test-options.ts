@@ -164,7 +164,13 @@ export const runOptions = {
     // `partition` belongs to --nemesis, but users expect to list all faults in one option.
     parse: listOf(oneOf([...FAULT_KINDS, "partition"])),
     description:
-      "comma-separated faults in addition to --nemesis: pause (SIGSTOP), kill (restarts with an empty memory), one-way (cuts links in one direction)",
+      "comma-separated faults in addition to --nemesis: pause (SIGSTOP), kill (restarts with an empty memory), one-way (cuts links in one direction), straggle (holds messages back for seconds), power-loss (a kill that loses unsynced writes), clock (skews wall clocks)",
+  }),
+  aim: flag({
+    ...FAULTS_GROUP,
+    flags: "--aim",
+    description:
+      "start random faults at a send, a write or a sync, on the node that makes it, instead of at random times",
   }),
   loss: option({
     ...FAULTS_GROUP,

@@ -108,13 +108,14 @@ function shiftToOrigin(event: TraceEvent, origin: Nanoseconds): TraceEvent {
 /** Omits faults that are switched off, so that a run without faults has no nemesis in its history. */
 function buildFaultConfig(
   options: TestOptions,
-): Pick<SimulationConfig, "partitions" | "faults" | "impairment" | "script" | "recovery"> {
+): Pick<SimulationConfig, "partitions" | "faults" | "isAimed" | "impairment" | "script" | "recovery"> {
   const { nemesis, faults, script, loss, duplicate, reorderMs, slowMs } = options;
   const interval = seconds(options.nemesisIntervalSeconds);
   const isImpaired = loss > 0 || duplicate > 0 || reorderMs > 0 || slowMs.size > 0;
   return {
     ...(nemesis.includes("partition") && { partitions: { interval } }),
     ...(faults.length > 0 && { faults: { kinds: faults, interval } }),
+    isAimed: options.aim,
     ...(isImpaired && { impairment: { loss, duplicate, reorderMs, slowMs } }),
     ...(script !== null && { script }),
     recovery: seconds(options.recoverySeconds),

@@ -22,6 +22,12 @@ describe("a script", () => {
       "5-12s pause n0",
       "6-7s delay n0->n1 300ms",
       "7s repeat n2",
+      "7.1-7.2s kill n0 n1 after send",
+      "7.2s kill n0 before send vote_ok 2",
+      "7.3-7.4s power-loss n2",
+      "7.4-7.5s power-loss n2 after write 3",
+      "7.5s clock n0 n1 -2000ms",
+      "7.6-9s clock n2 +0.5ms -10%",
       "8s n1 poll [[:poll]]",
     ];
     expect(roundTrip(...script)).toEqual(script);
@@ -35,12 +41,23 @@ describe("a script", () => {
 
   test.each([
     ["kill n1", "Must start with a time"],
-    ["5s explode n1", "Must be a fault (kill, pause, cut, lose, repeat, delay), or an operation on a node"],
+    [
+      "5s explode n1",
+      "Must be a fault (kill, pause, cut, lose, repeat, delay, power-loss, clock), or an operation on a node",
+    ],
     ["5s kill n7", "Must name nodes; the nodes are n0, n1, n2"],
     ["5s kill", "Must name nodes"],
     ["5s kill n0->n1", "Must name nodes; "],
     ["5s cut n0->", "Must name nodes, or links such as n0->n1"],
     ["5s delay n0", "Must end with a delay"],
+    ["5s kill n0 after read", "Must end with a send, a write or a sync"],
+    ["5s kill n0 after sync log", "Must end with a send, a write or a sync"],
+    ["5s kill n0 after send 0", "Must end with a send, a write or a sync"],
+    ["5s pause n0 after send", "Must name nodes"],
+    ["5s clock n0", "Must end with a jump, a drift or both"],
+    ["5s clock n0 2s", "with signs"],
+    ["5s clock n0 -101%", "Must drift by at most 100%"],
+    ["5s clock n0 -99999999999s", "Must jump by at most a year"],
     ["8-5s kill n1", "Must end after it starts"],
     ["20s kill n1", "Must start within the time limit of 20 s"],
     ["1-2s n0 poll [[:poll]]", "if there is an end time"],

@@ -2,6 +2,10 @@
  * The notation of `--at` and `--script`. Each line is one fault or one operation at a fixed time:
  *
  *     5-8s     kill n1               n1 is killed at 5 s, and restarts at 8 s without its state
+ *     5-6s     kill n1 after send    the same for 1 s, but it waits for n1's next send; or `before write`, …
+ *     5-6s     kill n1 before send vote_ok 2    it waits for the second message of that type
+ *     5-8s     power-loss n1         a kill that also loses writes that were not synced
+ *     5-8s     clock n1 -2s +10%     n1's wall clock jumps back by 2 s, and runs 10 % fast; either is optional
  *     5-12s    pause n0              n0 is suspended
  *     3s       cut n0 n2             n0 and n2 are partitioned from the others until the recovery phase
  *     3s       cut n0->n1            a one-way partition: n1 receives nothing from n0
@@ -13,7 +17,17 @@
  *
  * Times count from the start of the main phase. Values are EDN, as in history.edn.
  */
-import { type Datum, EdnSyntaxError, isDefaultNodeName, printEdn, readEdn } from "@gossip-glomers/history";
+import {
+  type ClockSkew,
+  CRASH_EVENTS,
+  CRASH_SIDES,
+  type CrashPoint,
+  type Datum,
+  EdnSyntaxError,
+  isDefaultNodeName,
+  printEdn,
+  readEdn,
+} from "@gossip-glomers/history";
 import type { Script, ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import { milliseconds, seconds } from "@gossip-glomers/simulator/vocabulary";
 import { MAX_CLIENTS } from "../options/limits.ts";
@@ -22,13 +36,21 @@ import type { Workload } from "../workloads/workload.ts";
 
 type FaultVerb = ScriptedFault["verb"];
 
-const FAULT_VERBS: readonly FaultVerb[] = ["kill", "pause", "cut", "lose", "repeat", "delay"];
+const NETWORK_VERBS: readonly FaultVerb[] = ["cut", "lose", "repeat", "delay"];
+const FAULT_VERBS: readonly FaultVerb[] = ["kill", "pause", ...NETWORK_VERBS, "power-loss", "clock"];
 
 /** Captures a number and an optional unit. */
 const TIME = String.raw`(\d+(?:\.\d+)?)\s*(ms|s)?`;
 /** Captures a start time, an optional end time, the first word, and the rest of the line. */
 const LINE = new RegExp(String.raw`^${TIME}(?:\s*-\s*${TIME})?\s+(\S+)\s*(.*)$`);
 const DELAY = new RegExp(`^${TIME}$`);
+
+/** Captures the side, the event, and optionally the type of a message and a count. */
+const CRASH_POINT = /^(\S+) (\S+)(?: (?!\d+$)(\S+))?(?: ([1-9]\d*))?$/;
+/** Captures a signed number and its unit. */
+const CLOCK_ERROR = /^([+-]\d+(?:\.\d+)?)(ms|s|%)$/;
+/** A year. Any clock then still shows a date after 1970. */
+const MAX_OFFSET_MS = 365 * 86_400_000;
 
 /** The options that a script is validated against. */
 export interface ScriptContext {
@@ -82,9 +104,60 @@ function parseLine(line: string, context: ScriptContext): ScriptedFault | Script
   const to = end === undefined ? Number.POSITIVE_INFINITY : toNanoseconds(end, endUnit);
   if (to <= from) throw new InvalidValue("Must end after it starts");
   const words = rest.split(/[\s,]+/).filter((word) => word !== "");
-  if (verb !== "delay") return { from, to, verb, targets: parseTargets(words, verb, context.nodes) };
-  const delayMs = parseDelayMs(words.at(-1) ?? "");
-  return { from, to, verb, targets: parseTargets(words.slice(0, -1), verb, context.nodes), delayMs };
+  return { from, to, verb, ...parseFaultArguments(words, verb, context.nodes) };
+}
+
+function parseFaultArguments(
+  words: readonly string[],
+  verb: FaultVerb,
+  nodes: readonly string[],
+): Omit<ScriptedFault, "from" | "to" | "verb"> {
+  if (verb === "delay") {
+    const delayMs = parseDelayMs(words.at(-1) ?? "");
+    return { targets: parseTargets(words.slice(0, -1), verb, nodes), delayMs };
+  }
+  const firstOther = words.findIndex((word) => !nodes.includes(word));
+  const named = firstOther === -1 ? words : words.slice(0, firstOther);
+  const details = words.slice(named.length);
+  if (verb === "clock") return { targets: parseTargets(named, verb, nodes), skew: parseClockSkew(details) };
+  const hasPoint =
+    (verb === "kill" || verb === "power-loss") && CRASH_SIDES.some((side) => side === details[0]);
+  if (hasPoint) return { targets: parseTargets(named, verb, nodes), point: parseCrashPoint(details) };
+  return { targets: parseTargets(words, verb, nodes) };
+}
+
+function parseCrashPoint(words: readonly string[]): CrashPoint {
+  const [, side, eventName, type = null, occurrence = "1"] = CRASH_POINT.exec(words.join(" ")) ?? [];
+  const when = CRASH_SIDES.find((candidate) => candidate === side);
+  const event = CRASH_EVENTS.find((candidate) => candidate === eventName);
+  if (when === undefined || event === undefined || (type !== null && event !== "send")) {
+    throw new InvalidValue(
+      'Must end with a send, a write or a sync, such as "before sync", "after send vote_ok" or "after write 2"',
+    );
+  }
+  return { when, event, type, occurrence: Number(occurrence) };
+}
+
+function parseClockSkew(words: readonly string[]): ClockSkew {
+  const message =
+    'Must end with a jump, a drift or both, with signs, such as "clock n0 -2s" or "clock n0 +10%"';
+  if (words.length === 0) throw new InvalidValue(message);
+  const skew = { offsetMs: 0, driftPercent: 0 };
+  for (const word of words) {
+    const [, amount, unit] = CLOCK_ERROR.exec(word) ?? [];
+    if (amount === undefined || unit === undefined) throw new InvalidValue(message);
+    if (unit === "%") skew.driftPercent += Number(amount);
+    else skew.offsetMs += toNanoseconds(amount, unit) / 1e6;
+  }
+  if (Math.abs(skew.offsetMs) > MAX_OFFSET_MS) throw new InvalidValue("Must jump by at most a year");
+  if (Math.abs(skew.driftPercent) > 100) throw new InvalidValue("Must drift by at most 100%");
+  return skew;
+}
+
+/** Whether a line of `formatScript` is an operation, and not a fault. */
+export function isOperationLine(line: string): boolean {
+  const firstWord = LINE.exec(line)?.[5];
+  return firstWord !== undefined && !FAULT_VERBS.some((verb) => verb === firstWord);
 }
 
 function toNanoseconds(amount: string, unit: string): number {
@@ -102,7 +175,7 @@ function parseTargets(
   verb: FaultVerb,
   nodes: readonly string[],
 ): readonly string[] {
-  const acceptsLinks = verb !== "kill" && verb !== "pause";
+  const acceptsLinks = NETWORK_VERBS.includes(verb);
   const isTarget = (word: string): boolean => nodes.includes(word) || (acceptsLinks && isLink(word));
   if (words.length > 0 && words.every(isTarget)) return words;
   const linkHint = acceptsLinks ? `, or links such as ${nodes[0]}->${nodes[1] ?? "n1"}` : "";
@@ -124,7 +197,7 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
 /** Returns the lines of network faults that name every node. These affect only links to the other nodes. */
 export function findFaultsWithoutLinks({ faults }: Script, nodes: readonly string[]): readonly string[] {
   return faults
-    .filter(({ verb, targets }) => verb !== "kill" && verb !== "pause" && !targets.some(isLink))
+    .filter(({ verb, targets }) => NETWORK_VERBS.includes(verb) && !targets.some(isLink))
     .filter(({ targets }) => nodes.every((node) => targets.includes(node)))
     .map(formatFault);
 }
@@ -170,13 +243,30 @@ export function formatScript({ faults, operations }: Script, nodes: readonly str
   return lines.toSorted((a, b) => a.at - b.at).map(({ text }) => text);
 }
 
-function formatFault({ from, to, verb, targets, delayMs }: ScriptedFault): string {
+function formatFault({ from, to, verb, targets, delayMs, point, skew }: ScriptedFault): string {
   const interval = Number.isFinite(to)
     ? `${formatSeconds(from)}-${formatSeconds(to)}s`
     : `${formatSeconds(from)}s`;
   const words = [interval, verb, ...targets];
   if (delayMs !== undefined) words.push(`${delayMs}ms`);
+  if (point !== undefined) words.push(...formatCrashPoint(point));
+  if (skew !== undefined) words.push(...formatClockSkew(skew));
   return words.join(" ");
+}
+
+function formatCrashPoint({ when, event, type, occurrence }: CrashPoint): readonly string[] {
+  const words: string[] = [when, event];
+  if (type !== null) words.push(type);
+  if (occurrence > 1) words.push(String(occurrence));
+  return words;
+}
+
+function formatClockSkew({ offsetMs, driftPercent }: ClockSkew): readonly string[] {
+  const withSign = (amount: number): string => (amount < 0 ? String(amount) : `+${amount}`);
+  const words: string[] = [];
+  if (offsetMs !== 0 || driftPercent === 0) words.push(`${withSign(offsetMs)}ms`);
+  if (driftPercent !== 0) words.push(`${withSign(driftPercent)}%`);
+  return words;
 }
 
 function formatOperation({ at, thread, f, value }: ScriptedOperation, nodes: readonly string[]): string {

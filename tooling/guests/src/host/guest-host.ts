@@ -1,5 +1,7 @@
 /** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
 import {
+  type ClockSkew,
+  type LostWrite,
   type Nanoseconds,
   type NodeFault,
   nodeFolderName,
@@ -11,7 +13,6 @@ import {
 import {
   type Clock,
   classifyOverlongLine,
-  createWallTimeReader,
   type Envelope,
   FaultReporter,
   type Host,
@@ -20,17 +21,17 @@ import {
   PauseGate,
   quoteLine,
   type Random,
-  type ReadWallTime,
   type Scheduled,
   type SimulatedNetwork,
   sendOutputLine,
   toUnixMs,
+  WallClocks,
 } from "@gossip-glomers/simulator/host";
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
 import { GuestLog } from "./guest-log.ts";
 import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
 import { MemoryDisk } from "./memory-disk.ts";
-import { ProcessFiles } from "./process-files.ts";
+import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
 
 const MAX_QUOTED_CHARS = 200;
 
@@ -52,7 +53,7 @@ export interface GuestHostOptions {
 /** The state that all nodes of a run share. */
 interface Machine {
   readonly clock: Clock;
-  readonly readWallTime: ReadWallTime;
+  readonly wallClocks: WallClocks;
   /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
   lastReading: Nanoseconds;
   readonly stdoutQuota: OutputQuota;
@@ -71,7 +72,7 @@ export class GuestHost implements Host {
     this.#options = options;
     this.#machine = {
       clock,
-      readWallTime: createWallTimeReader(random),
+      wallClocks: new WallClocks(random),
       lastReading: 0,
       stdoutQuota: new OutputQuota(),
       stderrQuota: new OutputQuota(),
@@ -83,6 +84,10 @@ export class GuestHost implements Host {
     const { random, muteOnFault = false, createGuest } = this.#options;
     const startCount = (this.#startCounts.get(name) ?? 0) + 1;
     this.#startCounts.set(name, startCount);
+    const disk = this.#getDisk(name);
+    const reportDiskCall: DiskWatcher = (when, call) => {
+      if (this.#disks.get(name) === disk) events.diskCall?.(name, when, call);
+    };
     const context: NodeContext = {
       name,
       machine: this.#machine,
@@ -91,12 +96,22 @@ export class GuestHost implements Host {
       // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
       random: random.split(name).split(`start ${startCount}`),
       sharedRandom: random.split("shared by all nodes"),
-      files: new ProcessFiles(this.#getDisk(name)),
+      files: new ProcessFiles(disk, reportDiskCall),
+      detachDisk: () => this.#disks.set(name, disk.clone()),
       faults: new FaultReporter(name, events, muteOnFault),
     };
     const node = new GuestNode(context, createGuest);
     network.attach(name, (message) => node.deliver(message));
     return node;
+  }
+
+  losePower(node: string): readonly LostWrite[] {
+    const random = this.#options.random.split(node).split(`power loss ${this.#startCounts.get(node)}`);
+    return this.#getDisk(node).losePower(random);
+  }
+
+  skewClock(node: string, skew: ClockSkew | null): void {
+    this.#machine.wallClocks.skew(node, skew, this.#machine.clock.now());
   }
 
   /** Copies the nodes' data directories. Each path begins with the folder of its node. */
@@ -107,8 +122,8 @@ export class GuestHost implements Host {
   }
 
   #getDisk(node: string): MemoryDisk {
-    const { clock, readWallTime } = this.#machine;
-    const disk = this.#disks.get(node) ?? new MemoryDisk(() => toUnixMs(readWallTime(node, clock.now())));
+    const { clock, wallClocks } = this.#machine;
+    const disk = this.#disks.get(node) ?? new MemoryDisk(() => toUnixMs(wallClocks.read(node, clock.now())));
     this.#disks.set(node, disk);
     return disk;
   }
@@ -122,6 +137,8 @@ interface NodeContext {
   readonly random: Random;
   readonly sharedRandom: Random;
   readonly files: ProcessFiles;
+  /** Leaves the process a disk of its own, which the node's next start will not see. */
+  readonly detachDisk: () => void;
   readonly faults: FaultReporter;
 }
 
@@ -152,7 +169,7 @@ class GuestNode implements HostedNode, GuestSystem {
     this.node = name;
     this.random = context.random;
     this.sharedRandom = context.sharedRandom;
-    this.toWallTime = (at) => machine.readWallTime(name, at);
+    this.toWallTime = (at) => machine.wallClocks.read(name, at);
     this.files = context.files;
     this.#context = context;
     this.#gate = new PauseGate(machine.clock);
@@ -187,6 +204,12 @@ class GuestNode implements HostedNode, GuestSystem {
     if (!this.#gate.isClosed) return;
     this.#context.faults.tolerateLateReplies(this.#context.machine.clock);
     this.#gate.open();
+  }
+
+  /** A guest cannot be unwound from inside its call. It finishes its step, cut off from the network and the disk. */
+  halt(): void {
+    this.#state = "ended";
+    this.#context.detachDisk();
   }
 
   inspect(): void {
@@ -290,7 +313,7 @@ class GuestNode implements HostedNode, GuestSystem {
 
   #sendLine(line: string): void {
     const { network, faults } = this.#context;
-    if (!faults.isMuted) sendOutputLine(line, network, faults, this.#lineSource);
+    if (this.#state !== "ended" && !faults.isMuted) sendOutputLine(line, network, faults, this.#lineSource);
     this.#lineSource = this.#writeSource;
   }
 

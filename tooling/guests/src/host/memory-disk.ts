@@ -1,11 +1,14 @@
 /**
  * A node's disk in virtual time: a tree of directories and files in memory, with POSIX's errors.
  *
- * The disk outlives the node's process, as a real one does, and a write is durable as soon as it returns.
+ * The disk outlives the node's process, as a real one does. A write survives a kill as soon as it returns, and
+ * a power loss once it is synced (power-loss.ts).
  * Each start of the node opens the disk through a new `ProcessFiles`. Timestamps come from the run's clock,
  * so that a seed repeats them; the in-memory file systems on npm read the real one.
  */
-import type { SavedFile } from "@gossip-glomers/history";
+import type { LostWrite, SavedFile } from "@gossip-glomers/history";
+import type { Random } from "@gossip-glomers/simulator/host";
+import { type DirectoryChange, type FileChange, listInodes, loseUnsynced } from "./power-loss.ts";
 
 /** The directory that GLOMERS_DATA_DIR names. It is also the working directory. */
 export const DATA_DIRECTORY = "/data";
@@ -14,6 +17,12 @@ const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
 
 /** Each file and directory counts this much towards the capacity, so that empty ones are limited too. */
 const INODE_BYTES = 1_024;
+
+/**
+ * Like a kernel, the disk writes changes back by itself when there are many. Otherwise a node that never syncs
+ * would keep every version of its files in memory.
+ */
+const MAX_UNSYNCED_BYTES = 16 * 2 ** 20;
 
 const ERROR_TEXTS = {
   EBADF: "bad file descriptor",
@@ -46,6 +55,8 @@ export interface FileInode {
   size: number;
   /** Directory entries plus open descriptors. The file's space is freed when none is left. */
   references: number;
+  /** The changes since the last `fsync`, oldest first. */
+  readonly unsynced: FileChange[];
 }
 
 export interface DirectoryInode {
@@ -57,9 +68,21 @@ export interface DirectoryInode {
 
 export type Inode = FileInode | DirectoryInode;
 
+/** A name in a directory. */
+export interface Place {
+  readonly parent: DirectoryInode;
+  readonly name: string;
+  /** The absolute path, for the report of a power loss. */
+  readonly path: string;
+}
+
 /** The inodes and the space that they use. `ProcessFiles` has the system calls. */
 export class MemoryDisk {
-  readonly root: DirectoryInode;
+  #root: DirectoryInode;
+  /** The changes of directories that have not been synced, oldest first. */
+  #unsyncedEntries: DirectoryChange[] = [];
+  /** The memory that the logs of changes have taken since the disk last wrote everything back. */
+  #unsyncedBytes = 0;
   readonly #readClockMs: () => number;
   readonly #capacityBytes: number;
   #usedBytes = 0;
@@ -69,16 +92,20 @@ export class MemoryDisk {
   constructor(readClockMs: () => number, capacityBytes: number = DEFAULT_CAPACITY_BYTES) {
     this.#readClockMs = readClockMs;
     this.#capacityBytes = capacityBytes;
-    this.root = this.#allocateDirectory();
-    this.createDirectory(this.root, DATA_DIRECTORY.slice(1));
-    this.createDirectory(this.root, "tmp");
+    this.#root = this.#allocateDirectory();
+    this.#root.entries.set(DATA_DIRECTORY.slice(1), this.#allocateDirectory());
+    this.#root.entries.set("tmp", this.#allocateDirectory());
   }
 
-  createDirectory(parent: DirectoryInode, name: string): void {
-    this.link(parent, name, this.#allocateDirectory());
+  get root(): DirectoryInode {
+    return this.#root;
   }
 
-  createFile(parent: DirectoryInode, name: string): FileInode {
+  createDirectory(place: Place): void {
+    this.#setEntries(place.path, [[place, this.#allocateDirectory()]]);
+  }
+
+  createFile(place: Place): FileInode {
     this.#reserve(INODE_BYTES);
     const file: FileInode = {
       kind: "file",
@@ -87,21 +114,26 @@ export class MemoryDisk {
       buffer: new Uint8Array(0),
       size: 0,
       references: 1,
+      unsynced: [],
     };
-    this.link(parent, name, file);
+    this.#setEntries(place.path, [[place, file]]);
     return file;
   }
 
-  /** Adds a directory entry. The caller passes on the reference that it holds. */
-  link(parent: DirectoryInode, name: string, inode: Inode): void {
-    parent.entries.set(name, inode);
-    parent.modifiedAtMs = this.#readClockMs();
+  /** Removes a directory entry, and releases its inode. */
+  remove(place: Place, inode: Inode): void {
+    this.#setEntries(place.path, [[place, undefined]]);
+    this.release(inode);
   }
 
-  /** Removes a directory entry. The caller must link or release its inode. */
-  unlink(parent: DirectoryInode, name: string): void {
-    parent.entries.delete(name);
-    parent.modifiedAtMs = this.#readClockMs();
+  /** Moves an inode in one step, and releases the one that it replaces. */
+  rename(from: Place, to: Place, inode: Inode): void {
+    const replaced = to.parent.entries.get(to.name);
+    this.#setEntries(to.path, [
+      [from, undefined],
+      [to, inode],
+    ]);
+    if (replaced !== undefined) this.release(replaced);
   }
 
   /** Drops a reference to a file, or the only one to an empty directory. */
@@ -116,11 +148,87 @@ export class MemoryDisk {
 
   write(file: FileInode, bytes: Uint8Array, position: number): void {
     if (bytes.length === 0) return;
-    this.resize(file, Math.max(file.size, position + bytes.length));
+    const end = position + bytes.length;
+    const oldSize = file.size;
+    const oldBytes = file.buffer.slice(position, Math.min(end, oldSize));
+    this.#resize(file, Math.max(oldSize, end));
     file.buffer.set(bytes, position);
+    file.unsynced.push({ position, length: bytes.length, oldSize, oldBytes });
+    this.#countUnsynced(oldBytes.length);
   }
 
-  resize(file: FileInode, size: number): void {
+  truncate(file: FileInode, size: number): void {
+    const oldSize = file.size;
+    const oldBytes = file.buffer.slice(size, oldSize);
+    this.#resize(file, size);
+    if (size === oldSize) return;
+    file.unsynced.push({ position: size, length: 0, oldSize, oldBytes });
+    this.#countUnsynced(oldBytes.length);
+  }
+
+  /** As in a journaling file system, syncing a directory also commits all earlier changes of other directories. */
+  sync(inode: Inode): void {
+    if (inode.kind === "file") {
+      inode.unsynced.length = 0;
+      return;
+    }
+    const last = this.#unsyncedEntries.findLastIndex(({ edits }) =>
+      edits.some(({ parent }) => parent === inode),
+    );
+    this.#unsyncedEntries.splice(0, last + 1);
+  }
+
+  /** Call this while no file is open. */
+  losePower(random: Random): LostWrite[] {
+    const lost = loseUnsynced(this.#root, this.#unsyncedEntries, random);
+    this.#recountUsage();
+    return lost;
+  }
+
+  /** Returns an independent disk with the same content, synced or not, on which no file is open. */
+  clone(): MemoryDisk {
+    const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes);
+    // One call, so that the log refers to the inodes of the copied tree.
+    const { root, entries } = structuredClone({ root: this.#root, entries: this.#unsyncedEntries });
+    copy.#root = root;
+    copy.#unsyncedEntries = entries;
+    copy.#unsyncedBytes = this.#unsyncedBytes;
+    copy.#nextInodeId = this.#nextInodeId;
+    copy.#recountUsage();
+    return copy;
+  }
+
+  #setEntries(path: string, entries: readonly (readonly [Place, Inode | undefined])[]): void {
+    const edits = entries.map(([{ parent, name }]) => ({ parent, name, oldInode: parent.entries.get(name) }));
+    for (const [{ parent, name }, inode] of entries) {
+      parent.entries.delete(name);
+      if (inode !== undefined) parent.entries.set(name, inode);
+      parent.modifiedAtMs = this.#readClockMs();
+    }
+    this.#unsyncedEntries.push({ path, edits });
+    const replaced = edits.at(-1)?.oldInode;
+    this.#countUnsynced(replaced?.kind === "file" ? replaced.size : 0);
+  }
+
+  #countUnsynced(retainedBytes: number): void {
+    this.#unsyncedBytes += INODE_BYTES + retainedBytes;
+    if (this.#unsyncedBytes <= MAX_UNSYNCED_BYTES) return;
+    this.#unsyncedBytes = 0;
+    this.#unsyncedEntries = [];
+    for (const [, inode] of listInodes(this.#root)) this.sync(inode);
+  }
+
+  #recountUsage(): void {
+    this.#usedBytes = INODE_BYTES;
+    for (const [, inode] of listInodes(this.#root)) {
+      this.#usedBytes += INODE_BYTES;
+      if (inode.kind === "directory") continue;
+      inode.references = 1;
+      this.#usedBytes += inode.size;
+    }
+  }
+
+  #resize(file: FileInode, size: number): void {
     this.#reserve(size - file.size);
     const needsOtherBuffer = size > file.buffer.length || size < file.buffer.length / 4;
     if (needsOtherBuffer) {

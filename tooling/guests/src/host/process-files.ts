@@ -1,9 +1,10 @@
 /**
  * The file system calls of one process on a `MemoryDisk`: its descriptors and its working directory.
  *
- * The methods are named after POSIX's calls, and throw a `DiskError`. There are no links or permissions, and
- * no `fsync`, because every write is durable.
+ * The methods are named after POSIX's calls, and throw a `DiskError`. There are no links or permissions.
  */
+import type { CrashPoint } from "@gossip-glomers/history";
+import type { DiskCall } from "@gossip-glomers/simulator/host";
 import {
   DATA_DIRECTORY,
   type DirectoryInode,
@@ -11,6 +12,7 @@ import {
   type FileInode,
   type Inode,
   type MemoryDisk,
+  type Place,
 } from "./memory-disk.ts";
 
 /** 0, 1 and 2 are the standard streams, which the guest handles. */
@@ -27,6 +29,8 @@ export interface OpenFlags {
   /** With `create`: fail if the file exists. */
   readonly exclusive?: boolean;
   readonly truncate?: boolean;
+  /** `O_SYNC`: every write is followed by an `fsync`. */
+  readonly sync?: boolean;
 }
 
 export interface FileStatus {
@@ -43,19 +47,22 @@ interface OpenFile {
 }
 
 /** A name in a directory, and the inode that it refers to, if it exists. */
-interface Entry {
-  readonly parent: DirectoryInode;
-  readonly name: string;
+interface Entry extends Place {
   readonly inode: Inode | undefined;
 }
 
+/** Hears of each change to the disk and of each sync, just before and just after it. */
+export type DiskWatcher = (when: CrashPoint["when"], call: DiskCall) => void;
+
 export class ProcessFiles {
+  readonly #watcher: DiskWatcher;
   readonly #disk: MemoryDisk;
   readonly #openFiles = new Map<number, OpenFile>();
   #nextDescriptor = FIRST_DESCRIPTOR;
   #workingDirectory = DATA_DIRECTORY;
 
-  constructor(disk: MemoryDisk) {
+  constructor(disk: MemoryDisk, watcher: DiskWatcher = () => {}) {
+    this.#watcher = watcher;
     this.#disk = disk;
   }
 
@@ -78,9 +85,9 @@ export class ProcessFiles {
     const entry = this.#findEntry(path);
     if (entry.inode === undefined && !flags.create) throw new DiskError("ENOENT", path);
     if (entry.inode !== undefined && flags.create && flags.exclusive) throw new DiskError("EEXIST", path);
-    const inode = entry.inode ?? this.#disk.createFile(entry.parent, entry.name);
+    const inode = entry.inode ?? this.#perform("write", () => this.#disk.createFile(entry));
     if (inode.kind === "file") {
-      if (flags.truncate) this.#disk.resize(inode, 0);
+      if (flags.truncate) this.#truncate(inode, 0);
       inode.references += 1;
     } else if (flags.write) {
       throw new DiskError("EISDIR", path);
@@ -123,18 +130,26 @@ export class ProcessFiles {
     if (!openFile.flags.write) throw new DiskError("EBADF");
     const file = requireFile(openFile.inode);
     const start = openFile.flags.append ? file.size : requireOffset(position ?? openFile.offset);
-    this.#disk.write(file, bytes, start);
+    this.#perform("write", () => this.#disk.write(file, bytes, start));
     if (position === null) openFile.offset = start + bytes.length;
+    if (openFile.flags.sync) this.fsync(descriptor);
+  }
+
+  /** Makes a file's content durable, or a directory's entries. */
+  fsync(descriptor: number): void {
+    const { inode } = this.#getOpenFile(descriptor);
+    this.#perform("sync", () => this.#disk.sync(inode));
   }
 
   ftruncate(descriptor: number, size: number): void {
     const { inode, flags } = this.#getOpenFile(descriptor);
     if (!flags.write) throw new DiskError("EINVAL");
-    this.#disk.resize(requireFile(inode), requireOffset(size));
+    this.#truncate(requireFile(inode), requireOffset(size));
+    if (flags.sync) this.fsync(descriptor);
   }
 
   truncate(path: string, size: number): void {
-    this.#disk.resize(requireFile(this.#findInode(path), path), requireOffset(size));
+    this.#truncate(requireFile(this.#findInode(path), path), requireOffset(size));
   }
 
   stat(path: string): FileStatus {
@@ -146,9 +161,9 @@ export class ProcessFiles {
   }
 
   mkdir(path: string): void {
-    const { parent, name, inode } = this.#findEntry(path);
-    if (inode !== undefined) throw new DiskError("EEXIST", path);
-    this.#disk.createDirectory(parent, name);
+    const entry = this.#findEntry(path);
+    if (entry.inode !== undefined) throw new DiskError("EEXIST", path);
+    this.#perform("write", () => this.#disk.createDirectory(entry));
   }
 
   /** Returns the names in sorted order. */
@@ -162,10 +177,7 @@ export class ProcessFiles {
   }
 
   rmdir(path: string): void {
-    const directory = this.#findDirectory(path);
-    if (directory === this.#disk.root) throw new DiskError("EINVAL", path);
-    if (directory.entries.size > 0) throw new DiskError("ENOTEMPTY", path);
-    this.#remove(path, directory);
+    this.#remove(path, this.#findRemovableDirectory(path));
   }
 
   /** Replaces `to` atomically, if it exists. */
@@ -177,17 +189,33 @@ export class ProcessFiles {
     const isIntoItself = inode === this.#disk.root || this.resolve(to).startsWith(`${this.resolve(from)}/`);
     if (isIntoItself) throw new DiskError("EINVAL", to);
     if (target.inode !== undefined) {
-      if (inode.kind === "file") this.unlink(to);
-      else this.rmdir(to);
+      if (inode.kind === "file") requireFile(target.inode, to);
+      else this.#findRemovableDirectory(to);
     }
-    this.#disk.unlink(source.parent, source.name);
-    this.#disk.link(target.parent, target.name, inode);
+    this.#perform("write", () => this.#disk.rename(source, target, inode));
   }
 
   #remove(path: string, inode: Inode): void {
-    const { parent, name } = this.#findEntry(path);
-    this.#disk.unlink(parent, name);
-    this.#disk.release(inode);
+    const entry = this.#findEntry(path);
+    this.#perform("write", () => this.#disk.remove(entry, inode));
+  }
+
+  #truncate(file: FileInode, size: number): void {
+    this.#perform("write", () => this.#disk.truncate(file, size));
+  }
+
+  #perform<T>(call: DiskCall, action: () => T): T {
+    this.#watcher("before", call);
+    const result = action();
+    this.#watcher("after", call);
+    return result;
+  }
+
+  #findRemovableDirectory(path: string): DirectoryInode {
+    const directory = this.#findDirectory(path);
+    if (directory === this.#disk.root) throw new DiskError("EINVAL", path);
+    if (directory.entries.size > 0) throw new DiskError("ENOTEMPTY", path);
+    return directory;
   }
 
   #getOpenFile(descriptor: number): OpenFile {
@@ -211,12 +239,12 @@ export class ProcessFiles {
   /** Every directory on the path must exist, but its last name need not. */
   #findEntry(path: string): Entry {
     const { root } = this.#disk;
-    let entry: Entry = { parent: root, name: "", inode: root };
+    let entry: Entry = { parent: root, name: "", path: "", inode: root };
     for (const name of this.#split(path)) {
       const parent = entry.inode;
       if (parent === undefined) throw new DiskError("ENOENT", path);
       if (parent.kind !== "directory") throw new DiskError("ENOTDIR", path);
-      entry = { parent, name, inode: parent.entries.get(name) };
+      entry = { parent, name, path: `${entry.path}/${name}`, inode: parent.entries.get(name) };
     }
     return entry;
   }

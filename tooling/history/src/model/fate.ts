@@ -20,7 +20,7 @@ export function findFate(run: Run, { id }: Pick<SendEvent, "id">): Fate {
   return drop === undefined ? { kind: "in-flight" } : { kind: "dropped", at: drop.at, reason: drop.reason };
 }
 
-/** Returns the faults that dropped, duplicated or held up a message. */
+/** Returns the faults that dropped, duplicated or held up a message, or skewed the clock of its sender. */
 export function listFaultsOnMessage(run: Run, message: SendEvent): readonly Fault[] {
   const fate = findFate(run, message);
   return listFaults(run).filter((fault) => hasTouched(fault, message, fate));
@@ -43,7 +43,11 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
     case "exit":
       // The message reaches the process, which does not read it.
       return reason === null && fault.node === dest && covers(endedAt);
+    case "clock":
+      // The sender may have read its clock for the message.
+      return fault.node === src && covers(message.at);
     case "links":
+    case "straggle":
       return covers(message.at) && fault.links.some((link) => link[0] === src && link[1] === dest);
     case "impairment": {
       // A random delay leaves no mark in the trace.

@@ -8,6 +8,7 @@
  * For what a fault did to a single message, see fate.ts.
  */
 import type { Nanoseconds } from "../operation.ts";
+import type { ClockSkew, Crash } from "./machine-faults.ts";
 import {
   type Grudge,
   type Injection,
@@ -31,8 +32,11 @@ interface Interval {
 /** A kind of fault with its targets. Nodes recover one by one, so each has a fault of its own. */
 type Targeted =
   | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
-  | { readonly kind: "pause" | "kill" | "exit"; readonly node: string }
-  | { readonly kind: "links"; readonly links: readonly LinkFault[] }
+  | { readonly kind: "pause" | "exit"; readonly node: string }
+  /** A power loss is a kill that also loses writes. */
+  | ({ readonly kind: "kill"; readonly node: string } & Crash)
+  | { readonly kind: "clock"; readonly node: string; readonly skew: ClockSkew }
+  | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
   | { readonly kind: "impairment" };
 
 export type Fault = Interval & Targeted;
@@ -41,7 +45,7 @@ export type Fault = Interval & Targeted;
 export type ProcessFault = Extract<Fault, { readonly node: string }>;
 
 interface FaultTraits {
-  /** Whether it stops a node or a link for as long as it lasts. The others affect single messages. */
+  /** Whether it stops a node or a link for as long as it lasts. The others leave both working. */
   readonly isOutage: boolean;
   readonly losesMemory: boolean;
 }
@@ -52,6 +56,8 @@ const TRAITS: { readonly [kind in Fault["kind"]]: FaultTraits } = {
   pause: { isOutage: true, losesMemory: false },
   kill: { isOutage: true, losesMemory: true },
   exit: { isOutage: true, losesMemory: true },
+  clock: { isOutage: false, losesMemory: false },
+  straggle: { isOutage: false, losesMemory: false },
   links: { isOutage: false, losesMemory: false },
   impairment: { isOutage: false, losesMemory: false },
 };
@@ -80,7 +86,8 @@ export function listCrashes(run: Run, node?: string): readonly ProcessFault[] {
 
 /** Whether anything went wrong that excuses a delay. */
 export function hasFaults(run: Run): boolean {
-  return run.drops.size > 0 || listOutages(run).length > 0;
+  if (run.drops.size > 0 || listOutages(run).length > 0) return true;
+  return listFaults(run).some(({ kind }) => kind === "straggle");
 }
 
 export function isProcessFault(fault: Fault): fault is ProcessFault {
@@ -114,7 +121,9 @@ function listInjectedFaults(run: Run): readonly Fault[] {
     for (let targeted of splitByTarget(effect.injection)) {
       const key = toKey(targeted.kind, "node" in targeted ? targeted.node : undefined);
       const current = open.get(key);
-      if (current !== undefined) {
+      if (current?.kind === "clock") {
+        close(key, at, null);
+      } else if (current !== undefined) {
         // A start that repeats is the completion of one whose two values are equal, unless it cuts links.
         if (!("grudge" in current && "grudge" in targeted)) continue;
         targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
@@ -140,8 +149,14 @@ function splitByTarget(injection: Injection): readonly Targeted[] {
     case "one-way":
       return injection.grudge.size === 0 ? [] : [injection];
     case "pause":
+      return injection.nodes.map((node) => ({ kind: "pause", node }));
     case "kill":
-      return injection.nodes.map((node) => ({ kind: injection.kind, node }));
+    case "power-loss":
+      return [...injection.crashes].map(([node, crash]) => ({ kind: "kill", node, ...crash }));
+    case "clock":
+      return [...injection.skews].map(([node, skew]) => ({ kind: "clock", node, skew }));
+    case "straggle":
+      return injection.links.length === 0 ? [] : [injection];
     case "links":
     case "impairment":
       return [injection];

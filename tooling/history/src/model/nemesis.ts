@@ -7,6 +7,7 @@
  */
 import { type Datum, isVector, Keyword } from "../datum.ts";
 import type { Nanoseconds, Operation } from "../operation.ts";
+import { type ClockSkew, type Crash, readClockSkew, readCrash } from "./machine-faults.ts";
 import type { Run } from "./run.ts";
 
 /** Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric. */
@@ -19,9 +20,11 @@ export type LinkFault = readonly [src: string, dest: string, delayMs: number, co
 export type Injection =
   /** Blocked links. Partitions and one-way cuts start and heal independently. */
   | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
-  | { readonly kind: "pause" | "kill"; readonly nodes: readonly string[] }
-  /** Scripted loss, duplication or delay on some links. */
-  | { readonly kind: "links"; readonly links: readonly LinkFault[] }
+  | { readonly kind: "pause"; readonly nodes: readonly string[] }
+  | { readonly kind: "kill" | "power-loss"; readonly crashes: ReadonlyMap<string, Crash> }
+  | { readonly kind: "clock"; readonly skews: ReadonlyMap<string, ClockSkew> }
+  /** Loss, duplication or delay on some links: from a script, or a random delay of seconds. */
+  | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
   /** Random loss, duplication or delay on all links. */
   | { readonly kind: "impairment" };
 
@@ -35,13 +38,19 @@ export const NEMESIS_OPERATIONS: {
   "one-way": { start: "start-one-way", stop: "stop-one-way" },
   pause: { start: "pause", stop: "resume" },
   kill: { start: "kill", stop: "start" },
+  "power-loss": { start: "power-loss", stop: "start" },
+  clock: { start: "skew-clock", stop: "reset-clock" },
+  straggle: { start: "stall-links", stop: "release-links" },
   links: { start: "harm-links", stop: "restore-links" },
   impairment: { start: "start-impairment", stop: "stop-impairment" },
 };
 
 const KINDS = Object.keys(NEMESIS_OPERATIONS) as readonly InjectedKind[];
 
-/** Finds the kind of fault that an operation starts or stops. Jepsen's own tests have further operations. */
+/**
+ * Finds the kind of fault that an operation starts or stops. Jepsen's own tests have further operations. A
+ * restart counts as the end of a kill, also after a power loss.
+ */
 export function classifyNemesisOperation(
   f: string,
 ): { readonly kind: InjectedKind; readonly phase: "start" | "stop" } | undefined {
@@ -112,12 +121,21 @@ function readInjection(kind: InjectedKind, value: Datum): Injection | null {
       const grudge = readGrudge(value);
       return grudge === null ? null : { kind, grudge };
     }
-    case "pause":
-    case "kill": {
+    case "pause": {
       const nodes = readNodes(value);
       return nodes === null ? null : { kind, nodes };
     }
+    case "kill":
+    case "power-loss": {
+      const crashes = readByNode(value, readCrash);
+      return crashes === null ? null : { kind, crashes };
+    }
+    case "clock": {
+      const skews = readByNode(value, readClockSkew);
+      return skews === null ? null : { kind, skews };
+    }
     case "links":
+    case "straggle":
       return isLinkFaultList(value) ? { kind, links: value } : null;
     case "impairment":
       return { kind };
@@ -127,13 +145,16 @@ function readInjection(kind: InjectedKind, value: Datum): Injection | null {
 function decodeStop(kind: InjectedKind, value: Datum): NemesisEffect | null {
   switch (kind) {
     case "pause":
-    case "kill": {
+    case "kill":
+    case "power-loss":
+    case "clock": {
       const nodes = readNodes(value);
       return nodes === null ? null : { phase: "stop", kind, nodes };
     }
     case "partition":
     case "one-way":
     case "links":
+    case "straggle":
     case "impairment":
       return value === null ? null : { phase: "stop", kind, nodes: null };
   }
@@ -158,6 +179,16 @@ function readGrudge(value: Datum): Grudge | null {
 /** Reads `{"n1" :killed}`. */
 function readNodes(value: Datum): readonly string[] | null {
   return value instanceof Map ? [...value.keys()].map(String) : null;
+}
+
+function readByNode<T>(value: Datum, read: (detail: Datum) => T | null): ReadonlyMap<string, T> | null {
+  if (!(value instanceof Map)) return null;
+  const details = new Map<string, T>();
+  for (const [node, datum] of value) {
+    const detail = read(datum);
+    if (detail !== null) details.set(String(node), detail);
+  }
+  return details;
 }
 
 export function isLinkFaultList(value: Datum): value is readonly LinkFault[] {

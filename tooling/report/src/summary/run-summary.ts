@@ -15,6 +15,9 @@ const FAULT_LABELS: { readonly [fault: string]: string } = {
   pause: "pauses",
   kill: "kills",
   "one-way": "one-way cuts",
+  "power-loss": "power losses",
+  clock: "skewed clocks",
+  straggle: "stragglers",
 };
 
 /** `broadcast on 5 nodes, 10 s at 10 operations/s, latency 20 ms, with partitions` */

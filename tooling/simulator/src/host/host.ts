@@ -1,5 +1,5 @@
 /** A host runs the nodes of a test, as child processes, as modules in this process, or as guests. */
-import type { NodeFault, Preemption } from "@gossip-glomers/history";
+import type { ClockSkew, CrashPoint, LostWrite, NodeFault, Preemption } from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 
@@ -11,7 +11,11 @@ export interface HostEvents {
   fault(node: string, fault: NodeFault): void;
   /** One of the node's goroutines was preempted. */
   preemption?(node: string, preemption: Preemption): void;
+  /** The node is about to change or sync its disk, or has just done so. The callback may halt it. */
+  diskCall?(node: string, when: CrashPoint["when"], call: DiskCall): void;
 }
+
+export type DiskCall = Exclude<CrashPoint["event"], "send">;
 
 /** A running node. It stays attached to the network under its name until it is killed. */
 export interface HostedNode {
@@ -28,6 +32,11 @@ export interface HostedNode {
    */
   pause(): void;
   resume(): void;
+  /**
+   * Stops the node in the middle of a step: nothing that it does from now on has any effect. `kill` follows.
+   * Only a host in virtual time can do this.
+   */
+  halt?(): void;
   /** Called at the end of a complete run, while the node's logs and faults are still recorded. */
   inspect?(): void;
   /**
@@ -41,4 +50,8 @@ export interface HostedNode {
 export interface Host {
   /** Starts a node and attaches it to the network. If that fails, the error says how to fix it. */
   start(node: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode>;
+  /** Makes the disk of a killed node lose writes that were not synced. Absent if the host has no such disks. */
+  losePower?(node: string): readonly LostWrite[];
+  /** Skews a node's wall clock from now on, also across restarts. Null corrects it. Absent in real time. */
+  skewClock?(node: string, skew: ClockSkew | null): void;
 }

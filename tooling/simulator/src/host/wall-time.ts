@@ -1,5 +1,5 @@
 /** The nodes' wall clocks in virtual time. Every host reads them here, so a fault of a clock has one place. */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { ClockSkew, Nanoseconds } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 
 /** Every simulated run starts on 1 January 2026 (UTC). */
@@ -10,19 +10,34 @@ const NS_PER_MS = 1_000_000;
 /** A Unix time in two parts, because nanoseconds since 1970 would exceed the precision of a number. */
 export type WallTime = readonly [wholeMs: number, remainder: Nanoseconds];
 
-/** Returns what a node's wall clock shows at a time of the run. */
-export type ReadWallTime = (node: string, at: Nanoseconds) => WallTime;
+export class WallClocks {
+  readonly #startMs: number;
+  readonly #skews = new Map<string, ClockSkew & { readonly since: Nanoseconds }>();
 
-/**
- * All nodes' clocks agree. The time of day at which the run begins is random, because a node's behaviour may
- * depend on it, and midnight is only one case.
- */
-export function createWallTimeReader(random: Random): ReadWallTime {
-  const startMs = START_OF_DAY_MS + random.split("time of day").integer(DAY_MS);
-  return (_node, at) => {
-    const remainder = at % NS_PER_MS;
-    return [startMs + (at - remainder) / NS_PER_MS, remainder];
-  };
+  /** The time of day at which the run begins is random: a node may depend on it, and midnight is only one case. */
+  constructor(random: Random) {
+    this.#startMs = START_OF_DAY_MS + random.split("time of day").integer(DAY_MS);
+  }
+
+  /** Returns what a node's wall clock shows at a time of the run. All clocks agree, unless they are skewed. */
+  read(node: string, at: Nanoseconds): WallTime {
+    const shown = at + this.#computeError(node, at);
+    const wholeMs = Math.floor(shown / NS_PER_MS);
+    return [this.#startMs + wholeMs, shown - wholeMs * NS_PER_MS];
+  }
+
+  /** @param skew - null corrects the clock, which is another jump */
+  skew(node: string, skew: ClockSkew | null, since: Nanoseconds): void {
+    if (skew === null) this.#skews.delete(node);
+    else this.#skews.set(node, { ...skew, since });
+  }
+
+  #computeError(node: string, at: Nanoseconds): Nanoseconds {
+    const skew = this.#skews.get(node);
+    if (skew === undefined) return 0;
+    const drift = (Math.max(0, at - skew.since) * skew.driftPercent) / 100;
+    return Math.round(skew.offsetMs * NS_PER_MS + drift);
+  }
 }
 
 export function toUnixMs([wholeMs, remainder]: WallTime): number {

@@ -6,6 +6,7 @@
  * events. A message that a fault delays enters the receiver's mailbox late, so that others can overtake it.
  */
 import {
+  type CrashPoint,
   type DropReason,
   involvesClient,
   type LinkFault,
@@ -34,6 +35,9 @@ const NS_PER_MS = 1_000_000;
 type BlockCause = Extract<DropReason, "partition" | "one-way">;
 
 const BLOCK_CAUSES: readonly BlockCause[] = ["partition", "one-way"];
+
+/** Sees each message before and after it is sent. Returns false if the sender has been halted. */
+type SendWatcher = (when: CrashPoint["when"], message: Envelope) => boolean;
 
 /** The source or destination of a message is not attached to the network. */
 export class UnknownAddressError extends Error {
@@ -81,7 +85,10 @@ export class SimulatedNetwork {
   };
   /** Samples the faults of a message. Null while the network is not impaired. */
   #sampleDelays: ((message: OutgoingMessage) => Delays) | null = null;
+  /** Scripted faults and stragglers start and end independently. `#linkFaults` has both. */
+  readonly #linkFaultsByCause = new Map<"links" | "straggle", readonly LinkFault[]>();
   #linkFaults: readonly LinkFault[] = [];
+  #sendWatcher: SendWatcher | null = null;
   /** The timers of messages that a fault delays, and that have not entered a mailbox yet. */
   readonly #delayTimers = new Set<Scheduled>();
   #nextId = 0;
@@ -162,6 +169,7 @@ export class SimulatedNetwork {
     }
 
     const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
+    if (this.#sendWatcher?.("before", message) === false) return id;
     const event: SendEvent = { kind: "send", at: this.#clock.now(), id, src, dest, body: message.body };
     this.#trace.write(source === undefined ? event : { ...event, source });
     const latencyMs = this.#sampleLatency(message);
@@ -172,7 +180,12 @@ export class SimulatedNetwork {
     } else {
       this.#transmit(message, latencyMs, this.#computeDelays(message));
     }
+    this.#sendWatcher?.("after", message);
     return id;
+  }
+
+  watchSends(watcher: SendWatcher | null): void {
+    this.#sendWatcher = watcher;
   }
 
   /** Makes `dest` drop messages from `sources`, in addition to the links that are already blocked. */
@@ -194,9 +207,10 @@ export class SimulatedNetwork {
       impairment === null ? null : createDelaySampler(impairment, this.#random.split("impairment"), nodes);
   }
 
-  /** Replaces the scripted link faults. They apply to messages sent from now on, on top of any impairment. */
-  setLinkFaults(faults: readonly LinkFault[]): void {
-    this.#linkFaults = faults;
+  /** Replaces the link faults of `cause`. They apply to messages sent from now on, on top of any impairment. */
+  setLinkFaults(faults: readonly LinkFault[], cause: "links" | "straggle" = "links"): void {
+    this.#linkFaultsByCause.set(cause, faults);
+    this.#linkFaults = [...this.#linkFaultsByCause.values()].flat();
   }
 
   #computeDelays(message: Envelope): Delays {

@@ -1,6 +1,6 @@
 /** The lifecycle of the nodes, from start and init to restart and shutdown (MAELSTROM.md section 2). */
 
-import { printExactJson } from "@gossip-glomers/history";
+import { type ClockSkew, type Crash, type CrashPoint, printExactJson } from "@gossip-glomers/history";
 import { MalformedReply } from "../client/call.ts";
 import { RpcTimeout } from "../client/network-client.ts";
 import type { Host, HostedNode } from "../host/host.ts";
@@ -63,6 +63,7 @@ export class SetupError extends Error {
  *     state     recorded in            entered by               left by
  *     running   none of the below      start, resume, restart   pause, kill, an exit
  *     paused    `#paused`              pause                    resume, kill
+ *     halted    `#haltedAt`            halt                     kill
  *     down      `#down`                kill                     restart
  *     exited    `#recorder.hasExited`  the node's own exit      nothing
  *
@@ -71,8 +72,8 @@ export class SetupError extends Error {
  * which is one thread and so has one operation in flight. A restarting node counts as down until its host has
  * started it, and as running from then on, even before it has replied to `init`.
  *
- * Only `shutDown` may be called while another call is in progress, because a run can be interrupted at any
- * time.
+ * Only `halt` and `shutDown` may be called while another call is in progress: a node's event and the end of a
+ * run can come at any time.
  */
 export class Cluster {
   readonly #context: ClientContext;
@@ -80,6 +81,9 @@ export class Cluster {
   readonly #recorder: NodeRecorder;
   /** The most recent instance of each node. The entry remains after the node is killed. */
   readonly #instances = new Map<string, Promise<HostedNode>>();
+  /** The nodes that can be halted: those that have been set up since their latest start. */
+  readonly #ready = new Map<string, HostedNode>();
+  readonly #haltedAt = new Map<string, CrashPoint>();
   readonly #paused = new Set<string>();
   readonly #down = new Set<string>();
   /** The client that set up each node. It repeats the setup after a restart. */
@@ -118,6 +122,7 @@ export class Cluster {
       this.#setupClients.set(client.node, client);
     }
     await Promise.all(clients.map((client) => this.#setUp(client)));
+    await this.#applyToEach(this.#context.nodes, (hosted) => void this.#ready.set(hosted.name, hosted));
   }
 
   /** Pauses those of `nodes` that are running, and returns them. */
@@ -137,6 +142,38 @@ export class Cluster {
   }
 
   /**
+   * Stops a node in the middle of a step, and returns whether it could. `crash` must follow. A node that is
+   * restarting is spared, because the nemesis waits for its reply to `init`.
+   */
+  halt(node: string, point: CrashPoint): boolean {
+    const hosted = this.#ready.get(node);
+    if (hosted?.halt === undefined || !this.#isAlive(node)) return false;
+    this.#ready.delete(node);
+    this.#haltedAt.set(node, point);
+    hosted.halt();
+    return true;
+  }
+
+  isHalted(node: string): boolean {
+    return this.#haltedAt.has(node);
+  }
+
+  /** Kills those of `nodes` that are alive, and returns where each was stopped and what its disk has lost. */
+  async crash(nodes: readonly string[], losesPower: boolean): Promise<ReadonlyMap<string, Crash>> {
+    const crashes = new Map<string, Crash>();
+    for (const node of await this.kill(nodes)) {
+      const lost = losesPower ? (this.#host.losePower?.(node) ?? []) : null;
+      crashes.set(node, { point: this.#haltedAt.get(node) ?? null, lost });
+      this.#haltedAt.delete(node);
+    }
+    return crashes;
+  }
+
+  skewClock(node: string, skew: ClockSkew | null): void {
+    this.#host.skewClock?.(node, skew);
+  }
+
+  /**
    * Kills those of `nodes` that are alive, and returns them. They lose their state, and messages to them are
    * dropped.
    */
@@ -144,6 +181,7 @@ export class Cluster {
     const running = nodes.filter((node) => this.#isAlive(node));
     for (const node of running) {
       this.#down.add(node);
+      this.#ready.delete(node);
       this.#paused.delete(node);
     }
     return this.#applyToEach(running, (hosted) => {
@@ -204,13 +242,14 @@ export class Cluster {
   }
 
   async #restart(node: string): Promise<void> {
-    await this.#start(node);
+    const hosted = await this.#start(node);
     this.#down.delete(node);
     // Shutdown has closed all clients. A new one would wait for its reply beyond the end of the run.
     if (this.#isShuttingDown) return;
     await this.#initialise(node);
     const client = this.#setupClients.get(node);
     if (client !== undefined) await this.#setUp(client);
+    this.#ready.set(node, hosted);
   }
 
   /** A node that exited by itself stays dead, so that the nemesis cannot hide the crash by a restart. */

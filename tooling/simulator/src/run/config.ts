@@ -32,6 +32,8 @@ export interface SimulationConfig {
    * partitions.
    */
   readonly faults?: { readonly kinds: readonly FaultKind[]; readonly interval: Nanoseconds };
+  /** Whether random faults wait for an event, and hit the node that made it. See aimed-faults.ts. */
+  readonly isAimed?: boolean;
   /** Random message faults, active from the first operation until the recovery phase. */
   readonly impairment?: Impairment;
   /** Faults, and optionally operations, at fixed times. */

@@ -1,9 +1,9 @@
 /**
  * Chooses the targets of random faults: the links of a partition (MAELSTROM.md section 6) or of a one-way
- * fault, and the nodes to pause or kill.
+ * fault, the nodes to pause or kill, and the errors of their clocks.
  */
 
-import type { Grudge } from "@gossip-glomers/history";
+import type { ClockSkew, Grudge } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 
 export const PARTITION_KINDS = ["one", "majority", "minority-third", "majorities-ring"] as const;
@@ -127,4 +127,16 @@ export function drawTargets(spec: NodeSpec, nodes: readonly string[], random: Ra
     all: nodes.length,
   };
   return random.shuffle(nodes).slice(0, Math.max(1, sizes[spec]));
+}
+
+/** From the error of a clock that NTP keeps, to that of a wrong time zone. */
+const MAX_OFFSETS_MS = [100, 1_000, 10_000, 3_600_000];
+const MAX_DRIFT_PERCENT = 50;
+
+/** Draws a jump or a drift, in either direction. */
+export function drawClockSkew(random: Random): ClockSkew {
+  const sign = random.choice([-1, 1]);
+  const jump = { offsetMs: sign * (1 + random.integer(random.choice(MAX_OFFSETS_MS))), driftPercent: 0 };
+  const drift = { offsetMs: 0, driftPercent: sign * (1 + random.integer(MAX_DRIFT_PERCENT)) };
+  return random.choice([jump, jump, drift]);
 }

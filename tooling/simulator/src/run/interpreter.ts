@@ -7,7 +7,14 @@
 import { keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
 import type { Outcome } from "../client/call.ts";
 import type { Clock, Scheduled } from "../clock/clock.ts";
-import { type Generator, type Invocation, nothing, type Step } from "../generator/generator.ts";
+import {
+  createInvocation,
+  type Generator,
+  type Invocation,
+  nothing,
+  type OpSpec,
+  type Step,
+} from "../generator/generator.ts";
 import { ThreadPool } from "../generator/thread-pool.ts";
 import type { Random } from "../random/random.ts";
 import type { HistoryRecorder, OperationResult, OperationRpc } from "./history-recorder.ts";
@@ -34,6 +41,7 @@ export class Interpreter {
   readonly #options: InterpreterOptions;
   readonly #pool: ThreadPool;
   readonly #inFlight = new Set<Invocation>();
+  readonly #interjections: OpSpec[] = [];
   #generator: Generator = nothing;
   #phase: Phase | null = null;
   #wake: { readonly at: Nanoseconds; readonly scheduled: Scheduled } | null = null;
@@ -59,6 +67,16 @@ export class Interpreter {
   }
 
   /**
+   * Gives the nemesis an operation that no generator could foresee. It comes before the generator's, as soon as
+   * the nemesis is free. A node may be in the middle of a step, so it is not invoked during this call.
+   */
+  interject(op: OpSpec): void {
+    const { clock } = this.#options;
+    this.#interjections.push(op);
+    clock.schedule(clock.now(), () => this.#advance());
+  }
+
+  /**
    * Stops the run. Every invocation needs a completion, so each operation in flight completes as `info`.
    * @param getRpc - returns the RPC of an operation in flight
    */
@@ -78,12 +96,20 @@ export class Interpreter {
   #advance(): void {
     try {
       while (this.#phase !== null) {
+        this.#invokeInterjection();
         const shouldPollAgain = this.#applyStep(this.#poll());
         if (!shouldPollAgain) break;
       }
     } catch (error) {
       this.#finish((phase) => phase.reject(error));
     }
+  }
+
+  #invokeInterjection(): void {
+    if (this.#interjections.length === 0) return;
+    const isNemesisBusy = [...this.#inFlight].some(({ thread }) => thread === "nemesis");
+    const op = isNemesisBusy ? undefined : this.#interjections.shift();
+    if (op !== undefined) this.#invoke(createInvocation(op, this.#options.clock.now(), "nemesis", "nemesis"));
   }
 
   #poll(): Step {
@@ -135,7 +161,7 @@ export class Interpreter {
     if (result.outcome.type === "info") this.#pool.retireProcess(invocation.thread);
     this.#pool.markFree(invocation.thread);
     this.#updateGenerator(invocation, this.#options.recorder.recordCompletion(invocation, result));
-    if (!this.#isStable) this.#advance();
+    if (!this.#isStable || this.#interjections.length > 0) this.#advance();
   }
 
   #updateGenerator({ thread }: Invocation, operation: Operation): void {

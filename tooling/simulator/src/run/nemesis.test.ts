@@ -38,9 +38,11 @@ const START_AND_STOP = {
   pause: ["pause", "resume"],
   kill: ["kill", "start"],
   "one-way": ["start-one-way", "stop-one-way"],
+  "power-loss": ["power-loss", "start"],
+  clock: ["skew-clock", "reset-clock"],
 } as const;
 
-test.each(FAULT_KINDS)(
+test.each(FAULT_KINDS.filter((kind) => kind !== "straggle"))(
   "%s starts immediately, alternates with its stop operation, and is healed before recovery",
   async (kind) => {
     const { run, host } = await runWithFaults({ faults: everyTwoSeconds(kind) });

@@ -3,20 +3,25 @@
  * format where one exists. `model/nemesis.ts` in the package `history` names the operations, and reads them.
  */
 import {
+  type ClockSkew,
+  type Crash,
   classifyNemesisOperation,
   type Datum,
   type Grudge,
   type InjectedKind,
   isLinkFaultList,
+  isRecord,
   isVector,
   Keyword,
   keyword,
+  readClockSkew,
 } from "@gossip-glomers/history";
 import type { Invocation } from "../generator/generator.ts";
 import type { Random } from "../random/random.ts";
 import type { Cluster } from "./cluster.ts";
 import type { SimulationConfig } from "./config.ts";
 import {
+  drawClockSkew,
   drawGrudge,
   drawOneWayGrudge,
   drawTargets,
@@ -43,6 +48,8 @@ export class Nemesis {
     const oneWayStream = random.split("one-way cuts");
     const pauseStream = random.split("pauses");
     const killStream = random.split("kills");
+    const powerStream = random.split("power losses");
+    const clockStream = random.split("clocks");
     const allNodes = new Set(nodes);
 
     // A scripted operation lists its nodes. A random one has a node spec, such as `:minority`.
@@ -53,6 +60,9 @@ export class Nemesis {
       for (const [receiver, sources] of grudge) network.block(receiver, sources, cause);
       return [keyword("isolated"), grudge];
     };
+
+    const restart: Handler = async (value) =>
+      toStatusMap(await cluster.restart(listedOrAll(value)), "started");
 
     this.#handlers = {
       partition: {
@@ -70,8 +80,12 @@ export class Nemesis {
         },
       },
       "one-way": {
-        start: (value) =>
-          applyGrudge(drawOneWayGrudge(parseKeyword(ONE_WAY_KINDS, value), nodes, oneWayStream), "one-way"),
+        start: (value) => {
+          const grudge = isGrudge(value)
+            ? value
+            : drawOneWayGrudge(parseKeyword(ONE_WAY_KINDS, value), nodes, oneWayStream);
+          return applyGrudge(grudge, "one-way");
+        },
         stop: () => {
           network.heal("one-way");
           return keyword("links-healed");
@@ -82,8 +96,39 @@ export class Nemesis {
         stop: async (value) => toStatusMap(await cluster.resume(listedOrAll(value)), "resumed"),
       },
       kill: {
-        start: async (value) => toStatusMap(await cluster.kill(pickNodes(value, killStream)), "killed"),
-        stop: async (value) => toStatusMap(await cluster.restart(listedOrAll(value)), "started"),
+        start: async (value) => toCrashMap(await cluster.crash(pickNodes(value, killStream), false)),
+        stop: restart,
+      },
+      "power-loss": {
+        start: async (value) => toCrashMap(await cluster.crash(pickNodes(value, powerStream), true)),
+        stop: restart,
+      },
+      clock: {
+        start: (value) => {
+          // A scripted operation has its nodes and their skew in a record.
+          const scripted = isRecord(value) ? value : { nodes: value };
+          const skews = new Map<string, ClockSkew>();
+          for (const node of pickNodes(scripted.nodes ?? null, clockStream)) {
+            const skew = readClockSkew(scripted.skew) ?? drawClockSkew(clockStream);
+            cluster.skewClock(node, skew);
+            skews.set(node, skew);
+          }
+          return skews;
+        },
+        stop: (value) => {
+          for (const node of listedOrAll(value)) cluster.skewClock(node, null);
+          return toStatusMap(listedOrAll(value), "reset");
+        },
+      },
+      straggle: {
+        start: (value) => {
+          network.setLinkFaults(isLinkFaultList(value) ? value : [], "straggle");
+          return value;
+        },
+        stop: () => {
+          network.setLinkFaults([], "straggle");
+          return keyword("links-released");
+        },
       },
       links: {
         start: (value) => {
@@ -133,6 +178,16 @@ function isNodeList(value: Datum): value is readonly string[] {
 
 function isGrudge(value: Datum): value is Grudge {
   return value instanceof Map;
+}
+
+/** A plain kill is recorded as in Jepsen. */
+function toCrashMap(crashes: ReadonlyMap<string, Crash>): Datum {
+  const statuses = new Map<string, Datum>();
+  for (const [node, crash] of crashes) {
+    const isPlain = crash.point === null && crash.lost === null;
+    statuses.set(node, isPlain ? keyword("killed") : crash);
+  }
+  return statuses;
 }
 
 /** Builds a status map in Jepsen's format: `{"n1" :paused, "n3" :paused}`. */

@@ -1,9 +1,11 @@
 /** Records the logs and faults that a host reports. Judging them is left to the checkers. */
-import type { NodeFault, NodeFaultEvent, Preemption, TraceSink } from "@gossip-glomers/history";
+import type { CrashPoint, NodeFault, NodeFaultEvent, Preemption, TraceSink } from "@gossip-glomers/history";
 import type { Clock } from "../clock/clock.ts";
-import type { HostEvents } from "../host/host.ts";
+import type { DiskCall, HostEvents } from "../host/host.ts";
 
 export type ExitFault = Extract<NodeFault, { readonly fault: "exited" }>;
+
+type DiskWatcher = NonNullable<HostEvents["diskCall"]>;
 
 /** Writes logs and faults to the trace, and tracks which nodes have exited. */
 export class NodeRecorder implements HostEvents {
@@ -12,6 +14,7 @@ export class NodeRecorder implements HostEvents {
   readonly #exits = new Map<string, ExitFault>();
   readonly #exitWatchers = new Map<string, (fault: ExitFault) => void>();
   readonly #faults: NodeFaultEvent[] = [];
+  #diskWatcher: DiskWatcher | null = null;
   #isClosed = false;
 
   constructor(clock: Clock, trace: TraceSink) {
@@ -41,6 +44,14 @@ export class NodeRecorder implements HostEvents {
   preemption(node: string, preemption: Preemption): void {
     if (this.#isClosed) return;
     this.#trace.write({ kind: "preempt", at: this.#clock.now(), node, preemption });
+  }
+
+  diskCall(node: string, when: CrashPoint["when"], call: DiskCall): void {
+    this.#diskWatcher?.(node, when, call);
+  }
+
+  watchDisks(watcher: DiskWatcher | null): void {
+    this.#diskWatcher = watcher;
   }
 
   hasExited(node: string): boolean {

@@ -11,37 +11,25 @@ import { log, repeat, sleep } from "../generator/sources.ts";
 import { any, clients, nemesis } from "../generator/threads.ts";
 import type { Random } from "../random/random.ts";
 import { type FaultKind, seconds } from "../vocabulary.ts";
+import type { AimedKind } from "./aimed-faults.ts";
 import type { SimulationConfig } from "./config.ts";
 import { NODE_SPECS, ONE_WAY_KINDS, PARTITION_KINDS } from "./fault-targets.ts";
 import { createScriptGenerator, listHealingOps } from "./script.ts";
 
 /** Maelstrom waits this long before the final operations, even in a run without faults. */
-const DEFAULT_RECOVERY_NS: Nanoseconds = seconds(10);
+export const DEFAULT_RECOVERY_NS: Nanoseconds = seconds(10);
 
-/** The nemesis operations that start and stop one kind of fault. */
-interface FaultOps {
-  /** The value of each start operation is one of `variants`, drawn at random. */
-  readonly start: { readonly f: string; readonly variants: readonly string[] };
-  readonly stop: OpSpec;
-}
+/** The kinds of fault that can start and stop at random times. */
+type TimedKind = Exclude<FaultKind, "straggle"> | "partition";
 
-const FAULT_OPS: { readonly [kind in FaultKind | "partition"]: FaultOps } = {
-  partition: {
-    start: { f: NEMESIS_OPERATIONS.partition.start, variants: PARTITION_KINDS },
-    stop: { f: NEMESIS_OPERATIONS.partition.stop, value: null },
-  },
-  pause: {
-    start: { f: NEMESIS_OPERATIONS.pause.start, variants: NODE_SPECS },
-    stop: { f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") },
-  },
-  kill: {
-    start: { f: NEMESIS_OPERATIONS.kill.start, variants: NODE_SPECS },
-    stop: { f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") },
-  },
-  "one-way": {
-    start: { f: NEMESIS_OPERATIONS["one-way"].start, variants: ONE_WAY_KINDS },
-    stop: { f: NEMESIS_OPERATIONS["one-way"].stop, value: null },
-  },
+/** The value of each operation that starts a fault is one of its kind's variants, drawn at random. */
+const VARIANTS: { readonly [kind in TimedKind]: readonly string[] } = {
+  partition: PARTITION_KINDS,
+  "one-way": ONE_WAY_KINDS,
+  pause: NODE_SPECS,
+  kill: NODE_SPECS,
+  "power-loss": NODE_SPECS,
+  clock: NODE_SPECS,
 };
 
 /** The main phase runs client operations and faults concurrently, until the time limit. */
@@ -69,8 +57,8 @@ export function createMainPhase(config: SimulationConfig): Generator {
 export function createRecoveryPhase(config: SimulationConfig): Generator {
   const { partitions, faults, impairment, script, recovery = DEFAULT_RECOVERY_NS } = config;
   const healingOps: OpSpec[] = [];
-  if (partitions !== undefined) healingOps.push(FAULT_OPS.partition.stop);
-  for (const kind of faults?.kinds ?? []) healingOps.push(FAULT_OPS[kind].stop);
+  if (partitions !== undefined) healingOps.push(createStopOp("partition"));
+  for (const kind of faults?.kinds ?? []) healingOps.push(createStopOp(kind));
   if (impairment !== undefined) healingOps.push({ f: NEMESIS_OPERATIONS.impairment.stop, value: null });
   if (script !== undefined) healingOps.push(...listHealingOps(script));
   return phases(...healingOps.map(nemesisOnce), log("Waiting for recovery..."), sleep(recovery));
@@ -89,25 +77,49 @@ function paceWorkload(config: SimulationConfig): Generator {
   return staggerEndless(seconds(1 / rate), workload.generator({ nodes, concurrency }));
 }
 
-/** Creates a generator per kind of fault. Each has its own random stream, so the kinds are independent. */
-function createRandomFaults({ partitions, faults, random }: SimulationConfig): Generator[] {
-  const stream = random.split("faults");
-  const generators: Generator[] = [];
-  if (partitions !== undefined)
-    generators.push(toggleFault(FAULT_OPS.partition, partitions.interval, stream));
+interface RandomFault<Kind> {
+  readonly kind: Kind;
+  readonly interval: Nanoseconds;
+}
+
+/** Divides the random faults. Stragglers always wait for an event, and clocks never do. */
+export function listRandomFaults({ partitions, faults, isAimed = false }: SimulationConfig): {
+  readonly timed: readonly RandomFault<TimedKind>[];
+  readonly aimed: readonly RandomFault<AimedKind>[];
+} {
+  const timed: RandomFault<TimedKind>[] = [];
+  const aimed: RandomFault<AimedKind>[] = [];
+  const add = (kind: FaultKind | "partition", interval: Nanoseconds): void => {
+    if (kind === "straggle" || (isAimed && kind !== "clock")) aimed.push({ kind, interval });
+    else timed.push({ kind, interval });
+  };
+  if (partitions !== undefined) add("partition", partitions.interval);
   if (faults !== undefined) {
-    for (const kind of faults.kinds) {
-      generators.push(toggleFault(FAULT_OPS[kind], faults.interval, stream.split(kind)));
-    }
+    for (const kind of faults.kinds) add(kind, faults.interval);
   }
-  return generators;
+  return { timed, aimed };
+}
+
+/** Creates a generator per kind of fault. Each has its own random stream, so the kinds are independent. */
+function createRandomFaults(config: SimulationConfig): Generator[] {
+  const stream = config.random.split("faults");
+  return listRandomFaults(config).timed.map(({ kind, interval }) =>
+    toggleFault(kind, interval, kind === "partition" ? stream : stream.split(kind)),
+  );
 }
 
 /** Starts a fault immediately, and then stops and restarts it after random delays. */
-function toggleFault({ start, stop }: FaultOps, meanInterval: Nanoseconds, random: Random): Generator {
-  const starts = repeat((context) => ({ f: start.f, value: keyword(context.random.choice(start.variants)) }));
-  const stops = repeat(() => stop);
+function toggleFault(kind: TimedKind, meanInterval: Nanoseconds, random: Random): Generator {
+  const f = NEMESIS_OPERATIONS[kind].start;
+  const starts = repeat((context) => ({ f, value: keyword(context.random.choice(VARIANTS[kind])) }));
+  const stops = repeat(() => createStopOp(kind));
   return nemesis(withRandom(random, staggerEndless(meanInterval, flipFlop(starts, stops))));
+}
+
+/** Creates the operation that ends all faults of a kind. */
+function createStopOp(kind: FaultKind | "partition"): OpSpec {
+  const isOfNetwork = kind === "partition" || kind === "one-way" || kind === "straggle";
+  return { f: NEMESIS_OPERATIONS[kind].stop, value: isOfNetwork ? null : keyword("all") };
 }
 
 function nemesisOnce(op: OpSpec): Generator {

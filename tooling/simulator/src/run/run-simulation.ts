@@ -16,6 +16,7 @@ import { Interpreter } from "./interpreter.ts";
 import { Nemesis } from "./nemesis.ts";
 import { NodeRecorder } from "./node-recorder.ts";
 import { createFinalPhase, createMainPhase, createRecoveryPhase } from "./phases.ts";
+import { startTriggeredFaults } from "./triggered-faults.ts";
 
 /**
  * Runs a test. The result can be checked even if nodes died or the run was interrupted. When the
@@ -26,6 +27,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   const { clock, workload, signal } = config;
   const { cluster, interpreter, recorder, nodeRecorder, startProgressReports, shutDown } =
     createComponents(config);
+  let stopTriggeredFaults = (): void => {};
   const runPhases = async (): Promise<void> => {
     await unlessAborted(signal, () => cluster.start());
     await unlessAborted(signal, () => cluster.initialise());
@@ -34,7 +36,11 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     // Start this timer only after the setup, or it would keep a virtual clock from detecting a deadlock
     // there.
     startProgressReports();
+    stopTriggeredFaults = startTriggeredFaults(config, cluster, nodeRecorder, (op) =>
+      interpreter.interject(op),
+    );
     await unlessAborted(signal, () => interpreter.run(createMainPhase(config)));
+    stopTriggeredFaults();
     if (workload.finalGenerator === undefined) return;
     await unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
     await unlessAborted(signal, () => interpreter.run(createFinalPhase(config, recorder.history)));
@@ -47,6 +53,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     if (!(error instanceof Interrupted)) throw error;
     interrupted = true;
   } finally {
+    stopTriggeredFaults();
     await shutDown();
   }
   return { history: recorder.history, faults: nodeRecorder.faults, interrupted };

@@ -3,6 +3,8 @@
  * be shrunk, and repeated in real time.
  */
 import {
+  type ClockSkew,
+  type CrashPoint,
   type Datum,
   type Grudge,
   keyword,
@@ -25,7 +27,7 @@ export interface ScriptedFault {
   /** Infinity if the fault lasts until the recovery phase. */
   readonly to: Nanoseconds;
   /** `cut` is a partition. `lose`, `repeat` and `delay` drop, duplicate and delay the messages on a link. */
-  readonly verb: "kill" | "pause" | "cut" | "lose" | "repeat" | "delay";
+  readonly verb: "kill" | "power-loss" | "pause" | "clock" | "cut" | "lose" | "repeat" | "delay";
   /**
    * Nodes or, for network faults, directed links such as `n0->n1`. In a network fault, a node
    * stands for its links to and from all nodes that are not listed.
@@ -33,6 +35,10 @@ export interface ScriptedFault {
   readonly targets: readonly string[];
   /** The extra delay of a `delay` fault. */
   readonly delayMs?: number;
+  /** The event for which a `kill` or a `power-loss` waits. The whole interval is postponed until then. */
+  readonly point?: CrashPoint;
+  /** The error of a `clock`. */
+  readonly skew?: ClockSkew;
 }
 
 export interface ScriptedOperation {
@@ -68,7 +74,10 @@ export function listHealingOps({ faults }: Script): readonly OpSpec[] {
   if (verbs.has("cut")) ops.push({ f: NEMESIS_OPERATIONS.partition.stop, value: null });
   if (faults.some(isLinkFault)) ops.push({ f: NEMESIS_OPERATIONS.links.stop, value: null });
   if (verbs.has("pause")) ops.push({ f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") });
-  if (verbs.has("kill")) ops.push({ f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") });
+  if (verbs.has("clock")) ops.push({ f: NEMESIS_OPERATIONS.clock.stop, value: keyword("all") });
+  if (verbs.has("kill") || verbs.has("power-loss")) {
+    ops.push({ f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") });
+  }
   return ops;
 }
 
@@ -78,9 +87,12 @@ function isLinkFault({ verb }: ScriptedFault): boolean {
 
 function scheduleNodeFaults(faults: readonly ScriptedFault[]): readonly ScheduledOp[] {
   const ops: ScheduledOp[] = [];
-  for (const { verb, targets, from, to } of faults) {
-    if (verb !== "kill" && verb !== "pause") continue;
-    ops.push(createNemesisOp(from, NEMESIS_OPERATIONS[verb].start, targets));
+  for (const { verb, targets, from, to, point, skew } of faults) {
+    if (verb !== "kill" && verb !== "power-loss" && verb !== "pause" && verb !== "clock") continue;
+    // triggered-faults.ts injects the faults that wait for an event.
+    if (point !== undefined) continue;
+    const value = skew === undefined ? targets : { nodes: targets, skew };
+    ops.push(createNemesisOp(from, NEMESIS_OPERATIONS[verb].start, value));
     ops.push(createNemesisOp(to, NEMESIS_OPERATIONS[verb].stop, targets));
   }
   return ops.filter(hasFiniteTime);

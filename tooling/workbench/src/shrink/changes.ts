@@ -31,6 +31,7 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
     timeLimitSeconds: hasOperations ? 60 : Math.ceil(lastFaultSeconds) + 1,
     nemesis: [],
     faults: [],
+    aim: false,
     script,
   };
 }

@@ -47,7 +47,9 @@ export function extractScript(
   run: Run,
   { nodes, timeLimitSeconds, concurrency, script }: TestOptions,
 ): Script {
-  const startedAt = run.history[0]?.time ?? 0;
+  // The first operation of a script need not be at the start, from which its faults count too.
+  const isScripted = script !== null && script.operations.length > 0;
+  const startedAt = isScripted ? 0 : (run.history[0]?.time ?? 0);
   const end = startedAt + seconds(timeLimitSeconds);
   const mainPhase = run.history.filter(({ time }) => time < end);
   return {
@@ -58,10 +60,7 @@ export function extractScript(
         ({ verb }) => verb === "lose" || verb === "delay" || verb === "repeat",
       ),
     ],
-    operations:
-      script !== null && script.operations.length > 0
-        ? script.operations
-        : extractOperations(mainPhase, startedAt, concurrency),
+    operations: isScripted ? script.operations : extractOperations(mainPhase, startedAt, concurrency),
   };
 }
 
@@ -109,16 +108,31 @@ function extractNemesisFaults(
   const scripted: ScriptedFault[] = [];
   // The nodes that one operation has stopped share a line of the script.
   for (const group of groupBy(injected, ({ startedBy }) => startedBy?.operation).values()) {
-    const parts = group.flatMap((fault) => toVerbAndTargets(fault, nodes) ?? []);
     const [first] = group;
-    const verb = parts[0]?.verb;
-    if (first === undefined || verb === undefined) continue;
+    if (first === undefined) continue;
     const from = (first.startedBy?.invokedAt ?? first.from) - startedAt;
     const healedAt = findHealingTime(group);
     const to = healedAt < end ? healedAt - startedAt : Number.POSITIVE_INFINITY;
-    if (to > from) scripted.push({ from, to, verb, targets: parts.flatMap(({ targets }) => targets) });
+    if (to <= from) continue;
+    for (const line of mergeTargets(group.flatMap((fault) => toUntimedLines(fault, nodes)))) {
+      // A kill at an event has to be waiting when the instant of that event begins.
+      const lead = line.point === undefined ? 0 : Math.min(1, from);
+      scripted.push({ ...line, from: from - lead, to: to - lead });
+    }
   }
   return scripted;
+}
+
+type UntimedLine = Omit<ScriptedFault, "from" | "to">;
+
+/** Merges the lines that differ only in their targets. */
+function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
+  const merged = new Map<string, UntimedLine>();
+  for (const { targets, ...rest } of lines) {
+    const key = JSON.stringify(rest);
+    merged.set(key, { ...rest, targets: [...(merged.get(key)?.targets ?? []), ...targets] });
+  }
+  return [...merged.values()];
 }
 
 /** A pause that a kill has ended gets no end of its own: a resumed node would handle its waiting messages. */
@@ -129,22 +143,30 @@ function findHealingTime(group: readonly Fault[]): Nanoseconds {
   return replaced?.to ?? Number.POSITIVE_INFINITY;
 }
 
-/** Returns null for a fault that a script gets in another way. */
-function toVerbAndTargets(
-  fault: Fault,
-  nodes: readonly string[],
-): Pick<ScriptedFault, "verb" | "targets"> | null {
+/** Returns no line for a fault that a script gets in another way. */
+function toUntimedLines(fault: Fault, nodes: readonly string[]): readonly UntimedLine[] {
   switch (fault.kind) {
     case "partition":
     case "one-way":
-      return { verb: "cut", targets: listCutTargets(fault.grudge, nodes) };
+      return [{ verb: "cut", targets: listCutTargets(fault.grudge, nodes) }];
     case "pause":
-    case "kill":
-      return { verb: fault.kind, targets: [fault.node] };
+      return [{ verb: "pause", targets: [fault.node] }];
+    case "kill": {
+      const line: UntimedLine = { verb: fault.lost === null ? "kill" : "power-loss", targets: [fault.node] };
+      return [fault.point === null ? line : { ...line, point: fault.point }];
+    }
+    case "clock":
+      return [{ verb: "clock", targets: [fault.node], skew: fault.skew }];
+    case "straggle":
+      return fault.links.map(([src, dest, delayMs]) => ({
+        verb: "delay",
+        targets: [`${src}->${dest}`],
+        delayMs,
+      }));
     case "exit":
     case "links":
     case "impairment":
-      return null;
+      return [];
   }
 }
 

@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { HOST_CALLS, HOST_EVENTS } from "../run/host-calls.ts";
+import { SYNC_PERMISSION_BIT } from "../run/js-globals.ts";
 import type { Overlay } from "./overlay.ts";
 import type { GoProject } from "./project.ts";
 
@@ -62,11 +63,10 @@ function listPatches(minorVersion: number): Patch[] {
       declaration: "func gcComputeStartingStackSize(",
       statement: `if startingStackSize == ${STARTING_STACK_BYTES} { return }`,
     },
-    // Go refuses O_SYNC on this target, but on the simulated disk every write is durable.
     {
       file: "syscall/fs_js.go",
       declaration: "func Open(path string, openmode int,",
-      statement: "openmode &^= O_SYNC",
+      statement: `if openmode&O_SYNC != 0 { openmode &^= O_SYNC; perm |= ${SYNC_PERMISSION_BIT} }`,
     },
     // On this target Go pretends that every connection is refused, which would look like the node's mistake.
     // Listening is harmless, and programs do it for profiles and metrics.

@@ -17,6 +17,9 @@ const OPEN_FLAGS = {
   O_DIRECTORY: 0o200000,
 };
 
+/** Go refuses O_SYNC on this target, so the patched library passes it as this bit of the permissions. */
+export const SYNC_PERMISSION_BIT = 0x100000;
+
 const MODES = { file: 0o100644, directory: 0o040755, pipe: 0o010600 };
 const LAST_STANDARD_STREAM = 2;
 const BLOCK_BYTES = 512;
@@ -80,11 +83,11 @@ function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): ob
 
   return {
     constants: { ...OPEN_FLAGS },
-    open: withCallback((path: string, flags: number) => {
+    open: withCallback((path: string, flags: number, permissions: number) => {
       if (flags & OPEN_FLAGS.O_DIRECTORY && files.stat(path).kind !== "directory") {
         throw new DiskError("ENOTDIR", path);
       }
-      return files.open(path, decodeOpenFlags(flags));
+      return files.open(path, { ...decodeOpenFlags(flags), sync: (permissions & SYNC_PERMISSION_BIT) !== 0 });
     }),
     close: withCallback((descriptor: number) => {
       if (descriptor > LAST_STANDARD_STREAM) files.close(descriptor);
@@ -110,8 +113,10 @@ function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): ob
     rename: withCallback((from: string, to: string) => files.rename(from, to)),
     truncate: withCallback((path: string, size: number) => files.truncate(path, size)),
     ftruncate: withCallback((descriptor: number, size: number) => files.ftruncate(descriptor, size)),
-    // Every write is durable, and the disk has no owners or permissions. These only check that the file exists.
-    fsync: fstat,
+    fsync: withCallback((descriptor: number) => {
+      if (descriptor > LAST_STANDARD_STREAM) files.fsync(descriptor);
+    }),
+    // The disk has no owners or permissions. These only check that the file exists.
     fchmod: fstat,
     fchown: fstat,
     chmod: stat,

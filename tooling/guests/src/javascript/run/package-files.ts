@@ -33,7 +33,11 @@ export class PackageFiles {
     if (this.#disk.exists(absolutePath)) return;
     const stats = statSync(realPath, { throwIfNoEntry: false });
     if (stats?.isDirectory()) this.#disk.mkdir(absolutePath, { recursive: true });
-    if (stats?.isFile()) this.#disk.writeFile(absolutePath, readFileSync(realPath));
+    if (stats?.isFile() !== true) return;
+    // A crash must not leave half a file, which the node's next start would take for its package's.
+    const partialPath = `${absolutePath}.partial`;
+    this.#disk.writeFile(partialPath, readFileSync(realPath), { flush: true });
+    this.#disk.rename(partialPath, absolutePath);
   }
 
   /** Copies what the folder at `path` contains, so that it can be listed. */

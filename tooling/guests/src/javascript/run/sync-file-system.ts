@@ -11,6 +11,8 @@ export type Data = string | ArrayBufferView;
 export interface FileOptions {
   readonly encoding?: BufferEncoding | null;
   readonly flag?: string | number;
+  /** Whether to sync the file after writing it. */
+  readonly flush?: boolean;
 }
 
 interface Range {
@@ -80,9 +82,12 @@ export class SyncFileSystem {
   }
 
   writeFile(file: Path | number, data: Data, options?: FileOptions | BufferEncoding): void {
-    const { encoding, flag = "w" } = readOptions(options);
+    const { encoding, flag = "w", flush } = readOptions(options);
     const bytes = typeof data === "string" ? Buffer.from(data, encoding ?? "utf8") : data;
-    this.#withDescriptor(file, flag, (descriptor) => this.write(descriptor, bytes));
+    this.#withDescriptor(file, flag, (descriptor) => {
+      this.write(descriptor, bytes);
+      if (flush === true) this.fsync(descriptor);
+    });
   }
 
   appendFile(file: Path | number, data: Data, options?: FileOptions | BufferEncoding): void {
@@ -184,9 +189,8 @@ export class SyncFileSystem {
     this.#files.ftruncate(descriptor, size);
   }
 
-  /** Every write is durable, so this only checks the descriptor. */
   fsync(descriptor: number): void {
-    if (descriptor > 2) this.#files.fstat(descriptor);
+    if (descriptor > 2) this.#files.fsync(descriptor);
   }
 
   fdatasync(descriptor: number): void {
@@ -242,6 +246,7 @@ function parseFlags(flags: string | number): OpenFlags {
       create: has(constants.O_CREAT),
       exclusive: has(constants.O_EXCL),
       truncate: has(constants.O_TRUNC),
+      sync: has(constants.O_SYNC | constants.O_DSYNC),
     };
   }
   if (!/^[sx]?[rwa][sx]?\+?$/.test(flags))
@@ -253,6 +258,7 @@ function parseFlags(flags: string | number): OpenFlags {
     create: !flags.includes("r"),
     exclusive: flags.includes("x"),
     truncate: flags.includes("w"),
+    sync: flags.includes("s"),
   };
 }
 

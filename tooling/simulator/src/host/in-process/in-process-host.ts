@@ -1,7 +1,7 @@
 /**
  * Runs nodes as modules in this process. On a virtual clock, a run takes milliseconds and replays exactly.
  */
-import { roundedJson } from "@gossip-glomers/history";
+import { type ClockSkew, roundedJson } from "@gossip-glomers/history";
 import {
   type LogLevel,
   type Message,
@@ -18,7 +18,7 @@ import { milliseconds } from "../../vocabulary.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
-import { createWallTimeReader, type ReadWallTime, toUnixMs } from "../wall-time.ts";
+import { toUnixMs, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 
@@ -52,12 +52,12 @@ export interface InProcessHostOptions {
 
 export class InProcessHost implements Host {
   readonly #options: InProcessHostOptions;
-  readonly #readWallTime: ReadWallTime;
+  readonly #wallClocks: WallClocks;
   readonly #startCounts = new Map<string, number>();
 
   constructor(options: InProcessHostOptions) {
     this.#options = options;
-    this.#readWallTime = createWallTimeReader(options.random);
+    this.#wallClocks = new WallClocks(options.random);
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
@@ -66,7 +66,7 @@ export class InProcessHost implements Host {
     const context: NodeContext = {
       name,
       clock,
-      readWallTime: this.#readWallTime,
+      wallClocks: this.#wallClocks,
       network,
       random: this.#createNodeStream(name),
       events,
@@ -84,6 +84,10 @@ export class InProcessHost implements Host {
     }
   }
 
+  skewClock(node: string, skew: ClockSkew | null): void {
+    this.#wallClocks.skew(node, skew, this.#options.clock.now());
+  }
+
   /** Each start of a node gets a new stream, as a new process would. Reusing one would repeat random ids. */
   #createNodeStream(name: string): Random {
     const startCount = (this.#startCounts.get(name) ?? 0) + 1;
@@ -95,7 +99,7 @@ export class InProcessHost implements Host {
 interface NodeContext {
   readonly name: string;
   readonly clock: Clock;
-  readonly readWallTime: ReadWallTime;
+  readonly wallClocks: WallClocks;
   readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly events: HostEvents;
@@ -114,6 +118,7 @@ class InProcessNode implements HostedNode, Runtime {
   /** Holds back messages and timers during a pause. */
   readonly #gate: PauseGate;
   readonly #node: Node;
+  #isHalted = false;
   #isKilled = false;
 
   constructor(context: NodeContext, setup: NodeSetup) {
@@ -141,6 +146,10 @@ class InProcessNode implements HostedNode, Runtime {
     this.#gate.open();
   }
 
+  halt(): void {
+    this.#isHalted = true;
+  }
+
   /**
    * Leaves the node's pending RPCs unsettled. Rejecting them could start a retry loop in which no time
    * passes.
@@ -148,6 +157,7 @@ class InProcessNode implements HostedNode, Runtime {
   async kill(): Promise<void> {
     if (this.#isKilled) return;
     this.#isKilled = true;
+    this.halt();
     this.#context.network.detach(this.name);
     this.#context.faults.finish();
     this.#context.releaseGuard();
@@ -158,8 +168,8 @@ class InProcessNode implements HostedNode, Runtime {
   }
 
   wallTime(): number {
-    const { name, clock, readWallTime } = this.#context;
-    return toUnixMs(readWallTime(name, clock.now()));
+    const { name, clock, wallClocks } = this.#context;
+    return toUnixMs(wallClocks.read(name, clock.now()));
   }
 
   random(): number {
@@ -186,7 +196,7 @@ class InProcessNode implements HostedNode, Runtime {
   /** @throws {TypeError} if the body cannot be serialized as JSON */
   send(message: Message): void {
     const { network, faults } = this.#context;
-    if (this.#isKilled || faults.isMuted) return;
+    if (this.#isHalted || faults.isMuted) return;
     // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
     const copy = copyPlainJson(message);
     const isSent = copy !== undefined && sendIfFaultless(copy, network);
@@ -195,13 +205,13 @@ class InProcessNode implements HostedNode, Runtime {
 
   /** Formats like the log of a process, but without a timestamp, which the trace event has. */
   log(level: LogLevel, line: string): void {
-    if (!this.#isKilled) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
+    if (!this.#isHalted) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
   }
 
   /** Runs `task` as the node's code, after any pause, unless the node has been killed by then. */
   #dispatch(task: () => void): void {
     this.#gate.runWhenOpen(() => {
-      if (!this.#isKilled) this.#context.guard.runAsNode(this.name, task);
+      if (!this.#isHalted) this.#context.guard.runAsNode(this.name, task);
     });
   }
 }

@@ -1,0 +1,90 @@
+/**
+ * What a disk forgets when its machine loses power: any part of what was not synced.
+ *
+ * POSIX promises that `fsync` makes a file's content durable, and a directory's entries. It promises nothing
+ * else: not that a new file exists once its content is synced, nor that a file has content once it is renamed
+ * (Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014).
+ *
+ * Each file has a log of its unsynced changes, and all directories share one. A power loss undoes the end of
+ * each log, independently of the others, and may tear the earliest write that it undoes. A rename is atomic.
+ * Real disks can also reorder the writes to one file, so they are harsher than this one, and never gentler.
+ */
+import type { LostWrite } from "@gossip-glomers/history";
+import type { Random } from "@gossip-glomers/simulator/host";
+import type { DirectoryInode, FileInode, Inode } from "./memory-disk.ts";
+
+/** A write or a truncation, with all that is needed to undo it. */
+export interface FileChange {
+  readonly position: number;
+  /** The number of bytes written. 0 for a truncation. */
+  readonly length: number;
+  readonly oldSize: number;
+  /** The bytes from `position` on that the change has overwritten or cut off. */
+  readonly oldBytes: Uint8Array;
+}
+
+/** A change of one name, or of two for a rename. */
+export interface DirectoryChange {
+  readonly path: string;
+  readonly edits: readonly {
+    readonly parent: DirectoryInode;
+    readonly name: string;
+    readonly oldInode: Inode | undefined;
+  }[];
+}
+
+/** Undoes some of the changes, and makes all others durable. */
+export function loseUnsynced(root: DirectoryInode, changes: DirectoryChange[], random: Random): LostWrite[] {
+  const lost: LostWrite[] = [];
+  const undone = changes.slice(drawSurvivors(changes.length, random));
+  changes.length = 0;
+  for (const { edits } of undone.toReversed()) {
+    for (const { parent, name, oldInode } of edits) {
+      if (oldInode === undefined) parent.entries.delete(name);
+      else parent.entries.set(name, oldInode);
+    }
+  }
+  for (const path of new Set(undone.map(({ path }) => path))) lost.push({ kind: "entry", path });
+  for (const [path, inode] of listInodes(root)) {
+    const write = inode.kind === "file" ? loseFileChanges(inode, path, random) : null;
+    if (write !== null) lost.push(write);
+  }
+  return lost;
+}
+
+/** Yields everything below a directory, with its path. */
+export function* listInodes(directory: DirectoryInode, prefix = ""): Iterable<readonly [string, Inode]> {
+  for (const [name, inode] of directory.entries) {
+    const path = `${prefix}/${name}`;
+    yield [path, inode];
+    if (inode.kind === "directory") yield* listInodes(inode, path);
+  }
+}
+
+/** Half of the time nothing survives, which is the case that most bugs need. */
+function drawSurvivors(count: number, random: Random): number {
+  return random.choice([0, random.integer(count + 1)]);
+}
+
+function loseFileChanges(file: FileInode, path: string, random: Random): LostWrite | null {
+  const changes = file.unsynced.splice(0);
+  const [earliest, ...later] = changes.slice(drawSurvivors(changes.length, random));
+  if (earliest === undefined) return null;
+  for (const change of later.toReversed()) undo(file, change, 0);
+  const keptBytes = earliest.length === 0 ? 0 : random.choice([0, random.integer(earliest.length)]);
+  undo(file, earliest, keptBytes);
+  return { kind: "data", path, count: 1 + later.length, isTorn: keptBytes > 0 };
+}
+
+/** Undoes a file's latest change, except for its first `keptBytes`. */
+function undo(file: FileInode, { position, oldSize, oldBytes }: FileChange, keptBytes: number): void {
+  const size = keptBytes === 0 ? oldSize : Math.max(oldSize, position + keptBytes);
+  if (size > file.buffer.length) {
+    const buffer = new Uint8Array(size);
+    buffer.set(file.buffer);
+    file.buffer = buffer;
+  }
+  file.buffer.fill(0, size, file.size);
+  if (oldBytes.length > keptBytes) file.buffer.set(oldBytes.subarray(keptBytes), position + keptBytes);
+  file.size = size;
+}

@@ -1,0 +1,67 @@
+/** Connects the faults that wait for events, scripted or aimed, to the nodes' sends and calls of the disk. */
+import { isExactRecord } from "@gossip-glomers/history";
+import type { Envelope } from "../network/message.ts";
+import { aimFaults } from "./aimed-faults.ts";
+import type { Cluster } from "./cluster.ts";
+import type { SimulationConfig } from "./config.ts";
+import type { NodeRecorder } from "./node-recorder.ts";
+import { DEFAULT_RECOVERY_NS, listRandomFaults } from "./phases.ts";
+import type { ScriptedFault } from "./script.ts";
+import { Triggers, type TriggersOptions } from "./triggers.ts";
+
+/** A script has to name the type in one word, which is not its count. */
+const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
+
+/** Call this when the main phase begins. Returns a function that stops the faults, as the time limit does. */
+export function startTriggeredFaults(
+  config: SimulationConfig,
+  cluster: Cluster,
+  nodeRecorder: NodeRecorder,
+  interject: TriggersOptions["interject"],
+): () => void {
+  const { clock, network, nodes, script, recovery = DEFAULT_RECOVERY_NS } = config;
+  const scripted = (script?.faults ?? []).filter(({ point }) => point !== undefined);
+  const { aimed } = listRandomFaults(config);
+  if (scripted.length === 0 && aimed.length === 0) return () => {};
+
+  const triggers = new Triggers({ clock, cluster, interject });
+  const allNodes = new Set(nodes);
+  network.watchSends((when, message) => {
+    const { src } = message;
+    if (allNodes.has(src)) triggers.notice(src, { when, event: "send", type: readType(message) });
+    return !cluster.isHalted(src);
+  });
+  nodeRecorder.watchDisks((node, when, event) => triggers.notice(node, { when, event, type: null }));
+
+  const stop = (): void => {
+    triggers.clear();
+    network.watchSends(null);
+    nodeRecorder.watchDisks(null);
+  };
+  triggers.runAfter(config.timeLimit, stop);
+  for (const fault of scripted) armScriptedCrash(fault, triggers);
+  for (const { kind, interval } of aimed) {
+    const random = config.random.split("aimed faults").split(kind);
+    aimFaults(kind, { triggers, nodes, interval, recovery, random });
+  }
+  return stop;
+}
+
+function armScriptedCrash({ verb, point, targets, from, to }: ScriptedFault, triggers: Triggers): void {
+  if (point === undefined || (verb !== "kill" && verb !== "power-loss")) return;
+  const { occurrence, ...kind } = point;
+  for (const target of targets) {
+    let count = 0;
+    const crashIfDue = (node: string): boolean => {
+      if (node !== target) return false;
+      count += 1;
+      return count >= occurrence && triggers.crash(verb, node, kind, to - from);
+    };
+    triggers.runAfter(from, () => triggers.arm(kind, crashIfDue));
+  }
+}
+
+function readType({ body }: Envelope): string | null {
+  const type = isExactRecord(body) ? body.type : null;
+  return typeof type === "string" && NAMEABLE_TYPE.test(type) ? type : null;
+}

@@ -1,0 +1,98 @@
+/**
+ * Lets faults wait for an event of a node, such as the sending of a vote, instead of a time.
+ *
+ * A handler takes no virtual time, so no time falls between its reply and its write. Crash testers therefore
+ * stop a process at the calls through which state leaves it (Pillai et al., "All File Systems Are Not Created
+ * Equal", OSDI 2014).
+ */
+import type { CrashPoint, Nanoseconds } from "@gossip-glomers/history";
+import { NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import type { Clock, Scheduled } from "../clock/clock.ts";
+import type { OpSpec } from "../generator/generator.ts";
+import type { Cluster } from "./cluster.ts";
+
+/** A kind of event, such as "after a send of `vote_ok`". */
+export type EventKind = Omit<CrashPoint, "occurrence">;
+
+/** Gets each event of its kind, and returns true once it has acted, which removes it. */
+type Trigger = (node: string) => boolean;
+
+export interface TriggersOptions {
+  readonly clock: Clock;
+  readonly cluster: Pick<Cluster, "halt">;
+  /** Makes the nemesis perform an operation at once. */
+  readonly interject: (op: OpSpec) => void;
+}
+
+export class Triggers {
+  readonly #options: TriggersOptions;
+  readonly #armed = new Set<{ readonly kind: EventKind; readonly trigger: Trigger }>();
+  readonly #timers = new Set<Scheduled>();
+  readonly #seenKinds = new Map<string, EventKind>();
+  #instant: Nanoseconds = -1;
+  #eventsOfInstant: { readonly node: string; readonly kind: EventKind }[] = [];
+
+  constructor(options: TriggersOptions) {
+    this.#options = options;
+  }
+
+  /** The kinds of event that have occurred so far, by a name for each. */
+  get seenKinds(): ReadonlyMap<string, EventKind> {
+    return this.#seenKinds;
+  }
+
+  arm(kind: EventKind, trigger: Trigger): void {
+    this.#armed.add({ kind, trigger });
+  }
+
+  /** Reports an event, from inside the node's call. A trigger may halt the node before this returns. */
+  notice(node: string, kind: EventKind): void {
+    const now = this.#options.clock.now();
+    if (now !== this.#instant) this.#eventsOfInstant = [];
+    this.#instant = now;
+    this.#eventsOfInstant.push({ node, kind });
+    this.#seenKinds.set(`${kind.when} ${kind.event} ${kind.type}`, kind);
+    for (const armed of this.#armed) {
+      if (matches(armed.kind, kind) && armed.trigger(node)) this.#armed.delete(armed);
+    }
+  }
+
+  /**
+   * Kills a node at the event that is being noticed, and restarts it after `downtime`. Returns false if the
+   * node cannot be killed now.
+   */
+  crash(verb: "kill" | "power-loss", node: string, kind: EventKind, downtime: Nanoseconds): boolean {
+    const alike = this.#eventsOfInstant.filter((event) => event.node === node && matches(kind, event.kind));
+    if (!this.#options.cluster.halt(node, { ...kind, occurrence: alike.length })) return false;
+    const { start, stop } = NEMESIS_OPERATIONS[verb];
+    this.#options.interject({ f: start, value: [node] });
+    this.interjectAfter(downtime, { f: stop, value: [node] });
+    return true;
+  }
+
+  interjectAfter(delay: Nanoseconds, op: OpSpec): void {
+    this.runAfter(delay, () => this.#options.interject(op));
+  }
+
+  runAfter(delay: Nanoseconds, callback: () => void): void {
+    if (delay === Number.POSITIVE_INFINITY) return;
+    const { clock } = this.#options;
+    const timer = clock.schedule(clock.now() + delay, () => {
+      this.#timers.delete(timer);
+      callback();
+    });
+    this.#timers.add(timer);
+  }
+
+  /** Removes all triggers and timers. Faults in force stay, until the recovery phase ends them. */
+  clear(): void {
+    this.#armed.clear();
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers.clear();
+  }
+}
+
+function matches(wanted: EventKind, actual: EventKind): boolean {
+  const hasType = wanted.type === null || wanted.type === actual.type;
+  return wanted.when === actual.when && wanted.event === actual.event && hasType;
+}
