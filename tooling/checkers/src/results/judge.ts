@@ -30,6 +30,8 @@ export interface JudgeOptions extends CheckOptions {
   readonly isForeignRun?: boolean;
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
   readonly isAnswer?: (completion: Operation) => boolean;
+  /** Whether the test itself explains a failed operation. Its function then need not succeed. */
+  readonly isExcused?: (completion: Operation) => boolean;
 }
 
 /** The verdict of any checker. Its analysis is null if the checker only counts, or if it threw. */
@@ -48,7 +50,9 @@ export interface RunVerdict {
 /** Judges a run with the checker of its workload and with those that all workloads share. */
 export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
   const { maelstromCompat, isBareHistory = false, isForeignRun = false } = options;
-  const stats = runChecker(() => checkStats(run, options.isAnswer));
+  const isAcceptable = (op: Operation): boolean =>
+    options.isAnswer?.(op) === true || options.isExcused?.(op) === true;
+  const stats = runChecker(() => checkStats(run, isAcceptable));
   const parts = new Map<string, PartVerdict>([
     // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     ["perf", checkPerf()],

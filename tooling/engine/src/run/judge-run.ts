@@ -1,11 +1,16 @@
 /** Joins the two halves of judging a run, live or stored: checkers give the verdict, and diagnostics explain it. */
 import { type JudgeOptions, judge, type Run, type RunVerdict } from "@gossip-glomers/checkers";
 import { diagnose, type Results } from "@gossip-glomers/diagnostics";
+import { hasNemesisActed, type Operation } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
+import { isExcusedInScript } from "../script/excuses.ts";
 import type { Workload } from "../workloads/workload.ts";
 
 type WorkloadJudgeOptions = JudgeOptions &
-  Pick<TestOptions, "consistencyModels"> & { readonly isCutShort?: boolean };
+  Pick<TestOptions, "consistencyModels"> & {
+    readonly isCutShort?: boolean;
+    readonly hasScriptedOperations?: boolean;
+  };
 
 /**
  * The findings are computed only when they are read.
@@ -19,7 +24,15 @@ export function judgeRun(run: Run, workload: Workload, options: WorkloadJudgeOpt
 /** @throws {WorkloadError} if the workload's own code is at fault */
 export function judgeWithWorkload(run: Run, workload: Workload, options: WorkloadJudgeOptions): RunVerdict {
   const { isAnswer } = workload;
-  const verdict = judge(run, workload.createChecker(options), { ...options, ...(isAnswer && { isAnswer }) });
+  const isScripted = options.hasScriptedOperations === true;
+  const hasFaults = isScripted && hasNemesisActed(run);
+  const isExcused = (completion: Operation): boolean =>
+    isScripted && isExcusedInScript(completion, hasFaults);
+  const verdict = judge(run, workload.createChecker(options), {
+    ...options,
+    isExcused,
+    ...(isAnswer && { isAnswer }),
+  });
   const analysis = verdict.parts.get("workload")?.analysis;
   if (analysis?.kind === "model-error") throw analysis.error.cause;
   return verdict;

@@ -11,6 +11,7 @@ import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import { type DatumRecord, keyword, type TraceEvent } from "@gossip-glomers/history";
 import { milliseconds, runSimulation } from "@gossip-glomers/simulator";
 import { buildTestCommand } from "../options/command-line.ts";
+import { hasOperations } from "../options/read-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
@@ -77,7 +78,14 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
   // A node is not to blame for the time by which a busy machine delayed its messages.
   const lateness = milliseconds(machineLoad?.latestMs ?? 0);
   const isCutShort = signal?.aborted === true;
-  const verdict = judgeRun(run, getWorkload(config), { ...options, lateness, monitor, isCutShort });
+  const hasScriptedOperations = hasOperations(options.script);
+  const verdict = judgeRun(run, getWorkload(config), {
+    ...options,
+    lateness,
+    monitor,
+    isCutShort,
+    hasScriptedOperations,
+  });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
   return {
     header: buildTraceHeader(options, seed),

@@ -12,6 +12,7 @@ import { OptionError } from "../options/option.ts";
 import { InvalidValue, oneOf, type Parse } from "../options/parsers.ts";
 import { parseAvailability, parseModels } from "../options/test-options.ts";
 import { WORKLOAD_FILE_OPTION } from "../options/write-options.ts";
+import { isOperationLine } from "../script/notation.ts";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 import { workloadNames } from "../workloads/names.ts";
 import {
@@ -52,6 +53,8 @@ export interface CheckConfig {
   readonly maelstromCompat: boolean;
   /** Whether another tool than glomers made the run. */
   readonly isForeignRun: boolean;
+  /** Whether the operations came from a script. */
+  readonly hasScriptedOperations: boolean;
   /** Whether the stored verdict, if there is one, is of Maelstrom's kind. */
   readonly isStoredVerdictMaelstroms: boolean;
   /** A warning for each setting that had to be assumed. */
@@ -78,6 +81,7 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
     availability = "total";
     assumed.push({ headline: phrase("assumed-availability") });
   }
+  const script = run.trace?.header.options.script;
   return {
     workload,
     definition,
@@ -85,6 +89,7 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
     availability,
     maelstromCompat: overrides.maelstromCompat || recorded?.maelstromCompat === true,
     isForeignRun: run.trace === null,
+    hasScriptedOperations: Array.isArray(script) && script.map(String).some(isOperationLine),
     isStoredVerdictMaelstroms: run.trace === null || recorded?.maelstromCompat === true,
     assumed,
   };
