@@ -374,7 +374,7 @@ describe("help", () => {
 });
 
 describe("sweep", () => {
-  it("defaults to all faults except kill, and passes the options of test on", async () => {
+  it("defaults to the faults that need no disk or clock, and passes the options of test on", async () => {
     const { sweep, code } = await run("sweep -w echo --module m --key-count 3 --seq-kv wrapping -- --fast");
     expect(code).toBe(exitCode.unknown);
     expect(sweep).toMatchObject({
@@ -383,7 +383,7 @@ describe("sweep", () => {
       seeds: 100,
       from: 1,
       nodeCounts: [1, 2, 3, 5],
-      faults: ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"],
+      faults: ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow", "straggle"],
       testArguments: ["--key-count", "3", "--seq-kv", "wrapping"],
     });
     expect((await run("sweep -w echo --module m --faults kill,loss")).sweep?.faults).toEqual([

@@ -1,6 +1,7 @@
 /** `glomers sweep`: runs many seeds with random faults, and reports and shrinks the failures. */
 
 import {
+  assertFaultsPossibleInRealTime,
   InvalidValue,
   integerFrom,
   listOf,
@@ -16,7 +17,7 @@ import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { defineCommand } from "../cli/command.ts";
 import { resultOptions } from "../result/options.ts";
 import { forwardedArguments, forwardedOptions, workloadOption } from "../sweep/shared-options.ts";
-import { SWEEP_FAULTS } from "../sweep/swarm.ts";
+import { OPT_IN_FAULTS, SWEEP_FAULTS } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
 
 /** Runs in virtual time are cheap. Runs in real time are few, so each is made more likely to fail. */
@@ -94,7 +95,7 @@ export const sweep = defineCommand({
     faults: option({
       flags: "--faults <list>",
       parse: listOf(oneOf(SWEEP_FAULTS)),
-      description: `faults to choose from: ${SWEEP_FAULTS.join(", ")}; all but kill by default`,
+      description: `faults to choose from: ${SWEEP_FAULTS.join(", ")}; by default all but ${OPT_IN_FAULTS.join(", ")}`,
     }),
     maxLoss: option({
       flags: "--max-loss <p>",
@@ -149,14 +150,15 @@ Exit codes:
   read({ reader, programArgs, values: { module: _module, bin: _bin, ...values } }): SweepOptions {
     const subject = readSubject(reader, programArgs);
     const defaults = DEFAULTS[subject.kind];
+    const faults = values.faults ?? SWEEP_FAULTS.filter((fault) => !OPT_IN_FAULTS.includes(fault));
+    // Otherwise the sweep would stop only at the first seed that draws such a fault.
+    if (subject.kind === "bin") assertFaultsPossibleInRealTime(faults);
     const isUniqueIdsModule = subject.kind === "module" && values.workload === "unique-ids";
     return {
       ...values,
       subject,
       nodeCounts: values.nodeCounts ?? defaults.nodeCounts,
-      // A killed node loses its memory. Most solutions keep their data there, as the challenges allow, so
-      // `kill` would fail them for a guarantee that they were not asked to give.
-      faults: values.faults ?? SWEEP_FAULTS.filter((fault) => fault !== "kill"),
+      faults,
       distributions: LATENCY_DISTRIBUTIONS,
       rates: values.rates ?? (isUniqueIdsModule ? UNIQUE_IDS_RATES : defaults.rates),
       timeLimitSeconds: values.timeLimitSeconds ?? defaults.timeLimitSeconds,

@@ -7,9 +7,19 @@ import type { Json, Node, WorkloadName } from "@gossip-glomers/protocol";
 /** Sets up a new node: registers its handlers and timers. */
 export type Server = (node: Node) => void;
 
-/** `partition`, `one-way`, `pause` and `kill` start and stop. The others affect the whole run. */
+/** `loss`, `duplicate`, `reorder` and `slow` affect the whole run. The others start and stop. */
 export type FaultName =
-  "partition" | "one-way" | "pause" | "kill" | "loss" | "duplicate" | "reorder" | "slow";
+  | "partition"
+  | "one-way"
+  | "pause"
+  | "kill"
+  | "loss"
+  | "duplicate"
+  | "reorder"
+  | "slow"
+  | "straggle"
+  | "power-loss"
+  | "clock";
 
 /** The examples that come with glomers. */
 export type ExampleName = "bank" | "kv" | "multi-register" | "mutex" | "queue" | "register";

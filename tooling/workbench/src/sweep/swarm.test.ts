@@ -86,6 +86,14 @@ test("every node count, rate, latency and distribution is drawn", () => {
   expect(new Set(runs.map(({ latencyDistribution }) => latencyDistribution)).size).toBe(3);
 });
 
+test("a sweep's early seeds have several nodes, and about half of its runs aim their faults", () => {
+  const runs = SEEDS.slice(0, 100).map((seed) => draw(seed, { isTargeted: true }));
+  expect(runs.slice(0, 9).filter(({ nodes }) => nodes.length === 1)).toEqual([]);
+  expect(runs.some(({ nodes }) => nodes.length === 1)).toBe(true);
+  expect(Math.abs(runs.filter(({ aim }) => aim).length - 50)).toBeLessThan(20);
+  expect(draw(1, { isTargeted: true, nodeCounts: [1] }).nodes).toHaveLength(1);
+});
+
 test("excluding one fault does not change which others a seed draws", () => {
   const without = SWEEP_FAULTS.filter((fault) => fault !== "loss");
   for (const seed of SEEDS.slice(0, 100)) {

@@ -21,9 +21,18 @@ export const SWEEP_FAULTS = [
   "duplicate",
   "reorder",
   "slow",
+  "straggle",
+  "power-loss",
+  "clock",
 ] as const;
 
 export type SweepFault = (typeof SWEEP_FAULTS)[number];
+
+/**
+ * Most solutions keep their data in memory and trust their clocks, as the challenges allow. These faults would
+ * fail them for a guarantee that they were not asked to give.
+ */
+export const OPT_IN_FAULTS: readonly SweepFault[] = ["kill", "power-loss", "clock"];
 
 /**
  * The probability that a run has each fault. Real time allows only few runs, so it favours partitions, which
@@ -51,6 +60,9 @@ const MAX_DUPLICATE = 0.2;
 /** Short pauses are many, which suits a busy node. On a quiet one, only a long pause meets another request. */
 const PREEMPT_MS = [20, 100, 300];
 
+/** A short sweep should not spend its few runs on a single node, which most faults cannot touch. */
+const LAST_EARLY_SEED = 8;
+
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
 /** Few keys cause more contention; many keys test that nodes keep them apart. */
 const KEY_COUNTS = [2, 10];
@@ -62,6 +74,11 @@ export interface SweepRange {
   readonly subject: Pick<Subject, "kind" | "file">;
   /** Whether the subject is a Go program in virtual time. */
   readonly isPreemptible?: boolean;
+  /**
+   * Whether early seeds have several nodes, and half of the runs in virtual time aim their faults. `simulate`
+   * goes without, because its users' tests name seeds.
+   */
+  readonly isTargeted?: boolean;
   readonly nodeCounts: readonly number[];
   readonly faults: readonly SweepFault[];
   readonly maxLoss: number;
@@ -79,7 +96,7 @@ export function drawRun(range: SweepRange, seed: number): readonly string[] {
   const { workload, subject, testArguments } = range;
   // A separate stream, so that these draws do not affect what the run itself draws from the seed.
   const swarm = Random.fromSeed(seed).split("swarm");
-  const nodeCount = swarm.split("node count").choice(range.nodeCounts);
+  const nodeCount = drawNodeCount(range, seed, swarm.split("node count"));
   const faults = drawFaults(range, swarm);
 
   const args = ["-w", workload, `--${subject.kind}`, subject.file];
@@ -108,6 +125,13 @@ export function drawRun(range: SweepRange, seed: number): readonly string[] {
   if (range.isPreemptible === true && !testArguments.includes("--preempt"))
     args.push("--preempt", String(swarm.split("preempt").choice(PREEMPT_MS)));
   return [...args, ...testArguments];
+}
+
+function drawNodeCount({ nodeCounts, isTargeted }: SweepRange, seed: number, random: Random): number {
+  const count = random.choice(nodeCounts);
+  const clusters = nodeCounts.filter((candidate) => candidate > 1);
+  const needsCluster = isTargeted === true && seed <= LAST_EARLY_SEED && clusters.length > 0;
+  return count === 1 && needsCluster ? random.choice(clusters) : count;
 }
 
 function drawFaults({ faults, subject }: SweepRange, swarm: Random): Set<SweepFault> {
@@ -145,7 +169,7 @@ function drawRotatingPartitions(
 /** Draws the arguments for the faults that the nemesis starts and stops. */
 function drawNemesisArguments(
   isEnabled: (fault: SweepFault) => boolean,
-  { timeLimitSeconds }: SweepRange,
+  { timeLimitSeconds, isTargeted, subject }: SweepRange,
   swarm: Random,
 ): readonly string[] {
   const kinds = FAULT_KINDS.filter(isEnabled);
@@ -155,7 +179,10 @@ function drawNemesisArguments(
   ];
   const seconds = swarm.split("interval").choice(INTERVAL_FRACTIONS) * timeLimitSeconds;
   const interval = String(Number(seconds.toPrecision(3)));
-  return args.length > 0 ? [...args, "--nemesis-interval", interval] : [];
+  if (args.length === 0) return [];
+  const mayAim = isTargeted === true && subject.kind === "module";
+  if (mayAim && swarm.split("aim").float() < 0.5) args.push("--aim");
+  return [...args, "--nemesis-interval", interval];
 }
 
 /** Draws a low or a high rate: some bugs need one lost message, others the same message lost four times. */

@@ -79,7 +79,7 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
       writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed });
     if (disposition === "print") print(run, folder);
   };
-  const range = { ...options, isPreemptible: isPreemptible(setup.subject) };
+  const range = { ...options, isPreemptible: isPreemptible(setup.subject), isTargeted: true };
   const drawCase = (seed: number): TestCase => ({
     options: parseTestArguments(drawRun(range, seed), options.subject.args, undefined, workload),
     seed,

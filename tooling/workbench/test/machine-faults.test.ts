@@ -1,0 +1,105 @@
+/** Kills at events, power losses and skewed clocks, from the sweep to the shrunk script. */
+import { parseTestArguments, splitShellWords, toTestArguments } from "@gossip-glomers/engine";
+import { expect, test } from "vitest";
+import { exitCode } from "../src/cli/exit-code.ts";
+import { runCase } from "../src/run/run-case.ts";
+import { simplify } from "../src/shrink/simplify.ts";
+import { Trials } from "../src/shrink/trials.ts";
+import { resolveSubject } from "../src/subject/resolve-subject.ts";
+import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+const STORE = ["-w", "lin-kv", "--module", fixture("wal-store.mjs")];
+const SMALL_RUNS = ["--node-counts", "1", "--rate", "50", "--time-limit", "2", "--jobs", "1"];
+
+function runScript(lines: readonly string[], variant: string) {
+  const script = lines.flatMap((line) => ["--at", line]);
+  const args = ["test", ...STORE, "--node-count", "1", "--seed", "1", ...script, "--", variant];
+  return glomers(createDirectory().path, ...args);
+}
+
+/** Skips the shrinker's search for smaller seeds, which takes a thousand runs. */
+async function reduceToScript(again: string, variant: string, directory: string): Promise<readonly string[]> {
+  const options = parseTestArguments(splitShellWords(again), [variant]);
+  const setup = { subject: await resolveSubject(options.subject, directory) };
+  const found = await runCase({ options, seed: options.seed ?? 0 }, setup);
+  const shrunk = await simplify(found, new Trials(found, setup, Number.POSITIVE_INFINITY));
+  return ["test", ...toTestArguments(shrunk.options), "--seed", String(shrunk.seed)];
+}
+
+test.each([
+  [
+    "reply-first",
+    "kill",
+    /kill n0 (after send|before write)/,
+    /n0 is killed just (after it sends|before it writes)/,
+  ],
+  ["no-sync", "power-loss", /power-loss n0/, /n0 loses power.*not synced, and lost:.*\/data\/log/],
+  ["no-directory-sync", "power-loss", /power-loss n0/, /n0 loses power.*directory entry \/data\/log/],
+  ["trust-clock", "clock", /clock n0 [+-]/, /n0 answers/],
+])("%s is found with %s, and its shrunk script passes once it is fixed", async (bug, fault, line, step) => {
+  const { path } = createDirectory();
+  const search = ["--faults", fault, "--seeds", "30", "--max-failures", "1", "--budget", "0"];
+  const sweep = await glomers(path, "sweep", ...STORE, ...SMALL_RUNS, ...search, "--", bug);
+  expect(sweep.code).toBe(exitCode.invalid);
+
+  const [, again = ""] = /^Again +glomers test (.*) -- \S+$/m.exec(sweep.out) ?? [];
+  const script = await reduceToScript(again, bug, path);
+  expect(script.join("\n")).toMatch(line);
+  const { code, out } = await glomers(path, ...script, "--", bug);
+  expect(code).toBe(exitCode.invalid);
+  expect(out.replaceAll(/\s*\n[\s│]*/g, " ")).toMatch(step);
+  expect((await glomers(path, ...script)).code).toBe(exitCode.valid);
+});
+
+test.each(["correct", "o-sync"])(
+  "a log that POSIX keeps safe passes all three faults: %s",
+  async (variant) => {
+    const search = ["--faults", "kill,power-loss,clock", "--seeds", "8"];
+    const { out } = await glomers(
+      createDirectory().path,
+      "sweep",
+      ...STORE,
+      ...SMALL_RUNS,
+      ...search,
+      "--",
+      variant,
+    );
+    expect(out).toContain("8 seeds: 8 valid");
+  },
+);
+
+test.each([
+  ["before write", 4],
+  ["after write", 5],
+  ["after send write_ok", 4],
+  ["after send write_ok 2", 5],
+])("a kill %s keeps exactly what the node had done by then", async (point, value) => {
+  const script = [
+    "0s n0 write [1 4]",
+    `0.5-0.6s kill n0 ${point}`,
+    "1s n0 write [1 5]",
+    "3s n0 read [1 nil]",
+  ];
+  const { code } = await runScript(script, "reply-first");
+  expect(code).toBe(value === 5 ? exitCode.valid : exitCode.invalid);
+});
+
+test("a script's own fault excuses its only read, also when the run is checked again", async () => {
+  const { path } = createDirectory();
+  const script = ["--at", "0s n0 write [1 4]", "--at", "1s kill n0", "--at", "2s n0 read [1 nil]"];
+  expect((await glomers(path, "test", ...STORE, "--node-count", "1", ...script)).code).toBe(exitCode.valid);
+  expect((await glomers(path, "check", "store/latest")).code).toBe(exitCode.valid);
+});
+
+test.each([
+  ["test", "--faults", "power-loss"],
+  ["test", "--at", "1s clock n1 +1s"],
+  ["test", "--at", "1s kill n1 after send"],
+  ["test", "--aim"],
+  ["sweep", "--faults", "partition,clock"],
+])("%s %s with --bin says that it needs virtual time", async (...args) => {
+  const { err } = await glomers(createDirectory().path, ...args, "-w", "echo", "--bin", fixture("echo.py"));
+  expect(err).toContain("needs virtual time");
+});
