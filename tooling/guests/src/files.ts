@@ -1,4 +1,6 @@
-import { closeSync, openSync, readSync } from "node:fs";
+import { closeSync, openSync, readFileSync, readSync } from "node:fs";
+import { relative, sep } from "node:path";
+import type { SourceFile } from "@gossip-glomers/history";
 
 /** Reads the first bytes of a file, as UTF-8. */
 export function readHead(path: string, maxBytes: number): string {
@@ -9,4 +11,13 @@ export function readHead(path: string, maxBytes: number): string {
   } finally {
     closeSync(file);
   }
+}
+
+/** Returns the path by which reports name a file: the one that works from the user's directory. */
+export function toUserPath(path: string, directory: string): string {
+  return relative(directory, path).replaceAll(sep, "/");
+}
+
+export function readSource(path: string, directory: string): SourceFile {
+  return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
 }

@@ -17,6 +17,13 @@ import type { JavaScriptProgram } from "./javascript/run/program.ts";
  */
 export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram;
 
+interface BuildOptions {
+  /** The user's working directory. Source locations are paths from there. */
+  readonly directory: string;
+  /** Shows the user a notice, which may quote their code. */
+  readonly notify: (text: string) => void;
+}
+
 /** Enough of a file for its shebang, or to see that it is an executable. */
 const HEAD_BYTES = 200;
 
@@ -26,28 +33,26 @@ const HEAD_BYTES = 200;
  *
  * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`
- * @param notify - shows the user a notice, which may quote their code
  * @throws {InvalidValue} with the reason and a remedy, if the program cannot be built
  */
 export async function buildGuestProgram(
   path: string,
   args: readonly string[],
-  notify: (text: string) => void,
+  options: BuildOptions,
 ): Promise<GuestProgram | null> {
-  if (isGoProgram(path)) return buildGo(path, args, notify);
+  if (isGoProgram(path)) return buildGo(path, args, options);
   if (!(await isJavaScriptProgram(path))) return null;
   const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
-  return buildJavaScriptProgram(path, args);
+  return buildJavaScriptProgram(path, args, options.directory);
 }
 
-async function buildGo(
-  path: string,
-  args: readonly string[],
-  notify: (text: string) => void,
-): Promise<GuestProgram> {
+async function buildGo(path: string, args: readonly string[], options: BuildOptions): Promise<GuestProgram> {
   const { buildGoProgram } = await import("./go/build/build.ts");
   const { createInstrumenter } = await import("./go/instrumenter.ts");
-  return { language: "go", ...(await buildGoProgram(path, args, createInstrumenter(notify))) };
+  return {
+    language: "go",
+    ...(await buildGoProgram(path, args, createInstrumenter(options.notify), options.directory)),
+  };
 }
 
 /** Lists the folders and files in which an edit can change a Go program. */

@@ -8,6 +8,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
+import { Recorder } from "../src/go/record/recorder.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
 import { asGuests } from "../src/host/environment.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
@@ -34,14 +35,19 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   let program: GuestProgram | null;
 
   beforeAll(async () => {
-    program = await buildGuestProgram(PROGRAM, [], expect.unreachable);
+    program = await buildGuestProgram(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
-  async function run(variant: string, flags: string) {
+  async function run(variant: string, flags: string, recorder?: Recorder) {
     if (program === null) throw new Error("the program was not built as a guest");
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options));
-    const outcome = await runAndJudge({ options, seed: 1, environment });
+    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options, recorder));
+    const outcome = await runAndJudge({
+      options,
+      seed: 1,
+      environment,
+      ...(recorder && { trace: recorder }),
+    });
     if (outcome.kind === "crashed") throw new Error(outcome.reason);
     expect(verifyFindings(outcome.judged.findings, outcome.events, () => []).problems).toEqual([]);
     return { ...outcome.judged, events: outcome.events };
@@ -134,6 +140,14 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       "select: 100 ms",
       "clock: 100 ms",
     ]);
+  });
+
+  test.each(["copy-in-body", "language"])("has the same trace while it is recorded (%s)", async (variant) => {
+    const recorder = new Recorder();
+    const recorded = await run(variant, BUSY, recorder);
+    const plain = await run(variant, BUSY);
+    expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
+    expect(recorder.select(new Set([2, 3, 4]), 0)).not.toEqual([]);
   });
 
   test("is preempted at the same lines for the same seed", async () => {

@@ -133,6 +133,15 @@ export type {
   TraceHeader,
   TraceSink,
 } from "./trace/events.ts";
+export {
+  type ExecutedLine,
+  type Execution,
+  LINE_ROLES,
+  type LineFact,
+  type LineRole,
+  type RunCode,
+  type SourceFile,
+} from "./trace/execution.ts";
 export { parseConcurrencyFault, parsePreemption, parseTrace, parseTraceLine } from "./trace/read.ts";
 export { traceHeaderLine, traceLine } from "./trace/write.ts";
 export { wireJson } from "./wire-json.ts";

@@ -2,7 +2,7 @@
 
 import type { Validity } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, RunCode } from "@gossip-glomers/history";
 
 export type PageData = {
   readonly workload: string;
@@ -25,6 +25,8 @@ export type PageData = {
   readonly replay: CommandHint | null;
   /** The command that runs the faulty node under a debugger, or null if there is none. */
   readonly debug: CommandHint | null;
+  /** The program's source, and what its handlers executed. Only a whole program in virtual time has it. */
+  readonly code?: RunCode;
 };
 
 /** The page's heading, and a sentence or two below it. */

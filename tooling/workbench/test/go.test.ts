@@ -36,7 +36,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       "-w",
       "unique-ids",
       "--module",
-      PROGRAM,
+      "go-races",
+      "--store",
+      createDirectory().path,
       "--seeds",
       "3",
       "--time-limit",
@@ -44,12 +46,54 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       "--budget",
       "0",
     ];
-    const { code, out } = await glomers(createDirectory().path, "sweep", ...args, "--", "missing-lock");
+    const { code, out } = await glomers(FIXTURES, "sweep", ...args, "--", "missing-lock");
     expect(code).toBe(1);
-    expect(out).toContain(
-      `Data race on s.next: two goroutines write it at faulty.go:${findLine(join(PROGRAM, "faulty.go"), "unlocked-increment")}.`,
+    const line = findLine(join(PROGRAM, "faulty.go"), "unlocked-increment");
+    expect(out.replace(/\s+/g, " ")).toContain(
+      `Data race on s.next: two goroutines write it at go-races/faulty.go:${line}.`,
     );
     expect(out).toMatch(/--preempt \d+/);
+  });
+
+  async function testFromAbove(variant: string): Promise<string> {
+    const args = [
+      "-w",
+      "unique-ids",
+      "--module",
+      "go-node",
+      "--node-count",
+      "1",
+      "--time-limit",
+      "1",
+      "--seed",
+      "1",
+    ];
+    const { out } = await glomers(
+      FIXTURES,
+      "test",
+      ...args,
+      "--store",
+      createDirectory().path,
+      "--",
+      variant,
+    );
+    return out.replace(/\s+/g, " ");
+  }
+
+  test("shows what its failed handler did, with facts, and names its line and not that of a helper", async () => {
+    const out = await testFromAbove("slips");
+    expect(out).toContain(`go-node/slips.go:${findLine(join(FOLDER, "slips.go"), "transmit")})`);
+    expect(out).toContain('state = {NextID:0} ▲ JSON dropped "next_id"');
+    expect(out).toContain("offset = 0 ▲ step is float64, not int.");
+    expect(out).toMatch(/ignored error = "the disk is full" ▲ This call failed all \d+ times/);
+    expect(out).toContain("▲ JSON left out the field serial");
+    expect(out).not.toContain("maelstrom.Reply");
+  });
+
+  test("shows where a handler returned without a reply", async () => {
+    const out = await testFromAbove("no-reply");
+    expect(out).toContain('sizes = {"queue":2}');
+    expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
   });
 
   test(
@@ -63,7 +107,8 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       const trace = directory.readCurrentRun("trace.jsonl");
       expect(trace).toContain("goroutine ");
       expect(trace).not.toMatch(/"\\t\//);
-      expect(trace).not.toContain(FOLDER);
+      expect(trace).not.toContain(`"${FOLDER}`);
+      expect(out).toMatch(/What the code did:.*counts\[request.Src\]\+\+/s);
 
       const { err } = await glomers(directory.path, "debug", "store/latest");
       expect(err).toContain("--log-stderr");

@@ -339,7 +339,8 @@ describe("commands", () => {
     const { path } = await createBroadcastNode("js");
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);
-    expect(out).toMatch(/is lost\s.*?message \d+, node\.mjs:10\)/s);
+    expect(out).toMatch(/is lost\s.*?message \d+, node\/node\.mjs:10\)/s);
+    expect(out).toMatch(/^ {2}node\/node\.mjs:10: .*send\(/m);
     expect(out).not.toContain("maelstrom.mjs");
   });
 
@@ -383,7 +384,7 @@ describe("commands", () => {
     const { code, out, events } = await runEcho(createDirectory(), bin);
     expect([code, out]).toEqual([0, expect.stringContaining("real time (--bin) decides")]);
     expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
-      source: { file: "src/server.ts" },
+      source: { file: expect.stringMatching(/^\.\..*\/packages\/echo\/src\/server\.ts$/) },
     });
   });
 

@@ -141,7 +141,9 @@ export function abbreviateError({ message }: LoggedError): string {
 /** Names the author's innermost frame, if the error has one. The quoted lines have the whole path. */
 export function describeFrame(node: string, error: LoggedError | null): readonly Claim[] {
   if (error === null || error.frame === null) return [];
-  const file = error.frame.file.split(/[\\/]/).at(-1) ?? "";
+  // A relative path is short, and in virtual time it is the one from the user's directory.
+  const isAbsolute = /^(\w+:|[\\/])/.test(error.frame.file);
+  const file = isAbsolute ? (error.frame.file.split(/[\\/]/).at(-1) ?? "") : error.frame.file;
   return [{ kind: "raised-at", node, file, line: error.frame.line }];
 }
 

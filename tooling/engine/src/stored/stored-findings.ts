@@ -4,6 +4,7 @@
  */
 import { type Finding, phrase, plainFinding, type StepRole } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, readUtf8, type SavedFile } from "@gossip-glomers/history";
+import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 
 const FINDINGS_FILE = "findings.json";
 
@@ -30,30 +31,6 @@ function readFindingsFile(path: string, files: Files): readonly Finding[] | null
   } catch {
     return null;
   }
-}
-
-type Test = (value: unknown) => boolean;
-
-const isText: Test = (value) => typeof value === "string";
-const isNumber: Test = (value) => typeof value === "number";
-
-function optional(test: Test): Test {
-  return (value) => value === undefined || value === null || test(value);
-}
-
-function nullable(test: Test): Test {
-  return (value) => value === null || test(value);
-}
-
-function listOf(test: Test): Test {
-  return (value) => Array.isArray(value) && value.every(test);
-}
-
-function objectWith(fields: { readonly [name: string]: Test }): Test {
-  return (value) =>
-    typeof value === "object" &&
-    value !== null &&
-    Object.entries(fields).every(([name, test]) => test(Reflect.get(value, name)));
 }
 
 const isPhrase = objectWith({ id: isText });

@@ -1,7 +1,7 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
 import { Worker } from "node:worker_threads";
 import { WorkloadError } from "@gossip-glomers/engine";
-import type { TraceEvent } from "@gossip-glomers/history";
+import type { SourceFile, TraceEvent } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { describeStop, type GuestLimits, getRunSeconds, type StopCause } from "./limits.ts";
@@ -228,6 +228,11 @@ export class GuestPool {
     if (spareWorker === undefined) return;
     spareWorker.load(program);
     this.#keepIdle(spareWorker);
+  }
+
+  /** The author's files, as they were built. */
+  get sources(): readonly SourceFile[] {
+    return [...this.#options.program.sources.values()];
   }
 
   get language(): GuestProgram["language"] {

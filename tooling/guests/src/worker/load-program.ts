@@ -1,5 +1,6 @@
 /** Loads a built program into a worker thread. */
 import type { TestOptions } from "@gossip-glomers/engine";
+import type { Recorder } from "../go/record/recorder.ts";
 import { loadGoProgram } from "../go/run/go-guest.ts";
 import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
 import type { GuestProgram } from "../guest-program.ts";
@@ -14,8 +15,8 @@ const MAX_SEARCHED_FRAMES = 50;
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedProgram {
-  /** Called once per run. */
-  prepareRun(options: TestOptions): CreateGuest;
+  /** Called once per run. Only a Go program can be recorded. */
+  prepareRun(options: TestOptions, recorder?: Recorder): CreateGuest;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
 }
@@ -25,7 +26,8 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
   switch (program.language) {
     case "go":
       return {
-        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        prepareRun: ({ preemptMs }, recorder) =>
+          loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0, recorder)),
         describeStack: describeWebAssemblyStack,
       };
     case "javascript": {

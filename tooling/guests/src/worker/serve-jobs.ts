@@ -13,10 +13,12 @@ import {
   recordRun,
   WorkloadError,
 } from "@gossip-glomers/engine";
-import type { TraceEvent } from "@gossip-glomers/history";
+import type { Execution, TraceEvent } from "@gossip-glomers/history";
+import { Recorder } from "../go/record/recorder.ts";
 import { asGuests } from "../host/environment.ts";
 import type { GuestHost } from "../host/guest-host.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
+import { digestRun, type RecordingRequest } from "./record-run.ts";
 import { StandstillLimit } from "./standstill-limit.ts";
 import {
   decodeTestCase,
@@ -48,6 +50,8 @@ export interface JobContext<Note> {
   readonly directory: string;
   readonly signal: AbortSignal;
   simulate(config: SimulationConfig): Promise<SimulatedRun>;
+  /** Repeats a run, and returns the executions that are asked for. Returns none unless it is the same run. */
+  record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]>;
   /** Tells the main thread of progress, unless that has been done too recently or the job has only just begun. */
   notify(note: Note): void;
 }
@@ -86,11 +90,14 @@ function createNotifier(): (note: unknown) => void {
   };
 }
 
-async function simulate({ options, seed, streamsEvents, ...hooks }: SimulationConfig): Promise<SimulatedRun> {
+async function simulate(
+  { options, seed, streamsEvents, ...hooks }: SimulationConfig,
+  recorder?: Recorder,
+): Promise<SimulatedRun> {
   if (loaded === null) throw new Error("simulate: the worker has no program");
   const { status }: WorkerData = workerData;
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
-  const createEnvironment = asGuests(loaded.prepareRun(options), (node) => {
+  const createEnvironment = asGuests(loaded.prepareRun(options, recorder), (node) => {
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   });
@@ -126,6 +133,19 @@ async function simulate({ options, seed, streamsEvents, ...hooks }: SimulationCo
   return { ...recording, options, seed, files, stopReason: standstillLimit.stopReason };
 }
 
+async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
+  const { messages, until, digest } = request;
+  const recorder = new Recorder();
+  const end = new AbortController();
+  const write = (event: TraceEvent): void => {
+    recorder.write(event);
+    if (event.at > until) end.abort();
+  };
+  const signal = AbortSignal.any([end.signal, controller.signal]);
+  const { events } = await simulate({ ...config, signal, trace: { write } }, recorder);
+  return digestRun(events, until) === digest ? recorder.select(messages, events.at(-1)?.at ?? until) : [];
+}
+
 function endRun({ options, seed, crash, files, stopReason }: SimulatedRun): RunEnd {
   sendEvents();
   return encodeTestCase({ options, seed, crash, files, stopReason });
@@ -158,7 +178,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
   const serve = async (job: Job): Promise<void> => {
     controller = new AbortController();
     try {
-      const context = { directory, signal: controller.signal, simulate, notify: createNotifier() };
+      const context = { directory, signal: controller.signal, simulate, record, notify: createNotifier() };
       const { run, summary } = await perform(decodeTestCase(job), context);
       report({ kind: "result", result: { run: run === null ? null : endRun(run), summary } });
     } catch (error) {

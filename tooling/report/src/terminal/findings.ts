@@ -80,11 +80,13 @@ function renderHeadline({ headline, because }: Story, palette: Palette): string 
  * Renders the evidence for the first finding, and a list of the others. Returns paragraphs.
  *
  * @param isTimed - false for a history that has an order of operations but no timestamps
+ * @param code - the paragraphs of `renderCode`
  */
 export function renderEvidence(
   findings: readonly Finding[],
   style: Style,
   isTimed = true,
+  code: readonly string[] = [],
 ): readonly string[] {
   const [first, ...others] = findings;
   if (first === undefined) return [];
@@ -92,6 +94,7 @@ export function renderEvidence(
   const paragraphs = [
     renderSequenceDiagram(steps, style, isTimed),
     quotes.slice(0, MAX_QUOTES).map(renderQuote),
+    code,
   ];
   if (count !== 1) paragraphs.push(wrapText(quoteSentence(listFurtherCases(first.story)), style.columns));
   if (others.length > 0) {

@@ -17,6 +17,7 @@ export {
   renderCheck,
   renderCheckTable,
 } from "./check-report.ts";
+export { renderCode } from "./code.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, quoteLine } from "./escape.ts";
 export { renderEvidence } from "./findings.ts";

@@ -9,11 +9,12 @@
 import { render } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
-import type { TraceHeader } from "@gossip-glomers/history";
+import type { RunCode, TraceHeader } from "@gossip-glomers/history";
 import { formatSeconds, pluralize } from "../format.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
+import { renderCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
@@ -30,6 +31,8 @@ export interface RunReportOptions {
   readonly page?: string | null;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;
+  /** The code behind the findings, if the run is that of a whole program in virtual time. */
+  readonly code?: RunCode | null;
   /** One line on the other kind of time: what real time is for, or how to run the program in virtual time. */
   readonly timeNote?: string | null;
 }
@@ -63,8 +66,9 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   if (interrupted === null && debugCommand !== null) fields.push(renderField("Debug", debugCommand));
   if (interrupted === null && timeNote !== null) fields.push(renderField("Time", timeNote));
 
+  const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
-  const evidence = renderEvidence(findings, style).map((paragraph) => [paragraph]);
+  const evidence = renderEvidence(findings, style, true, code).map((paragraph) => [paragraph]);
   return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
 

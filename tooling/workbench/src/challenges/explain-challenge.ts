@@ -9,6 +9,7 @@ import {
   renderRunDetails,
   wrapText,
 } from "@gossip-glomers/report/terminal";
+import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { writePage } from "../page/write-page.ts";
 import type { CompletedRun } from "../run/run-case.ts";
@@ -45,7 +46,9 @@ function renderFailedRun(
   const { judged } = outcome;
   const page = writePage(folder, judged);
   const debugCommand = debugCommandFor(store, judged);
-  const paragraphs = [renderRunDetails(judged, { store, colours, page, debugCommand })];
+  const paragraphs = [
+    renderRunDetails(judged, { store, colours, page, debugCommand, code: readCodeFile(folder) }),
+  ];
   // Missed limits matter only once the run is valid.
   if (judged.valid === true && !judged.nodeExited) {
     const missedMetrics = new Set(grade.missed.map(({ measure }) => measure));

@@ -12,6 +12,7 @@ import {
 import { seconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
+import { saveCode } from "../code/save-code.ts";
 import { displayPath } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
 import { createProgressObserver } from "../run/progress.ts";
@@ -82,12 +83,13 @@ export async function runChallenge(
     return runCase(testCase, config);
   }
 
-  function reportFailure(
+  async function reportFailure(
     run: CompletedRun,
     summary: RunSummary,
     folder: string,
     difference: string | null,
-  ): ChallengeReport {
+  ): Promise<ChallengeReport> {
+    await saveCode(run, folder, { subject, signal });
     const store = displayPath(folder, directory);
     const grade = gradeReport(row, summary);
     const text = explainFailure(run, { grade, difference, folder, store, colours: task.colours });

@@ -18,6 +18,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { saveCode } from "../code/save-code.ts";
 import { prepareStore } from "../files.ts";
 import { describeRun } from "../result/describe-run.ts";
 import { resultOptions } from "../result/options.ts";
@@ -133,6 +134,7 @@ async function testSeed(
   const run = await runAndStore({ options, seed }, config, { root, version }).finally(() =>
     interruption.reclaimSignals(),
   );
+  await saveCode(run, run.folder, config);
   output.status(null);
   printRun(run, run.folder, context, await chooseTimeNote(run, setup.subject.kind, context));
   context.results?.add(() => describeRun(run, run.folder, directory));

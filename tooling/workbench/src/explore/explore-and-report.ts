@@ -11,6 +11,7 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { saveCode } from "../code/save-code.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { isPreemptible, noteIgnoredPreemption, runCase, type TestCase } from "../run/run-case.ts";
@@ -86,7 +87,9 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const isWorthShrinking = subject.kind !== "guest" || failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, setup) : null;
   if (scriptedFailure === null) {
-    printRun(failure, storeRun(failure, { ...storage, isRepeatableByTest: false }), context);
+    const folder = storeRun(failure, { ...storage, isRepeatableByTest: false });
+    await saveCode(failure, folder, setup);
+    printRun(failure, folder, context);
     return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);
   }
   const shrunk = await shrinkAndReport(scriptedFailure, setup, SHRINK_BUDGET_MS, storage.root, context);

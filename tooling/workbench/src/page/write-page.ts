@@ -8,6 +8,7 @@ import { printTrace } from "@gossip-glomers/engine/stored";
 import { isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
 import { buildPageData } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
+import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { toBrowserUrl } from "./browser.ts";
 
@@ -19,7 +20,9 @@ const MAX_TRACE_BYTES = 150_000_000;
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
-  return renderPage(buildPageData(judged, debugCommand), loadGzippedTrace(runPath, judged));
+  const code = readCodeFile(runPath);
+  const data = { ...buildPageData(judged, debugCommand), ...(code !== null && { code }) };
+  return renderPage(data, loadGzippedTrace(runPath, judged));
 }
 
 /**

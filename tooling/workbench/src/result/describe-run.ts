@@ -2,8 +2,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import { listRunFindings, type ResultVerdict, type TestResult } from "@gossip-glomers/report/terminal";
+import {
+  createStyle,
+  listRunFindings,
+  type ResultVerdict,
+  renderCode,
+  type TestResult,
+} from "@gossip-glomers/report/terminal";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { readCodeFile } from "../code/code-file.ts";
 import { displayPath } from "../files.ts";
 import { PAGE_FILE } from "../page/write-page.ts";
 import type { CompletedRun } from "../run/run-case.ts";
@@ -16,14 +23,25 @@ export function describeRun(
   directory: string,
 ): TestResult {
   const hasPage = folder !== null && existsSync(join(folder, PAGE_FILE));
+  const findings = listRunFindings(outcome, createLocationResolver(options.subject.file, directory));
+  const code = folder === null ? [] : listCodeLines(outcome, folder);
   return {
     name: `${options.workload}, seed ${seed}`,
     verdict: findVerdict(outcome),
-    findings: listRunFindings(outcome, createLocationResolver(options.subject.file, directory)),
+    findings: findings.map((finding, index) =>
+      index === 0 ? { ...finding, quotes: [...finding.quotes, ...code] } : finding,
+    ),
     page: hasPage ? displayPath(join(folder, PAGE_FILE), directory) : null,
     store: folder === null ? null : displayPath(folder, directory),
     again,
   };
+}
+
+function listCodeLines(outcome: RunOutcome, folder: string): readonly string[] {
+  if (outcome.kind === "crashed") return [];
+  const { findings, run } = outcome.judged;
+  const paragraphs = renderCode(findings[0]?.story, readCodeFile(folder), run, createStyle(false));
+  return paragraphs.flatMap((paragraph) => paragraph.split("\n"));
 }
 
 function findVerdict(outcome: RunOutcome): ResultVerdict {

@@ -4,7 +4,7 @@ import { type JobContext, markStopped, type SimulatedRun, serveJobs } from "@gos
 import { explore, type ScheduleHooks } from "../explore/explore.ts";
 import { summarizePassedRun } from "../sweep/results.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
-import type { ExploreJob, Job, JobNote, JobSummary, RunJob } from "./guest-jobs.ts";
+import type { ExploreJob, Job, JobNote, JobSummary, RecordJob, RunJob } from "./guest-jobs.ts";
 import type { CompletedRun, TestCase } from "./run-case.ts";
 
 type Context = JobContext<JobNote> & { readonly workload: Workload };
@@ -65,7 +65,15 @@ async function performExploration(job: ExploreJob, context: Context): Promise<Re
   return { run: failure === null ? null : latestRun, summary: { exploration } };
 }
 
+async function performRecording(
+  { options, seed, request }: RecordJob,
+  { workload, record }: Context,
+): Promise<Result> {
+  return { run: null, summary: { executions: await record({ options, seed, workload }, request) } };
+}
+
 serveJobs<Job, JobNote, JobSummary>(async (job, jobContext) => {
   const context = { ...jobContext, workload: await loadWorkload(job, jobContext.directory) };
+  if (job.kind === "record") return performRecording(job, context);
   return job.kind === "explore" ? performExploration(job, context) : performRun(job, context);
 });

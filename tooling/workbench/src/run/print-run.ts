@@ -2,6 +2,7 @@
 
 import { renderCrash, renderRunReport } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
+import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
@@ -20,6 +21,9 @@ export function printRun(
   }
   const page = writePage(folder, outcome.judged);
   const debugCommand = debugCommandFor(store, outcome.judged);
+  const code = readCodeFile(folder);
   const { colours, columns } = output;
-  output.print(renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand, timeNote }));
+  output.print(
+    renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand, code, timeNote }),
+  );
 }

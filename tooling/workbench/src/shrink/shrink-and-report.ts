@@ -3,6 +3,7 @@ import { join, relative } from "node:path";
 import { shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
+import { saveCode } from "../code/save-code.ts";
 import { displayPath } from "../files.ts";
 import { printRun } from "../run/print-run.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
@@ -71,6 +72,7 @@ export async function shrinkAndReport(
     lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
     output.print(`${lines.join("\n")}\n`);
   }
+  await saveCode(shrunk, folder, setup);
   printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
   return { ...shrunk, folder };
 }

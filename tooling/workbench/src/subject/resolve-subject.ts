@@ -59,7 +59,7 @@ export async function resolveSubject(subject: Subject, directory: string): Promi
     }
   }, SLOW_BUILD_MS);
   try {
-    const program = await buildGuestProgram(path, args, printNotice);
+    const program = await buildGuestProgram(path, args, { directory, notify: printNotice });
     if (program === null) return { kind, server: await importServer(path, args) };
     return { kind: "guest", pool: new GuestPool({ ...workerOptions, program, spareWorker }) };
   } catch (error) {

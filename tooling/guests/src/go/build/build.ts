@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
+import { readSource } from "../../files.ts";
 import type { GoProgram } from "../run/go-guest.ts";
 import { compileWasm, type WasmModule } from "../run/webassembly.ts";
 import { BuildCache, findGoCacheFolder } from "./build-cache.ts";
@@ -64,12 +65,14 @@ interface Build {
 
 /**
  * @param path - a folder or a file for which `isGoProgram` holds
+ * @param directory - the user's working directory; by default, the program's folder
  * @throws {InvalidValue} with the reason and a remedy
  */
 export function buildGoProgram(
   path: string,
   args: readonly string[],
   instrumenter?: Instrumenter,
+  directory?: string,
 ): Promise<GoProgram> {
   return withProject(path, async (project, packages) => {
     requireMainPackage(project, packages);
@@ -79,7 +82,12 @@ export function buildGoProgram(
       patches: patchStandardLibrary(project),
       instrumenter,
     });
-    return { module, args, ownFiles: mapOwnFiles(project, packages) };
+    const ownFiles = mapOwnFiles(project, packages);
+    const folder = project.invocation.directory;
+    const sources = new Map(
+      [...ownFiles.values()].map((file) => [file, readSource(join(folder, file), directory ?? folder)]),
+    );
+    return { module, args, ownFiles, sources };
   });
 }
 

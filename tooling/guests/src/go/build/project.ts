@@ -159,14 +159,17 @@ export function listInputFiles(goPackage: GoPackage): string[] {
   return [...GoFiles, ...SFiles, ...HFiles, ...EmbedFiles].map((name) => join(Dir, name));
 }
 
-/** Maps the names that `-trimpath` gives to the author's files to their paths from the program's folder. */
+/**
+ * Maps the names that `-trimpath` gives to the author's files to their paths from the program's folder. Outside
+ * of a module, older releases of Go put `./` before a name, which readers must remove.
+ */
 export function mapOwnFiles(project: GoProject, packages: readonly GoPackage[]): Map<string, string> {
   const ownFiles = new Map<string, string>();
   for (const { ImportPath, Dir = "", GoFiles = [] } of packages.filter(isOwnPackage)) {
-    const prefix = ImportPath === COMMAND_LINE_PACKAGE ? "." : ImportPath;
+    const prefix = ImportPath === COMMAND_LINE_PACKAGE ? "" : `${ImportPath}/`;
     for (const name of GoFiles) {
       const path = relative(project.invocation.directory, join(Dir, name));
-      ownFiles.set(`${prefix}/${name}`, path.replaceAll(sep, "/"));
+      ownFiles.set(prefix + name, path.replaceAll(sep, "/"));
     }
   }
   return ownFiles;

@@ -20,6 +20,8 @@ interface Patch {
   readonly statement: string;
   /** Whether programs still run if a release of Go lacks the function. */
   readonly isOptional?: boolean;
+  /** Text that the file must have, or else the statement would not compile. */
+  readonly requires?: string;
 }
 
 /** Go 1.21 added `go:wasmimport`, and made the event handler tell whether there was an event. */
@@ -31,7 +33,9 @@ const WASMIMPORT_MINOR_VERSION = 21;
  */
 const STARTING_STACK_BYTES = 16 * 1_024;
 
-const STACK_SIZE_SOURCE = `package runtime
+const RUNTIME_SOURCE = `package runtime
+
+var GlomersBeforeExit = func() {}
 
 func init() {
 	startingStackSize = ${STARTING_STACK_BYTES}
@@ -55,7 +59,7 @@ function listPatches(minorVersion: number): Patch[] {
       file: "syscall/fs_js.go",
       declaration: "func Write(fd int, b []byte)",
       statement:
-        `if fd == Stdout { return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
+        `if fd == Stdout { js.BeforeStdout(); return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
         `if fd == Stderr { return js.CallHost(${HOST_CALLS.writeStderr}, b), nil }`,
     },
     {
@@ -105,11 +109,64 @@ const READ_HOOKS: readonly Patch[] = [
   },
 ];
 
-/** The hook is in `reflect`, which all of its callers import. Only an instrumented program replaces it. */
-const READ_HOOK_SOURCE = `package reflect
+/** See instrumenter/hooks/recording.go. Without one of these, a recording only says less. */
+const RECORDING_HOOKS: readonly Patch[] = [
+  {
+    file: "runtime/proc.go",
+    declaration: "func goexit1(",
+    statement: "GlomersBeforeExit()",
+    isOptional: true,
+  },
+  {
+    file: "encoding/json/encode.go",
+    declaration: "func (se structEncoder) encode(e *encodeState, v reflect.Value,",
+    statement: "reflect.GlomersBeforeEncode(v)",
+    isOptional: true,
+  },
+  // For its metrics, the scheduler reads the clock at every eighth change of a goroutine's state. A recording
+  // makes stacks grow sooner, which is such a change, and each reading advances the simulated clock.
+  {
+    file: "runtime/proc.go",
+    declaration: "func casgstatus(gp *g,",
+    statement: "gp.tracking = false; gp.trackingSeq = 1",
+    isOptional: true,
+    requires: "gp.trackingSeq++",
+  },
+  // Iterating over a map would allocate a copy of each entry.
+  {
+    file: "reflect/value.go",
+    declaration: "func copyVal(typ ",
+    statement: "if GlomersBorrowsEntries { return Value{typ, ptr, fl | flagIndir} }",
+    isOptional: true,
+  },
+];
+
+/** Go 1.21 moved the descriptions of types to another package, which exports their fields. */
+const SHARED_TYPES_MINOR_VERSION = 21;
+
+/** The hooks are in `reflect`, which all of their callers import. Only an instrumented program replaces them. */
+function createReflectSource(minorVersion: number): string {
+  const field =
+    minorVersion >= SHARED_TYPES_MINOR_VERSION
+      ? "field := &structure.Fields[i]; return field.Name.Name(), field.Embedded()"
+      : "field := &structure.fields[i]; return field.name.name(), field.embedded()";
+  return `package reflect
+
+import "unsafe"
 
 var GlomersBeforeRead = func(reader string, container Value) {}
+
+var GlomersBeforeEncode = func(structure Value) {}
+
+var GlomersBorrowsEntries bool
+
+// GlomersDescribeField allocates nothing, unlike Type.Field.
+func GlomersDescribeField(t Type, i int) (name string, isEmbedded bool) {
+	structure := (*structType)(unsafe.Pointer(t.common()))
+	${field}
+}
 `;
+}
 
 function createHostSource(minorVersion: number): string {
   const directive =
@@ -129,6 +186,8 @@ func callHost(call int, buffer []byte) int
 func CallHost(call int, buffer []byte) int {
 	return callHost(call, buffer)
 }
+
+var BeforeStdout = func() {}
 
 var inputArrived = make(chan struct{}, 1)
 
@@ -189,7 +248,9 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   const locate = (file: string): string => join(goroot, "src", file);
   const read = (file: string): string => overlay.get(locate(file)) ?? readOrEmpty(locate(file));
 
-  for (const { file, declaration, statement, isOptional } of [...listPatches(minorVersion), ...READ_HOOKS]) {
+  const patches = [...listPatches(minorVersion), ...READ_HOOKS, ...RECORDING_HOOKS];
+  for (const { file, declaration, statement, isOptional, requires = "" } of patches) {
+    if (!read(file).includes(requires)) continue;
     const lines = read(file).split("\n");
     const index = lines.findIndex((line) => line.startsWith(declaration) && line.endsWith("{"));
     if (index < 0 && isOptional) continue;
@@ -206,8 +267,8 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   if (minorVersion < WASMIMPORT_MINOR_VERSION)
     overlay.set(locate("syscall/js/glomers.s"), HOST_IMPORT_ASSEMBLY);
   overlay.set(locate("syscall/glomers.go"), createSignalSource(read("syscall/syscall_js.go")));
-  overlay.set(locate("runtime/glomers.go"), STACK_SIZE_SOURCE);
-  overlay.set(locate("reflect/glomers.go"), READ_HOOK_SOURCE);
+  overlay.set(locate("runtime/glomers.go"), RUNTIME_SOURCE);
+  overlay.set(locate("reflect/glomers.go"), createReflectSource(minorVersion));
   overlay.set(locate("net/glomers.go"), DIAL_SOURCE);
   return overlay;
 }

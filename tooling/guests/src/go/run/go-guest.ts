@@ -6,7 +6,7 @@
  * Its runtime seeds the order of maps and of `select` from the host's random bytes. So a run is a function of
  * the seed and the binary.
  */
-import type { SourceLocation } from "@gossip-glomers/history";
+import type { SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
 import type { CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
@@ -15,9 +15,15 @@ import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
 import { createJsImports } from "./js-bridge.ts";
 import { createJsGlobals, fillRandomly } from "./js-globals.ts";
-import { SourceLines } from "./source-lines.ts";
+import {
+  findAuthorFrame,
+  findProgramPath,
+  findSenderFrame,
+  type OwnFrame,
+  SourceLines,
+} from "./source-lines.ts";
 import { StdinQueue } from "./stdin-queue.ts";
-import { type StackFrame, SymbolTable } from "./symbol-table.ts";
+import { SymbolTable } from "./symbol-table.ts";
 import { Utf8Stream } from "./utf8-stream.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
 
@@ -41,6 +47,8 @@ export interface GoProgram {
   readonly args: readonly string[];
   /** The author's files: from the name that the compiler recorded, to the path within the program's folder. */
   readonly ownFiles: ReadonlyMap<string, string>;
+  /** From the path within the program's folder to the file, which is named by its path from the user's directory. */
+  readonly sources: ReadonlyMap<string, SourceFile>;
 }
 
 /** The host's half of the code that an instrumenter has inserted into the program. */
@@ -52,6 +60,9 @@ export interface Instrumentation {
    * @param buffer - a view of Go's memory, valid during this call
    */
   handleCall(call: number, buffer: Uint8Array): number;
+  /** Called when a message is put on stdin, and whenever the program reads there. */
+  afterInput?(message: number): void;
+  beforeRead?(): void;
   /** See `Guest.inspect`. */
   inspect?(): void;
 }
@@ -62,8 +73,10 @@ export interface GoProcess {
   readonly memory: GoMemory;
   /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
   invokeCallback(id: number): void;
-  /** Returns the author's line that has led to the current call of the host, if any has. */
-  findCallerLine(): SourceLocation | undefined;
+  /** Returns the author's frames in the goroutine that is calling the host, innermost first. */
+  listOwnFrames(): OwnFrame[];
+  /** Turns a path within the program's folder into one from the user's directory. */
+  toUserPath(programPath: string): string;
 }
 
 export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
@@ -83,7 +96,7 @@ interface CallbackEvent {
 }
 
 export function loadGoProgram(program: GoProgram, instrument?: CreateInstrumentation): CreateGuest {
-  const shared: SharedState = { program, sourceLines: new SourceLines(program.ownFiles) };
+  const shared: SharedState = { program, sourceLines: new SourceLines(program.ownFiles, program.sources) };
   return (system) => new GoGuest(system, shared, instrument);
 }
 
@@ -133,6 +146,7 @@ class GoGuest implements Guest, GoProcess {
 
   input(line: string, message: number): void {
     this.#stdin.push(line);
+    this.#instrumentation?.afterInput?.(message);
     if (!this.#isWaitingForInput) return;
     this.#isWaitingForInput = false;
     this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input), message);
@@ -155,18 +169,14 @@ class GoGuest implements Guest, GoProcess {
     this.#runUntilIdle(() => this.#deliverCallback({ id, args: [] }));
   }
 
-  /** Returns the author's innermost line in the goroutine that is calling the host. */
-  findAuthorLine(): SourceLocation | undefined {
-    return this.#shared.sourceLines.findAuthorLine(this.#walkStack());
-  }
-
-  findCallerLine(): SourceLocation | undefined {
-    return this.#shared.sourceLines.findCallerLine(this.#walkStack());
-  }
-
-  #walkStack(): StackFrame[] {
+  listOwnFrames(): OwnFrame[] {
     this.#shared.symbols ??= new SymbolTable(this.#memory);
-    return this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
+    const stack = this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
+    return this.#shared.sourceLines.listOwnFrames(stack);
+  }
+
+  toUserPath(programPath: string): string {
+    return this.#shared.program.sources.get(programPath)?.file ?? programPath;
   }
 
   /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
@@ -200,7 +210,7 @@ class GoGuest implements Guest, GoProcess {
   }
 
   #abortRun(problem: string, advice: string): never {
-    const source = this.findAuthorLine();
+    const source = findAuthorFrame(this.listOwnFrames())?.location;
     const place = source === undefined ? "" : ` at ${source.file}:${source.line}`;
     this.system.abortRun(`${problem}${place}.\n${advice}`);
   }
@@ -226,7 +236,8 @@ class GoGuest implements Guest, GoProcess {
         const bytes = memory.bytes.subarray(start, start + memory.readUint32(wordAt(sp, 2)));
         const text = this.#stderrDecoder.decode(bytes);
         // In a stack trace, the runtime prints each file name with a call of its own.
-        system.writeStderr(this.#shared.program.ownFiles.get(text) ?? text);
+        const programPath = findProgramPath(this.#shared.program.ownFiles, text);
+        system.writeStderr(programPath === undefined ? text : this.toUserPath(programPath));
       },
       "runtime.resetMemoryDataView": () => {
         memory.attach(this.#exports.mem.buffer);
@@ -267,13 +278,16 @@ class GoGuest implements Guest, GoProcess {
     if (call >= FIRST_INSTRUMENTATION_CALL) return this.#instrumentation?.handleCall(call, buffer) ?? 0;
     switch (call) {
       case HOST_CALLS.readStdin: {
+        this.#instrumentation?.beforeRead?.();
         const count = this.#stdin.read(buffer);
         this.#isWaitingForInput = count === 0;
         return count;
       }
-      case HOST_CALLS.writeStdout:
-        this.system.writeStdout(this.#stdoutDecoder.decode(buffer), this.findAuthorLine());
+      case HOST_CALLS.writeStdout: {
+        const text = this.#stdoutDecoder.decode(buffer);
+        this.system.writeStdout(text, findSenderFrame(this.listOwnFrames(), text)?.location);
         return buffer.length;
+      }
       case HOST_CALLS.writeStderr:
         this.system.writeStderr(this.#stderrDecoder.decode(buffer));
         return buffer.length;

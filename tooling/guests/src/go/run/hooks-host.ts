@@ -3,9 +3,12 @@
  * `../instrumenter/hooks`. The hooks observe; this side decides when they preempt.
  */
 import { parseConcurrencyFault, parsePreemption } from "@gossip-glomers/history";
+import type { ProcessRecorder } from "../record/process-recorder.ts";
+import type { Recorder } from "../record/recorder.ts";
 import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-guest.ts";
 import { FIRST_INSTRUMENTATION_CALL } from "./host-calls.ts";
 import { PreemptionSchedule } from "./preemption-schedule.ts";
+import { findAuthorFrame } from "./source-lines.ts";
 
 const CALLS = {
   attach: FIRST_INSTRUMENTATION_CALL,
@@ -14,6 +17,7 @@ const CALLS = {
   reportFault: FIRST_INSTRUMENTATION_CALL + 3,
   reportPreemption: FIRST_INSTRUMENTATION_CALL + 4,
   findCaller: FIRST_INSTRUMENTATION_CALL + 5,
+  record: FIRST_INSTRUMENTATION_CALL + 6,
 } as const;
 
 /** The byte offsets of the fields of `Host` in hooks.go. */
@@ -26,6 +30,7 @@ const FIELDS = {
   siteCount: 28,
   inspectCallback: 32,
   isWatching: 36,
+  isRecording: 37,
 } as const;
 
 const NO_MESSAGE = -1;
@@ -34,25 +39,28 @@ const decoder = new TextDecoder();
 const encoder = new TextEncoder();
 
 /** @param maxPauseMs - the longest preemption; with 0 there is none, and only waits are checked */
-export function checkRacesAndLocks(maxPauseMs: number): CreateInstrumentation {
-  return (process) => new HooksHost(process, maxPauseMs);
+export function checkRacesAndLocks(maxPauseMs: number, recorder?: Recorder): CreateInstrumentation {
+  return (process) => new HooksHost(process, maxPauseMs, recorder?.addProcess(process));
 }
 
 class HooksHost implements Instrumentation {
   readonly #process: GoProcess;
   readonly #schedule: PreemptionSchedule;
+  readonly #recorder: ProcessRecorder | undefined;
   /** The address of `Host`. It stays null if the program could not be instrumented. */
   #address: number | null = null;
   #round = 0;
   #plannedPauseMs = 0;
   #isPausing = false;
 
-  constructor(process: GoProcess, maxPauseMs: number) {
+  constructor(process: GoProcess, maxPauseMs: number, recorder: ProcessRecorder | undefined) {
     this.#process = process;
+    this.#recorder = recorder;
     this.#schedule = new PreemptionSchedule(maxPauseMs, process.system.sharedRandom.split("preemption"));
   }
 
   beforeEntry(message: number | null): void {
+    this.#recorder?.beginTurn();
     const address = this.#address;
     if (address === null) return;
     const { memory, system } = this.#process;
@@ -70,33 +78,57 @@ class HooksHost implements Instrumentation {
     memory.writeUint32(address + FIELDS.lockCountdown, pause.locks);
   }
 
+  afterInput(message: number): void {
+    this.#recorder?.noteInput(message);
+  }
+
+  beforeRead(): void {
+    this.#recorder?.noteRead();
+  }
+
   handleCall(call: number, buffer: Uint8Array): number {
     const { system } = this.#process;
     switch (call) {
       case CALLS.attach:
         this.#address = buffer.byteOffset;
         this.#process.memory.writeInt64(this.#address + FIELDS.now, Math.floor(system.now()));
+        buffer[FIELDS.isRecording] = this.#recorder === undefined ? 0 : 1;
         break;
       case CALLS.beginPause:
         this.#isPausing = true;
+        this.#recorder?.notePreemption();
         this.#schedule.notePause(system.now(), this.#plannedPauseMs);
         return this.#plannedPauseMs;
       case CALLS.endPause:
         this.#isPausing = false;
+        this.#recorder?.noteResumption();
         break;
       case CALLS.reportFault:
-        system.reportFault(parseConcurrencyFault(decoder.decode(buffer)));
+        system.reportFault(parseConcurrencyFault(this.#readReport(buffer)));
         break;
       case CALLS.reportPreemption:
-        system.reportPreemption(parsePreemption(decoder.decode(buffer)));
+        system.reportPreemption(parsePreemption(this.#readReport(buffer)));
         break;
       case CALLS.findCaller: {
-        const caller = this.#process.findCallerLine();
-        encoder.encodeInto(caller?.file ?? "", buffer);
-        return caller?.line ?? 0;
+        const frames = this.#process.listOwnFrames();
+        // A function that passes messages on will do, as after `go s.send(peer)`.
+        const caller = findAuthorFrame(frames) ?? frames.at(-1);
+        encoder.encodeInto(caller?.programPath ?? "", buffer);
+        return caller?.location.line ?? 0;
       }
+      case CALLS.record:
+        this.#recorder?.addRecord(decoder.decode(buffer));
+        break;
     }
     return 0;
+  }
+
+  /** The paths are changed here, so that the binary, and with it the run, does not depend on the user's directory. */
+  #readReport(buffer: Uint8Array): string {
+    const report: unknown = JSON.parse(decoder.decode(buffer), (key, value) =>
+      key === "file" ? this.#process.toUserPath(value) : value,
+    );
+    return JSON.stringify(report);
   }
 
   inspect(): void {

@@ -34,6 +34,9 @@ export interface StackFrame {
   /** As the compiler recorded it, such as `example.com/node/main.go`. */
   readonly file: string;
   readonly line: number;
+  /** The lines of the whole function. */
+  readonly firstLine: number;
+  readonly lastLine: number;
   readonly sizeBytes: number;
 }
 
@@ -96,13 +99,25 @@ export class SymbolTable {
     // The call is in the block before the one to which it returns.
     const block = (returnAddress % BLOCKS_PER_FUNCTION) - 1;
     const values = this.#findSection(memory, HEADER.values);
-    const lookUp = (field: number): number =>
-      readValueTable(memory.bytes, values + memory.readUint32(record + field), block);
+    const readTable = (field: number) =>
+      readValueTable(memory.bytes, values + memory.readUint32(record + field));
+    const lookUp = (field: number): number => {
+      const table = readTable(field);
+      return (table.find(({ endBlock }) => block < endBlock) ?? table.at(-1))?.value ?? -1;
+    };
+    const lines = readTable(RECORD.lines).map(({ value }) => value);
 
     const fileIndex = memory.readUint32(record + RECORD.unit) + lookUp(RECORD.fileIndexes);
     const fileOffset = memory.readUint32(this.#findSection(memory, HEADER.units) + 4 * fileIndex);
     const file = memory.readCString(this.#findSection(memory, HEADER.files) + fileOffset);
-    return { functionName, file, line: lookUp(RECORD.lines), sizeBytes: lookUp(RECORD.frameSizes) };
+    return {
+      functionName,
+      file,
+      line: lookUp(RECORD.lines),
+      firstLine: Math.min(...lines),
+      lastLine: Math.max(...lines),
+      sizeBytes: lookUp(RECORD.frameSizes),
+    };
   }
 
   #findSection(memory: GoMemory, field: number): number {
@@ -120,11 +135,17 @@ function findHeader(memory: GoMemory): number {
   return index < 0 ? -1 : (index - 1) * Uint32Array.BYTES_PER_ELEMENT;
 }
 
+interface ValueRange {
+  readonly value: number;
+  /** The first block for which the value no longer holds. */
+  readonly endBlock: number;
+}
+
 /**
- * Returns a table's value for a block. The table is a list of pairs of varints: the change of the value in
- * zigzag encoding, starting from -1, and the number of blocks for which the new value holds.
+ * Decodes the values of a function's blocks. The table is a list of pairs of varints: the change of the value
+ * in zigzag encoding, starting from -1, and the number of blocks for which the new value holds.
  */
-function readValueTable(bytes: Uint8Array, start: number, block: number): number {
+function readValueTable(bytes: Uint8Array, start: number): ValueRange[] {
   let position = start;
   const readVarint = (): number => {
     let result = 0;
@@ -135,13 +156,12 @@ function readValueTable(bytes: Uint8Array, start: number, block: number): number
     }
   };
   let value = -1;
-  let blocksCovered = 0;
-  do {
-    const isFirstPair = position === start;
-    const zigzag = readVarint();
-    if (zigzag === 0 && !isFirstPair) break;
+  let endBlock = 0;
+  const ranges: ValueRange[] = [];
+  for (let zigzag = readVarint(); zigzag !== 0 || ranges.length === 0; zigzag = readVarint()) {
     value += (zigzag >>> 1) ^ -(zigzag & 1);
-    blocksCovered += readVarint();
-  } while (blocksCovered <= block);
-  return value;
+    endBlock += readVarint();
+    ranges.push({ value, endBlock });
+  }
+  return ranges;
 }

@@ -4,9 +4,10 @@
  */
 import { readFileSync, realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { posix, relative, sep } from "node:path";
+import { join, posix, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { ImportType } from "es-module-lexer";
+import { readSource, toUserPath } from "../../files.ts";
 import { compileModule } from "../run/module-loader.ts";
 import { type CompiledModule, type JavaScriptProgram, PROGRAM_DIRECTORY } from "../run/program.ts";
 import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
@@ -41,12 +42,13 @@ const BIN_ADVICE = "To run the program as a process, in real time, use --bin ins
 export async function buildJavaScriptProgram(
   path: string,
   args: readonly string[],
+  directory: string,
 ): Promise<JavaScriptProgram> {
   const entry = realpathSync(path);
   const graph = new ModuleGraph(entry);
   const modules: CompiledModule[] = [];
   // The loop also visits the files that `buildModule` adds.
-  for (const file of graph.files) modules.push(await buildModule(file, graph));
+  for (const file of graph.files) modules.push(await buildModule(file, graph, directory));
   for (const module of modules) assertWrittenForNode(module);
   if (!modules.some(({ code }) => READS_STDIN.test(code))) {
     throw new InvalidValue(
@@ -54,10 +56,12 @@ export async function buildJavaScriptProgram(
         "or be a program that reads messages from stdin",
     );
   }
+  const ownPaths = modules.filter(({ isDependency }) => !isDependency).map((module) => module.path);
   return {
     language: "javascript",
     modules,
     args,
+    sources: new Map(ownPaths.map((file) => [file, readSource(join(graph.folder, file), directory)])),
     packageFolders: mapPackageFolders(graph),
     mayBlock: modules.some(({ code }) => SYNCHRONOUS_READ.test(code) && STDIN_AS_FILE.test(code)),
   };
@@ -99,13 +103,15 @@ function mapPackageFolders(graph: ModuleGraph): Map<string, string> {
   return folders;
 }
 
-async function buildModule(file: string, graph: ModuleGraph): Promise<CompiledModule> {
+async function buildModule(file: string, graph: ModuleGraph, directory: string): Promise<CompiledModule> {
   const path = relative(graph.folder, file).replaceAll(sep, "/");
+  const userPath = toUserPath(file, directory);
   const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
   if (file.endsWith(".json")) {
     const code = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
     return {
       path,
+      userPath,
       isDependency,
       format: "json",
       code,
@@ -125,7 +131,15 @@ async function buildModule(file: string, graph: ModuleGraph): Promise<CompiledMo
   const missing = staticImports.find((specifier) => !isBuiltin(specifier) && !imports.has(specifier));
   if (missing !== undefined && !isDependency) throw new InvalidValue(describeMissingImport(path, missing));
 
-  const module = { path, isDependency, format: chooseFormat(file, source), staticImports, imports, requires };
+  const module = {
+    path,
+    userPath,
+    isDependency,
+    format: chooseFormat(file, source),
+    staticImports,
+    imports,
+    requires,
+  };
   try {
     const compiled = { ...module, code: toCommonJs(source) };
     compileModule(compiled);

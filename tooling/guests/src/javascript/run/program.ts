@@ -1,5 +1,7 @@
 /** A JavaScript program as its builder hands it over: every module that it can load, compiled to CommonJS. */
 
+import type { SourceFile } from "@gossip-glomers/history";
+
 /** The directory in which a program sees its modules. It is the same on every machine, as a trace must be. */
 export const PROGRAM_DIRECTORY = "/app";
 
@@ -8,6 +10,8 @@ export interface JavaScriptProgram {
   /** The first module is the entry point. */
   readonly modules: readonly CompiledModule[];
   readonly args: readonly string[];
+  /** The author's files, by their modules' paths. */
+  readonly sources: ReadonlyMap<string, SourceFile>;
   /** The folders of the modules' packages: from the path that the program sees, to the real one. */
   readonly packageFolders: ReadonlyMap<string, string>;
   /** Whether it reads stdin synchronously. Each of its processes then needs a thread, which is much slower. */
@@ -17,6 +21,8 @@ export interface JavaScriptProgram {
 export interface CompiledModule {
   /** Relative to the program's folder, with forward slashes. */
   readonly path: string;
+  /** The path that reports show, from the user's directory. */
+  readonly userPath: string;
   /**
    * - `module`: an ES module. It imports the `module.exports` of a CommonJS module as the default, as in Node.
    * - `transpiled`: has `import` or `export`, but is meant to be compiled to CommonJS, as by `tsc`. It also has

@@ -53,9 +53,9 @@ export class SourceLocator {
     const caller = findCaller(frames);
     if (caller !== undefined && caller.module !== writer) return toLocation(caller);
     const literal = type === null ? undefined : this.#typeProperties.get(type);
-    if (literal && (caller === undefined || literal.file !== writer?.path)) return literal;
+    if (literal && (caller === undefined || literal.file !== writer?.userPath)) return literal;
     const handler = type?.endsWith("_ok") ? this.#handlers.get(type.slice(0, -"_ok".length)) : undefined;
-    if (handler && (caller === undefined || handler.file !== writer?.path)) return handler;
+    if (handler && (caller === undefined || handler.file !== writer?.userPath)) return handler;
     const ownFrame = caller ?? frames.findLast(({ module }) => !module.isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
@@ -69,7 +69,7 @@ export class SourceLocator {
   /** Formats the program's frames of a stack. Those of Node and the simulator differ between machines. */
   formatFrames(sites: readonly NodeJS.CallSite[] = captureCallSites()): string[] {
     return this.#selectFrames(sites).map(({ module, site }) => {
-      const position = `${module.path}:${site.getLineNumber()}:${site.getColumnNumber()}`;
+      const position = `${module.userPath}:${site.getLineNumber()}:${site.getColumnNumber()}`;
       const name = site.getFunctionName();
       return name === null || name === "" ? position : `${name} (${position})`;
     });
@@ -111,7 +111,7 @@ function isAwaiting(site: NodeJS.CallSite): boolean {
 }
 
 function toLocation({ module, site }: Frame): SourceLocation {
-  return { file: module.path, line: site.getLineNumber() ?? 1 };
+  return { file: module.userPath, line: site.getLineNumber() ?? 1 };
 }
 
 function captureCallSites(): readonly NodeJS.CallSite[] {
@@ -131,14 +131,14 @@ function captureCallSites(): readonly NodeJS.CallSite[] {
 /** @param patterns - each captures a name in its first group */
 function indexMatches(modules: readonly CompiledModule[], patterns: readonly RegExp[]): UniqueLocations {
   const locations = new Map<string, SourceLocation | null>();
-  for (const { path, code } of modules) {
+  for (const { userPath, code } of modules) {
     for (const pattern of patterns) {
       let line = 1;
       let position = 0;
       for (const { 1: name = "", index } of code.matchAll(pattern)) {
         line += code.slice(position, index).split("\n").length - 1;
         position = index;
-        locations.set(name, locations.has(name) ? null : { file: path, line });
+        locations.set(name, locations.has(name) ? null : { file: userPath, line });
       }
     }
   }

@@ -10,6 +10,7 @@ import { LinearizationView } from "../linearization/linearization-view.tsx";
 import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
 import type { Case } from "./cases.ts";
+import { SourceView, StepExecutions } from "./code-view.tsx";
 import { SequenceDiagram } from "./sequence-diagram.tsx";
 import { useArrowKeys } from "./use-arrow-keys.ts";
 import { type Stepper, useStepper } from "./use-stepper.ts";
@@ -55,6 +56,8 @@ export function CaseView(props: Props): JSX.Element {
   // The indexes may still refer to a previous case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
   const activeStep = steps[activeIndex];
+  // An execution is long, so it follows clicks and not the pointer.
+  const selectedStep = steps[Math.min(selectedIndex, steps.length - 1)];
   // A finding's quotes and its linearization belong to its first case.
   const finding = shownCase.index === 0 ? data.findings[shownCase.finding] : undefined;
   const linearization = finding?.linearization;
@@ -78,8 +81,11 @@ export function CaseView(props: Props): JSX.Element {
             onShowSpan={onShowSpan}
           />
           {/* Screen readers announce the details while the reader moves through steps, not on a new case. */}
-          <div style="display:contents" aria-live={activeIndex === keyIndex ? "off" : "polite"}>
+          <div class="beside" aria-live={activeIndex === keyIndex ? "off" : "polite"}>
             <StepDetails step={activeStep} run={run} />
+            {data.code !== undefined && activeStep.source !== undefined && (
+              <SourceView code={data.code} source={activeStep.source} />
+            )}
           </div>
         </div>
       )}
@@ -90,6 +96,9 @@ export function CaseView(props: Props): JSX.Element {
         <FindingLinks shownCase={shownCase} findings={data.findings} onShowCase={onShowCase} />
       </div>
       {quotes.length > 0 && <pre class="quotes">{quotes.join("\n")}</pre>}
+      {data.code !== undefined && selectedStep !== undefined && (
+        <StepExecutions step={selectedStep} code={data.code} run={run} />
+      )}
     </div>
   );
 }

@@ -23,6 +23,7 @@ const (
 	callReportFault      = 19 // The buffer is JSON, as in trace/concurrency.ts of the history package.
 	callReportPreemption = 20 // Likewise.
 	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
+	callRecord           = 22 // The buffer is a record; see recording.go.
 )
 
 const noMessage = -1
@@ -45,6 +46,8 @@ var Host struct {
 	inspectCallback uint32
 	// Whether the program has to call At: a goroutine may be preempted, or one is.
 	IsWatching bool
+	// Whether the program has to record what it does. The host sets this once, when it is attached.
+	IsRecording bool
 }
 
 // guard protects the state of this package. There is only one thread, but the garbage collector can switch
@@ -95,6 +98,9 @@ func init() {
 	Host.siteCount = uint32(len(sites))
 	Host.inspectCallback = uint32(callback.Int())
 	js.CallHost(callAttach, (*[unsafe.Sizeof(Host)]byte)(unsafe.Pointer(&Host))[:])
+	if Host.IsRecording {
+		startRecording()
+	}
 }
 
 // The id of the goroutine that is encoding a report, or 0. Those reads must not call the hooks again.
@@ -116,7 +122,7 @@ func (s *Site) source() sourceLine {
 // findFile returns the index of the author's file that the compiler has recorded under a path.
 func findFile(compiledPath string) (index int, isOwn bool) {
 	for index, file := range files {
-		if file.compiledPath == compiledPath {
+		if file.compiledPath == strings.TrimPrefix(compiledPath, "./") {
 			return index, true
 		}
 	}

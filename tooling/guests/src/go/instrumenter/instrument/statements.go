@@ -160,6 +160,7 @@ func (f *sourceFile) instrumentList(statements []ast.Stmt) {
 				f.insertBefore(outer.Pos(), fmt.Sprintf("%s.Iterate(%d); ", hooksName, f.addSite(statement.Pos())))
 			}
 		}
+		f.recordStatement(outer.Pos(), statement)
 	}
 }
 
@@ -291,13 +292,13 @@ func (f *sourceFile) keepsAddress(target ast.Expr, assignment *ast.AssignStmt) b
 }
 
 func (f *sourceFile) instrumentIf(statement *ast.IfStmt) {
+	f.recordCondition(statement)
 	f.instrumentCondition(statement.Cond)
 	// No statement can precede the `if` of an `else if`, so that gets a block of its own.
 	if next, ok := statement.Else.(*ast.IfStmt); ok {
-		if text := f.describeStart(next).renderStatement(next.Pos()); text != "" {
-			f.insertBefore(next.Pos(), "{ "+text)
-			f.insertAfter(next.End(), " }")
-		}
+		f.insertBefore(next.Pos(), "{ "+f.describeStart(next).renderStatement(next.Pos()))
+		f.insertAfter(next.End(), " }")
+		f.recordStatement(next.Pos(), next)
 	}
 }
 
@@ -334,6 +335,9 @@ func (f *sourceFile) instrumentCondition(condition ast.Expr) {
 // Before Go 1.22 all iterations share a loop's variables, so the loop races with a goroutine that captures them.
 // The hook for the loop's write begins the body. From 1.22 on, each iteration has a new address, and no race.
 func (f *sourceFile) instrumentFor(loop *ast.ForStmt) {
+	if init, ok := loop.Init.(*ast.AssignStmt); ok {
+		f.recordIteration(loop, loop.Body, init.Lhs...)
+	}
 	if loop.Cond == nil {
 		return
 	}
@@ -351,6 +355,7 @@ func (f *sourceFile) instrumentFor(loop *ast.ForStmt) {
 }
 
 func (f *sourceFile) instrumentRange(loop *ast.RangeStmt) {
+	f.recordIteration(loop, loop.Body, loop.Key, loop.Value)
 	p := f.newPoint()
 	for _, variable := range []ast.Expr{loop.Key, loop.Value} {
 		if name, ok := variable.(*ast.Ident); ok {

@@ -38,3 +38,20 @@ func (r GlomersGoroutine) Callers(pcs []uintptr) int {
 	}
 	return gcallers((*g)(r.Descriptor), 0, pcs)
 }
+
+// The thread's state, which includes its random number generators, whatever their fields are called.
+type glomersThreadState [unsafe.Sizeof(m{})]byte
+
+var glomersFrozenState glomersThreadState
+
+// GlomersFreeze keeps the goroutine running until GlomersThaw. In between, it must not block.
+func GlomersFreeze() {
+	glomersFrozenState = *(*glomersThreadState)(unsafe.Pointer(acquirem()))
+}
+
+// GlomersThaw takes back the random numbers that have been drawn since GlomersFreeze.
+func GlomersThaw() {
+	mp := getg().m
+	*(*glomersThreadState)(unsafe.Pointer(mp)) = glomersFrozenState
+	releasem(mp)
+}

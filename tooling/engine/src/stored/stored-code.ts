@@ -1,0 +1,41 @@
+/** Tests the content of a stored `code.json`, which anybody may have written. */
+import type { LineFact, RunCode } from "@gossip-glomers/history";
+import { isNumber, isText, listOf, nullable, objectWith, type Test } from "./shapes.ts";
+
+const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
+  "call-always-fails": objectWith({ count: isNumber, until: isNumber }),
+  "assertion-fails": objectWith({ name: isText, actual: isText, expected: isText }),
+  "not-decoded": objectWith({ name: isText }),
+  "not-encoded": objectWith({ name: isText }),
+  "no-reply": objectWith({}),
+};
+
+const isFact: Test = (value) =>
+  Object.entries(FACT_FIELDS).some(([kind, hasFields]) => hasFields(value) && Object(value).kind === kind);
+
+const isLine = objectWith({
+  file: isText,
+  line: isNumber,
+  role: isText,
+  values: listOf(objectWith({ name: isText, text: isText })),
+  messages: listOf(isNumber),
+  facts: listOf(isFact),
+});
+
+const isExecution = objectWith({
+  node: isText,
+  at: isNumber,
+  message: nullable(isNumber),
+  lines: listOf(isLine),
+  omittedLineCount: isNumber,
+  crashedAt: nullable(isNumber),
+});
+
+const hasCodeShape = objectWith({
+  sources: listOf(objectWith({ file: isText, text: isText })),
+  executions: listOf(isExecution),
+});
+
+export function isRunCode(value: unknown): value is RunCode {
+  return hasCodeShape(value);
+}

@@ -1,0 +1,368 @@
+// Inserts the calls that record a run: which lines ran, and their values. See hooks/recording.go.
+//
+// They are in the same build as the other hooks, behind a flag, so that the second run repeats the first. No
+// operand is wrapped in a call, which could change the order of evaluation: a hook evaluates it once more.
+
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"strings"
+)
+
+// The roles of a line, as in trace/execution.ts of the history package.
+const (
+	rolePlumbing = "plumbing"
+	roleMinor    = "minor"
+	roleNormal   = "normal"
+	roleMajor    = "major"
+)
+
+const maxNameBytes = 60
+
+var errorType = types.Universe.Lookup("error").Type()
+
+// records builds the calls for one line. Each is an expression that is false.
+type records struct {
+	file  *sourceFile
+	line  int
+	calls []string
+}
+
+func (f *sourceFile) newRecords(node ast.Node) *records {
+	return &records{file: f, line: f.line(node.Pos())}
+}
+
+func (r *records) add(function, format string, args ...any) {
+	call := fmt.Sprintf("%s.%s(%d, %d, %s)", hooksName, function, r.file.index, r.line, fmt.Sprintf(format, args...))
+	for _, listed := range r.calls {
+		if listed == call {
+			return
+		}
+	}
+	r.calls = append(r.calls, call)
+}
+
+func (r *records) renderExpression() string {
+	return fmt.Sprintf("%s.Host.IsRecording && (%s)", hooksName, strings.Join(r.calls, " || "))
+}
+
+func (r *records) insertBefore(pos token.Pos) {
+	if len(r.calls) > 0 {
+		r.file.insertBefore(pos, "_ = "+r.renderExpression()+"; ")
+	}
+}
+
+func (r *records) addLine(headEnd token.Pos, role string) {
+	if r.file.pkg.Name() == "maelstrom" {
+		role = rolePlumbing
+	}
+	r.add("Line", "%d, %q", r.file.line(headEnd), role)
+}
+
+// addValues leaves out the expressions that cannot be evaluated once more, or would say nothing.
+func (r *records) addValues(exprs ...ast.Expr) {
+	f := r.file
+	for _, expr := range exprs {
+		if expr != nil && f.canQuote(expr) && len(f.quote(expr)) <= maxNameBytes && f.isWorthShowing(expr) {
+			r.add("Value", "%q, %s", f.quote(expr), f.quote(expr))
+		}
+	}
+}
+
+func (f *sourceFile) isWorthShowing(expr ast.Expr) bool {
+	typed := f.info.Types[expr]
+	// The type of a shifted constant depends on its context.
+	hasShift := strings.Contains(f.quote(expr), "<<") || strings.Contains(f.quote(expr), ">>")
+	if f.quote(expr) == "_" || typed.Value != nil || typed.IsNil() || typed.IsType() || hasShift {
+		return false
+	}
+	switch f.underlyingType(expr).(type) {
+	case nil, *types.Signature, *types.Chan, *types.Tuple, *types.Array:
+		return false
+	}
+	name := strings.TrimPrefix(f.info.TypeOf(expr).String(), "*")
+	return !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "context.") && name != "time.Time"
+}
+
+// addOperands adds what a condition compares. Only its first comparison is certain to be evaluated, so of the
+// others, it adds only variables.
+func (r *records) addOperands(condition ast.Expr, isCertain bool) {
+	switch expr := unparen(condition).(type) {
+	case *ast.UnaryExpr:
+		if expr.Op == token.NOT {
+			r.addOperands(expr.X, isCertain)
+		}
+	case *ast.BinaryExpr:
+		isCertain = isCertain && (isShortCircuit(expr) || len(r.file.findEvents(expr)) == 0)
+		r.addOperands(expr.X, isCertain)
+		r.addOperands(expr.Y, isCertain && !isShortCircuit(expr))
+	case *ast.Ident:
+		if !r.file.isError(expr) {
+			r.addValues(expr)
+		}
+	default:
+		if isCertain {
+			r.addValues(expr)
+		}
+	}
+}
+
+func (f *sourceFile) isError(expr ast.Expr) bool {
+	t := f.info.TypeOf(expr)
+	return t != nil && types.Identical(t, errorType)
+}
+
+// recordStatement handles a statement of a list. `start` precedes its labels.
+func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
+	before := f.newRecords(statement)
+	switch s := statement.(type) {
+	case *ast.BlockStmt, *ast.EmptyStmt:
+	case *ast.CaseClause:
+		before.addLine(s.Colon, roleNormal)
+		start = s.Colon + 1
+	case *ast.CommClause:
+		before.addLine(s.Colon, roleNormal)
+		if assignment, ok := s.Comm.(*ast.AssignStmt); ok {
+			before.addValues(f.listStableTargets(assignment)...)
+		}
+		start = s.Colon + 1
+	case *ast.IfStmt:
+		before.addIf(s)
+	case *ast.ForStmt:
+		before.addLine(s.Body.Lbrace, roleNormal)
+		if s.Init == nil {
+			before.addOperands(s.Cond, true)
+		}
+	case *ast.RangeStmt:
+		before.addLine(s.Body.Lbrace, roleNormal)
+		before.addValues(s.X)
+	case *ast.SwitchStmt:
+		before.addLine(s.Body.Lbrace, roleMinor)
+		if s.Init == nil {
+			before.addValues(s.Tag)
+		}
+	case *ast.TypeSwitchStmt:
+		before.addLine(s.Body.Lbrace, roleNormal)
+		before.addTypeSwitch(s)
+	case *ast.SelectStmt:
+		before.addLine(s.Body.Lbrace, roleMinor)
+	default:
+		before.addLine(statement.End(), f.chooseRole(statement))
+		before.addInputs(statement)
+		before.insertBefore(start)
+		f.recordResults(statement)
+		return
+	}
+	before.insertBefore(start)
+}
+
+// chooseRole ranks a simple statement: a change of shared state matters most, and logging least.
+func (f *sourceFile) chooseRole(statement ast.Stmt) string {
+	for _, update := range f.listUpdates(statement) {
+		if f.isSharedSlice(update.target) {
+			return roleMajor
+		}
+	}
+	switch s := statement.(type) {
+	case *ast.DeferStmt:
+		return roleMinor
+	case *ast.DeclStmt:
+		if !strings.Contains(f.quote(s), "=") {
+			return roleMinor
+		}
+	case *ast.ExprStmt:
+		if f.isLogging(s.X) {
+			return roleMinor
+		}
+	}
+	return roleNormal
+}
+
+func (f *sourceFile) isLogging(expr ast.Expr) bool {
+	call, ok := expr.(*ast.CallExpr)
+	if !ok || f.findCallee(call) == nil {
+		return false
+	}
+	path := f.findCallee(call).Pkg().Path()
+	return path == "fmt" || path == "log" || path == "log/slog"
+}
+
+// addInputs adds what is known before a simple statement runs.
+func (r *records) addInputs(statement ast.Stmt) {
+	var exprs []ast.Expr
+	switch s := statement.(type) {
+	case *ast.ReturnStmt:
+		exprs = s.Results
+		if len(r.file.findEvents(exprs...)) == 0 {
+			r.addValues(exprs...)
+		}
+	case *ast.SendStmt:
+		r.addOperands(s.Value, false)
+	case *ast.ExprStmt:
+		exprs = []ast.Expr{s.X}
+	case *ast.AssignStmt:
+		exprs = s.Rhs
+		if assertion, ok := unparen(s.Rhs[0]).(*ast.TypeAssertExpr); ok && len(s.Lhs) == 2 && len(s.Rhs) == 1 {
+			r.addAssertion(assertion.X, []ast.Expr{assertion.Type})
+		}
+	}
+	if len(exprs) == 1 {
+		r.addDecoding(exprs[0])
+	}
+}
+
+func (r *records) addIf(statement *ast.IfStmt) {
+	f := r.file
+	role := roleNormal
+	if comparison, ok := statement.Cond.(*ast.BinaryExpr); ok && f.isError(comparison.X) && statement.Init == nil {
+		role = roleMinor
+	}
+	r.addLine(statement.Body.Lbrace, role)
+	r.addInputs(statement.Init)
+}
+
+// recordCondition notes the results of an `if` statement's first part, and the operands of its condition.
+func (f *sourceFile) recordCondition(statement *ast.IfStmt) {
+	// The hooks return a plain bool, which cannot be combined with a named boolean type.
+	if _, isPlain := f.info.TypeOf(statement.Cond).(*types.Basic); !isPlain {
+		return
+	}
+	r := f.newRecords(statement)
+	if assignment, ok := statement.Init.(*ast.AssignStmt); ok {
+		r.addAssigned(assignment)
+	}
+	r.addOperands(statement.Cond, true)
+	if len(r.calls) > 0 {
+		f.insertBefore(statement.Cond.Pos(), "("+r.renderExpression()+") || ")
+	}
+}
+
+// recordIteration begins the body of a loop.
+func (f *sourceFile) recordIteration(loop ast.Stmt, body *ast.BlockStmt, variables ...ast.Expr) {
+	r := f.newRecords(loop)
+	r.addLine(body.Lbrace, roleNormal)
+	for _, variable := range variables {
+		if name, ok := variable.(*ast.Ident); ok {
+			r.addValues(name)
+		}
+	}
+	r.insertBefore(body.Lbrace + 1)
+}
+
+// recordResults follows a simple statement. An error that the statement drops gets a variable, in a new block
+// unless the statement declares variables anyway.
+func (f *sourceFile) recordResults(statement ast.Stmt) {
+	r := f.newRecords(statement)
+	dropped := fmt.Sprintf("%sDropped%d", hooksName, f.positions.Offset(statement.Pos()))
+	blockStart := ""
+	switch s := statement.(type) {
+	case *ast.IncDecStmt:
+		r.addValues(f.listStableTargets(&ast.AssignStmt{Lhs: []ast.Expr{s.X}})...)
+	case *ast.DeclStmt:
+		r.addDeclared(s.Decl.(*ast.GenDecl))
+	case *ast.ExprStmt:
+		r.addFilledArguments(s.X)
+		if count := f.countResultsToError(s.X); count > 0 && !f.isLogging(s.X) {
+			blockStart = "{ " + strings.Repeat("_, ", count-1) + dropped + " := "
+			r.add("Outcome", `"", %s`, dropped)
+		}
+	case *ast.AssignStmt:
+		r.addAssigned(s)
+		last := s.Lhs[len(s.Lhs)-1]
+		if len(s.Rhs) == 1 && f.countResultsToError(s.Rhs[0]) > 0 && f.quote(last) == "_" {
+			f.insertAfter(last.End(), strings.TrimPrefix(dropped, "_"))
+			r.add("Outcome", `"", %s`, dropped)
+			if s.Tok != token.DEFINE {
+				blockStart = fmt.Sprintf("{ var %s %s.Error; ", dropped, hooksName)
+			}
+		}
+	}
+	if blockStart != "" {
+		f.insertBefore(statement.Pos(), blockStart)
+		f.insertAfter(statement.End(), " }")
+	}
+	if len(r.calls) > 0 {
+		f.insertAfter(statement.End(), "; _ = "+r.renderExpression())
+	}
+}
+
+// countResultsToError returns the number of results of a call whose last result is an error, and otherwise 0.
+func (f *sourceFile) countResultsToError(expr ast.Expr) int {
+	if call, ok := expr.(*ast.CallExpr); !ok || !f.isEvent(call) {
+		return 0
+	}
+	// These make an error, and do not fail.
+	if callee := f.findCallee(expr.(*ast.CallExpr)); callee != nil {
+		if callee.Pkg().Path() == "errors" || callee.FullName() == "fmt.Errorf" {
+			return 0
+		}
+	}
+	if f.isError(expr) {
+		return 1
+	}
+	results, ok := f.info.TypeOf(expr).(*types.Tuple)
+	if ok && results.Len() > 0 && types.Identical(results.At(results.Len()-1).Type(), errorType) {
+		return results.Len()
+	}
+	return 0
+}
+
+func (r *records) addDeclared(declaration *ast.GenDecl) {
+	if declaration.Tok != token.VAR {
+		return
+	}
+	for _, spec := range declaration.Specs {
+		if variables := spec.(*ast.ValueSpec); variables.Values != nil {
+			for _, name := range variables.Names {
+				r.addValues(name)
+			}
+		}
+	}
+}
+
+func (r *records) addAssigned(assignment *ast.AssignStmt) {
+	f := r.file
+	last := assignment.Lhs[len(assignment.Lhs)-1]
+	isCall := len(assignment.Rhs) == 1 && f.countResultsToError(assignment.Rhs[0]) > 0
+	for _, target := range f.listStableTargets(assignment) {
+		if isCall && target == last && f.isError(target) {
+			r.add("Outcome", "%q, %s", f.quote(target), f.quote(target))
+		} else {
+			r.addValues(target)
+		}
+	}
+	r.addFilledArguments(assignment.Rhs[0])
+}
+
+// listStableTargets returns the targets that still denote the same memory after the assignment.
+func (f *sourceFile) listStableTargets(assignment *ast.AssignStmt) []ast.Expr {
+	var targets []ast.Expr
+	for _, target := range assignment.Lhs {
+		_, isVariable := target.(*ast.Ident)
+		// In `m[len(m)] = v`, the key changes.
+		isAlone := len(assignment.Lhs) == 1 && !strings.Contains(f.quote(target), "(")
+		if f.quote(target) != "_" && f.canQuote(target) && (isVariable || isAlone && f.keepsAddress(target, assignment)) {
+			targets = append(targets, target)
+		}
+	}
+	return targets
+}
+
+// addFilledArguments adds the x of each argument &x, which the call has probably changed.
+func (r *records) addFilledArguments(expr ast.Expr) {
+	call, ok := expr.(*ast.CallExpr)
+	if !ok {
+		return
+	}
+	for _, argument := range call.Args {
+		if pointer, ok := argument.(*ast.UnaryExpr); ok && pointer.Op == token.AND {
+			if name, ok := pointer.X.(*ast.Ident); ok {
+				r.addValues(name)
+			}
+		}
+	}
+}

@@ -1,0 +1,48 @@
+/** Finds the keys of a JSON text that `json.Unmarshal` has no field for. */
+
+/** See `shape` in instrument/facts.go. */
+interface Shape {
+  readonly [name: string]: Shape | null;
+}
+
+/** A handler seldom needs these, and a struct for any message has them. */
+const PROTOCOL_KEYS = new Set(
+  "id src dest body type msg_id in_reply_to code text node_id node_ids".split(" "),
+);
+
+export interface Decoding {
+  readonly decodedKeys: Set<string>;
+  /**
+   * Ignoring a key is ordinary. So these are only the keys of an object that also left a field of its struct
+   * empty, as a missing tag, a misspelt one or an unexported field does.
+   */
+  readonly droppedKeys: Set<string>;
+}
+
+export function compareDecoding(shape: string, input: string): Decoding {
+  const decoding: Decoding = { decodedKeys: new Set(), droppedKeys: new Set() };
+  try {
+    compare(JSON.parse(shape), JSON.parse(input), decoding);
+  } catch {
+    // The input is no JSON, which the call's error says.
+  }
+  return decoding;
+}
+
+function compare(shape: Shape | null | undefined, value: unknown, decoding: Decoding): void {
+  if (shape === null || shape === undefined || typeof value !== "object" || value === null) return;
+  if (Array.isArray(value)) {
+    compare(shape, value[0], decoding);
+    return;
+  }
+  const names = new Set(Object.keys(value).map((key) => key.toLowerCase()));
+  const hasEmptyField = Object.keys(shape).some((name) => !names.has(name) && !PROTOCOL_KEYS.has(name));
+  for (const [key, inner] of Object.entries(value)) {
+    if (Object.hasOwn(shape, key.toLowerCase())) {
+      decoding.decodedKeys.add(key);
+      compare(shape[key.toLowerCase()], inner, decoding);
+    } else if (hasEmptyField && !PROTOCOL_KEYS.has(key)) {
+      decoding.droppedKeys.add(key);
+    }
+  }
+}

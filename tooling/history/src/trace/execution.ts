@@ -1,0 +1,61 @@
+/**
+ * The code behind a failure: the program's source, and the lines that some of its handlers executed. A run's
+ * folder has it as `code.json`. It is no part of the trace, because it is recorded in a second run.
+ */
+import type { Nanoseconds } from "../operation.ts";
+import type { SourceLocation } from "./events.ts";
+
+export type RunCode = {
+  readonly sources: readonly SourceFile[];
+  /** In the order of their start. Empty unless the program is in Go, and the second run has equalled the first. */
+  readonly executions: readonly Execution[];
+};
+
+export type SourceFile = {
+  /** As in a `SourceLocation`. */
+  readonly file: string;
+  readonly text: string;
+};
+
+/** What a node did for one message, including the goroutines that it started and the replies that it awaited. */
+export type Execution = {
+  readonly node: string;
+  readonly at: Nanoseconds;
+  /** Null for work that a timer began. */
+  readonly message: number | null;
+  readonly lines: readonly ExecutedLine[];
+  /** A line is listed only for its first few visits. This counts the others. */
+  readonly omittedLineCount: number;
+  /** Whether all of its goroutines had returned when the recording ended. */
+  readonly hasEnded: boolean;
+  /** When the node exited, if this execution was the last to run. */
+  readonly crashedAt: Nanoseconds | null;
+};
+
+/** How much a line says about its handler. Plumbing reads or passes on messages, and logging is minor. */
+export const LINE_ROLES = ["plumbing", "minor", "normal", "major"] as const;
+
+export type LineRole = (typeof LINE_ROLES)[number];
+
+export type ExecutedLine = SourceLocation & {
+  readonly role: LineRole;
+  readonly values: readonly { readonly name: string; readonly text: string }[];
+  /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */
+  readonly messages: readonly number[];
+  readonly facts: readonly LineFact[];
+};
+
+/** A count is that of all nodes, up to the time `until` at which the recording ended. */
+export type LineFact =
+  | { readonly kind: "call-always-fails"; readonly count: number; readonly until: Nanoseconds }
+  | {
+      readonly kind: "assertion-fails";
+      readonly name: string;
+      readonly actual: string;
+      readonly expected: string;
+    }
+  /** The target of `json.Unmarshal` has no exported field for a key of the input. */
+  | { readonly kind: "not-decoded"; readonly name: string }
+  /** An unexported field had a value when its struct was encoded. */
+  | { readonly kind: "not-encoded"; readonly name: string }
+  | { readonly kind: "no-reply" };

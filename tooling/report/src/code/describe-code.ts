@@ -1,0 +1,64 @@
+/** Words the executions of a run, for the terminal and the page. */
+import {
+  type ExecutedLine,
+  type Execution,
+  isExactRecord,
+  type LineFact,
+  printExactJson,
+  type Run,
+  type RunCode,
+  type SendEvent,
+  type SourceLocation,
+} from "@gossip-glomers/history";
+import { formatSeconds, groupDigits } from "../format.ts";
+
+/** Returns the lines of a source file, or none if it is not the author's. */
+export function listSourceLines({ sources }: RunCode, file: string): readonly string[] {
+  return sources.find((source) => source.file === file)?.text.split(/\r?\n/) ?? [];
+}
+
+export function quoteSource(code: RunCode, { file, line }: SourceLocation): string {
+  return listSourceLines(code, file)[line - 1]?.trim() ?? "";
+}
+
+/** `n0 handles message 14 from c3: read {"key":0}` */
+export function describeExecution({ node, message, at }: Execution, run: Run | null): string {
+  if (message === null) return `${node} runs at ${formatSeconds(at)}`;
+  const handled = run?.messages.get(message);
+  const title = `${node} handles message ${message}`;
+  return handled === undefined ? title : `${title} from ${handled.src}: ${summarizeBody(handled)}`;
+}
+
+/** Lists a line's messages, such as `→ lin-kv read {"key":0}`, and then its values. */
+export function listLineNotes({ messages, values }: ExecutedLine, node: string, run: Run | null): string[] {
+  const notes: string[] = [];
+  for (const id of messages) {
+    const message = run?.messages.get(id);
+    if (message === undefined) continue;
+    const direction = message.src === node ? `→ ${message.dest}` : "←";
+    notes.push(`${direction} ${summarizeBody(message)}`);
+  }
+  return [...notes, ...values.map(({ name, text }) => `${name} = ${text}`)];
+}
+
+function summarizeBody({ body }: SendEvent): string {
+  if (!isExactRecord(body)) return printExactJson(body);
+  const { type, msg_id: _id, in_reply_to: _requestId, ...fields } = body;
+  const name = typeof type === "string" ? type : "without a type";
+  return Object.keys(fields).length === 0 ? name : `${name} ${printExactJson(fields)}`;
+}
+
+export function describeFact(fact: LineFact): string {
+  switch (fact.kind) {
+    case "call-always-fails":
+      return `This call failed all ${groupDigits(fact.count)} times in the first ${formatSeconds(fact.until)}.`;
+    case "assertion-fails":
+      return `${fact.name} is ${fact.actual.replaceAll("interface {}", "any")}, not ${fact.expected}.`;
+    case "not-decoded":
+      return `JSON dropped "${fact.name}": the struct has no exported field with that name or tag.`;
+    case "not-encoded":
+      return `JSON left out the field ${fact.name}, which is not exported.`;
+    case "no-reply":
+      return "The handler ends here, and the request is never answered.";
+  }
+}

@@ -1,0 +1,87 @@
+/** The code behind a step: all that its handler executed, or else the source around the line that sent it. */
+import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { Execution, Run, RunCode, SourceLocation } from "@gossip-glomers/history";
+import type { JSX } from "preact";
+import {
+  describeExecution,
+  describeFact,
+  listLineNotes,
+  listSourceLines,
+  quoteSource,
+} from "../../code/describe-code.ts";
+import { findExecutions } from "../../code/select-lines.ts";
+import { formatSource, pluralize } from "../../format.ts";
+
+/** The number of lines that are shown on each side of the one that sent a message. */
+const CONTEXT_LINES = 6;
+
+interface Props {
+  readonly code: RunCode;
+  readonly run: Run | null;
+}
+
+export function SourceView({
+  code,
+  source,
+}: {
+  readonly code: RunCode;
+  readonly source: SourceLocation;
+}): JSX.Element | null {
+  const first = Math.max(source.line - CONTEXT_LINES, 1);
+  const lines = listSourceLines(code, source.file).slice(first - 1, source.line + CONTEXT_LINES);
+  if (lines.length === 0) return null;
+  return (
+    <section class="code source" aria-label={`The source at ${formatSource(source)}`}>
+      <p class="title">{formatSource(source)}</p>
+      <table>
+        <tbody>
+          {lines.map((text, index) => (
+            <tr key={index} class={first + index === source.line ? "sender" : ""}>
+              <td class="place">{first + index}</td>
+              <td>{text}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+export function StepExecutions({ step, code, run }: Props & { readonly step: StoryStep }): JSX.Element {
+  return (
+    <>
+      {findExecutions(step, code.executions, run).map((execution, index) => (
+        <ExecutionView key={index} execution={execution} code={code} run={run} />
+      ))}
+    </>
+  );
+}
+
+function ExecutionView({ execution, code, run }: Props & { readonly execution: Execution }): JSX.Element {
+  const { lines, node, omittedLineCount } = execution;
+  const title = describeExecution(execution, run);
+  return (
+    <section class="code execution" aria-label={title}>
+      <p class="title">{title}</p>
+      <table>
+        <tbody>
+          {lines.map((line, index) => (
+            <tr key={index} class={line.role === "plumbing" ? "plumbing" : ""}>
+              <td class="place">{formatSource(line)}</td>
+              <td>{quoteSource(code, line)}</td>
+              <td class="notes">
+                {listLineNotes(line, node, run).join("\n")}
+                {line.facts.map((fact, factIndex) => (
+                  <p key={factIndex} class="bad">
+                    {describeFact(fact)}
+                  </p>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {omittedLineCount > 0 && <p>Loops ran {pluralize(omittedLineCount, "more line")}.</p>}
+    </section>
+  );
+}

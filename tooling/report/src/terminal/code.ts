@@ -1,0 +1,83 @@
+/** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
+import type { Story } from "@gossip-glomers/diagnostics";
+import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
+import { describeExecution, describeFact, listLineNotes, quoteSource } from "../code/describe-code.ts";
+import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
+import { formatSource, truncate } from "../format.ts";
+import { escapeControls } from "./escape.ts";
+import type { Style } from "./style.ts";
+import { wrapText } from "./text.ts";
+
+const INDENT = "  ";
+const GAP = "  ";
+const NOTE_PREFIX = "// ";
+const MAX_NOTE_LENGTH = 130;
+const MAX_QUOTED_LINES = 4;
+
+/** Code and values keep this many columns, however long the path is. */
+const MIN_CODE_COLUMNS = 60;
+
+/** Returns one paragraph, or none. */
+export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
+  if (story === undefined || code === null) return [];
+  const excerpts = selectExcerpts(story.steps, code.executions, run);
+  if (excerpts.length === 0) return renderSendingLines(story, code, style);
+  const places = excerpts.flatMap(({ lines }) => lines.map((line) => clean(formatSource(line))));
+  const placeWidth = Math.max(...places.map(({ length }) => length));
+  const blocks = excerpts.flatMap((excerpt) => renderExcerpt(excerpt, { code, run, style, placeWidth }));
+  return [["What the code did:", ...blocks].join("\n")];
+}
+
+interface Layout {
+  readonly code: RunCode;
+  readonly run: Run;
+  readonly style: Style;
+  readonly placeWidth: number;
+}
+
+function renderExcerpt({ execution, lines }: Excerpt, layout: Layout): string[] {
+  const { columns, palette } = layout.style;
+  const title = truncate(clean(describeExecution(execution, layout.run)), columns - INDENT.length);
+  return [INDENT + palette.bold(title), ...lines.flatMap((line) => renderLine(line, execution.node, layout))];
+}
+
+/** The notes stand beside the code if they fit, and otherwise beneath it. */
+function renderLine(line: ExecutedLine, node: string, { code, run, style, placeWidth }: Layout): string[] {
+  const { columns, palette } = style;
+  const place = INDENT + INDENT + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+  const margin = " ".repeat(place.length) + INDENT;
+  const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
+  const text = truncate(clean(quoteSource(code, line)), width);
+  const notes = clean(listLineNotes(line, node, run).join(", "));
+
+  const rows = [place + text];
+  if (notes !== "" && text.length + NOTE_PREFIX.length + notes.length <= width) {
+    rows[0] += GAP + palette.dim(NOTE_PREFIX + notes);
+  } else if (notes !== "") {
+    const noteRows = wrapText(NOTE_PREFIX + truncate(notes, MAX_NOTE_LENGTH), width);
+    rows.push(...noteRows.map((row) => margin + palette.dim(row)));
+  }
+  for (const fact of line.facts) {
+    const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
+    rows.push(...factRows.map((row) => margin + palette.red(row)));
+  }
+  return rows;
+}
+
+function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
+  // The story of a race or a deadlock quotes its own lines.
+  if (phrases.quotes?.some(({ id }) => id === "detail-source-line")) return [];
+  const rows = new Set<string>();
+  for (const { source } of steps) {
+    const text = source === undefined ? "" : quoteSource(code, source);
+    if (source === undefined || text === "") continue;
+    const quote = truncate(clean(text), Math.max(columns - formatSource(source).length, MIN_CODE_COLUMNS));
+    rows.add(`${INDENT}${clean(formatSource(source))}: ${quote}`);
+  }
+  return rows.size === 0 ? [] : [[...rows].slice(0, MAX_QUOTED_LINES).join("\n")];
+}
+
+/** Keeps the author's text on one line, and from acting on the terminal. */
+function clean(text: string): string {
+  return escapeControls(text.replace(/\s+/g, " "));
+}

@@ -1,0 +1,25 @@
+/** Writes and reads the code behind a run's findings, in the run's folder. A report works without it. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { isRunCode } from "@gossip-glomers/engine/stored";
+import type { RunCode } from "@gossip-glomers/history";
+
+const CODE_FILE = "code.json";
+
+export function writeCodeFile(folder: string, code: RunCode): void {
+  try {
+    writeFileSync(join(folder, CODE_FILE), `${JSON.stringify(code)}\n`);
+  } catch {
+    // The disk is full. The run still gets its verdict.
+  }
+}
+
+/** Returns null if the file is missing or malformed. */
+export function readCodeFile(folder: string): RunCode | null {
+  try {
+    const code: unknown = JSON.parse(readFileSync(join(folder, CODE_FILE), "utf8"));
+    return isRunCode(code) ? code : null;
+  } catch {
+    return null;
+  }
+}

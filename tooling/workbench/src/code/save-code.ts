@@ -1,0 +1,101 @@
+/**
+ * Stores the code behind a run's findings: the source of its program and, for a failure in Go, the lines that the
+ * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
+ */
+import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { RunResult } from "@gossip-glomers/engine";
+import { digestRun, type GuestPool } from "@gossip-glomers/guests/node";
+import {
+  type Execution,
+  isExactRecord,
+  isNode,
+  Journal,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
+import { listStepMessages } from "@gossip-glomers/report";
+import { seconds } from "@gossip-glomers/simulator";
+import type { JobSummary, RecordJob } from "../run/guest-jobs.ts";
+import type { CompletedRun, SharedRunConfig, TestCase } from "../run/run-case.ts";
+import { writeCodeFile } from "./code-file.ts";
+
+/** The second run goes on for this long after the story, so that its handlers can finish. */
+const GRACE = seconds(1);
+
+const IGNORE_REPORTS = { onEvent() {}, onNote() {} };
+
+export async function saveCode(
+  run: CompletedRun,
+  folder: string,
+  { subject, signal }: Pick<SharedRunConfig, "subject" | "signal">,
+): Promise<void> {
+  if (subject.kind !== "guest" || run.outcome.kind === "crashed") return;
+  const { pool } = subject;
+  const { judged } = run.outcome;
+  if (judged.findings.length === 0) return;
+  const hasFailed = judged.valid !== true || judged.nodeExited;
+  // A storm takes as long to repeat as it took to stop.
+  const isRecorded = pool.language === "go" && hasFailed && judged.interrupted === null;
+  const executions = isRecorded ? await recordStory(run, judged, pool, signal) : [];
+  const namedFiles = listNamedFiles(judged.run, executions);
+  const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
+  writeCodeFile(folder, { sources, executions });
+}
+
+async function recordStory(
+  { options, seed }: TestCase,
+  { findings, run }: RunResult,
+  pool: GuestPool,
+  signal: AbortSignal | undefined,
+): Promise<readonly Execution[]> {
+  const steps: readonly StoryStep[] = findings[0]?.story.steps ?? [];
+  if (steps.length === 0) return [];
+  const until = Math.max(...steps.map(({ at, arrives }) => arrives ?? at)) + GRACE;
+  const messages = new Set([
+    ...steps.flatMap((step) => listStepMessages(step, run)),
+    ...listIgnoredRequests(run),
+  ]);
+  const request = { messages, until, digest: digestRun(run.events, until) };
+  const job: RecordJob = { kind: "record", options, seed, request };
+  const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
+  return (summary?.executions ?? []).map((execution) => markMissingReply(execution, run));
+}
+
+/** Returns the first request of each type that no node has ever answered. */
+function listIgnoredRequests(run: Run): number[] {
+  const journal = Journal.of(run);
+  const firstByType = new Map<unknown, number>();
+  const answeredTypes = new Set<unknown>();
+  for (const message of run.messages.values()) {
+    if (!isNode(message.dest) || !isRequest(message) || !run.deliveries.has(message.id)) continue;
+    const type = isExactRecord(message.body) ? message.body.type : undefined;
+    if (journal.replyTo(message) !== undefined) answeredTypes.add(type);
+    else if (!firstByType.has(type)) firstByType.set(type, message.id);
+  }
+  return [...firstByType].filter(([type]) => !answeredTypes.has(type)).map(([, id]) => id);
+}
+
+function isRequest({ body }: SendEvent): boolean {
+  return isExactRecord(body) && typeof body.msg_id === "number" && !body.in_reply_to;
+}
+
+/** Only the first run can tell that no reply ever came, because the second ends early. */
+function markMissingReply(execution: Execution, run: Run): Execution {
+  const request = execution.message === null ? undefined : run.messages.get(execution.message);
+  if (request === undefined || !execution.hasEnded || execution.omittedLineCount > 0) return execution;
+  if (!isRequest(request) || Journal.of(run).replyTo(request) !== undefined) return execution;
+  const last = execution.lines.findLast(({ role }) => role !== "plumbing");
+  const lines = execution.lines.map((line) =>
+    line === last ? { ...line, facts: [...line.facts, { kind: "no-reply" as const }] } : line,
+  );
+  return { ...execution, lines };
+}
+
+/** A page may be shared, so it gets only the files that it can show. */
+function listNamedFiles(run: Run, executions: readonly Execution[]): ReadonlySet<string> {
+  const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
+  for (const { source } of run.messages.values()) {
+    if (source !== undefined) files.add(source.file);
+  }
+  return files;
+}
