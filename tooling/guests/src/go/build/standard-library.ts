@@ -20,8 +20,6 @@ interface Patch {
   readonly statement: string;
   /** Whether programs still run if a release of Go lacks the function. */
   readonly isOptional?: boolean;
-  /** Text that the file must have, or else the statement would not compile. */
-  readonly requires?: string;
 }
 
 /** Go 1.21 added `go:wasmimport`, and made the event handler tell whether there was an event. */
@@ -67,6 +65,9 @@ function listPatches(minorVersion: number): Patch[] {
       declaration: "func gcComputeStartingStackSize(",
       statement: `if startingStackSize == ${STARTING_STACK_BYTES} { return }`,
     },
+    // These two read only the monotonic clock, which stands still until `Now` is called. See `GoGuest`.
+    { file: "time/time.go", declaration: "func Since(t Time)", statement: "Now()" },
+    { file: "time/time.go", declaration: "func Until(t Time)", statement: "Now()" },
     {
       file: "syscall/fs_js.go",
       declaration: "func Open(path string, openmode int,",
@@ -122,15 +123,6 @@ const RECORDING_HOOKS: readonly Patch[] = [
     declaration: "func (se structEncoder) encode(e *encodeState, v reflect.Value,",
     statement: "reflect.GlomersBeforeEncode(v)",
     isOptional: true,
-  },
-  // For its metrics, the scheduler reads the clock at every eighth change of a goroutine's state. A recording
-  // makes stacks grow sooner, which is such a change, and each reading advances the simulated clock.
-  {
-    file: "runtime/proc.go",
-    declaration: "func casgstatus(gp *g,",
-    statement: "gp.tracking = false; gp.trackingSeq = 1",
-    isOptional: true,
-    requires: "gp.trackingSeq++",
   },
   // Iterating over a map would allocate a copy of each entry.
   {
@@ -249,8 +241,7 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   const read = (file: string): string => overlay.get(locate(file)) ?? readOrEmpty(locate(file));
 
   const patches = [...listPatches(minorVersion), ...READ_HOOKS, ...RECORDING_HOOKS];
-  for (const { file, declaration, statement, isOptional, requires = "" } of patches) {
-    if (!read(file).includes(requires)) continue;
+  for (const { file, declaration, statement, isOptional } of patches) {
     const lines = read(file).split("\n");
     const index = lines.findIndex((line) => line.startsWith(declaration) && line.endsWith("{"));
     if (index < 0 && isOptional) continue;

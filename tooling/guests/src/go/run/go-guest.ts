@@ -119,6 +119,7 @@ class GoGuest implements Guest, GoProcess {
   };
   #event: number = HOST_EVENTS.timer;
   #lastTimerId = 0;
+  #lastReading = 0;
   #isWaitingForInput = false;
   #hasExited = false;
 
@@ -245,9 +246,15 @@ class GoGuest implements Guest, GoProcess {
           system.abortRun(`needs more than ${MAX_MEMORY_MIB} MiB of memory, the limit in virtual time.`);
         }
       },
-      "runtime.nanotime1": (sp) => memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + system.readClock()),
+      // Only `time.Now` advances the clock. The runtime also reads this one whenever it manages memory, which a
+      // recording does at other moments.
+      "runtime.nanotime1": (sp) => {
+        const reading = Math.max(this.#lastReading, Math.ceil(system.now()));
+        memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + reading);
+      },
       "runtime.walltime": (sp) => {
-        const [wholeMs, remainder] = system.toWallTime(system.readClock());
+        this.#lastReading = system.readClock();
+        const [wholeMs, remainder] = system.toWallTime(this.#lastReading);
         memory.writeInt64(wordAt(sp, 0), Math.floor(wholeMs / 1_000));
         memory.writeUint32(wordAt(sp, 1), (wholeMs % 1_000) * NS_PER_MS + remainder);
       },
