@@ -1,5 +1,6 @@
 /** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
 
+export { namesPreemption } from "./concurrency/preemption.ts";
 export {
   type ConversationRow,
   countConversation,
@@ -7,6 +8,8 @@ export {
   type Regularity,
 } from "./conversation/conversation.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
+export { applyExperiments, type Experiments, type FaultName, type Trial } from "./experiments/experiments.ts";
+export { isFaultName } from "./experiments/wording.ts";
 export type { FindingKind } from "./finding/kinds.ts";
 export { getTraits } from "./finding/traits.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";

@@ -71,6 +71,7 @@ export {
   classifyNemesisOperation,
   type Grudge,
   hasNemesisActed,
+  type ImpairmentEffect,
   type InjectedKind,
   isLinkFaultList,
   type LinkFault,

@@ -6,7 +6,8 @@
  */
 
 import { type Run, typeOf } from "@gossip-glomers/checkers";
-import { findFate, type LockGap, listOutages, type SourceLine } from "@gossip-glomers/history";
+import type { LockGap, SourceLine } from "@gossip-glomers/history";
+import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
 import type { Story, StoryStep } from "../story.ts";
@@ -23,57 +24,41 @@ import {
 } from "./interleaving.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
+/** What each finding was before it got a preemption. It is no field, because findings are plain data. */
+const originals = new WeakMap<Story, Finding>();
+
 /** Returns the finding itself if it is only a warning, or if no preemption is relevant to it. */
 export function addPreemption(run: Run, finding: Finding): Finding {
   if (finding.severity !== "error") return finding;
   const interleaving = findInterleaving(run, finding.story);
   if (interleaving === undefined) return finding;
-  if (!suggestsCheckThenAct(run, interleaving, finding.story))
-    return appendInterleaving(finding, interleaving, []);
-  return appendInterleaving(withdrawDiagnosis(finding), interleaving, [
-    phrase("advice-one-critical-section"),
-  ]);
+  const extended = suggestsCheckThenAct(run, interleaving, finding.story)
+    ? appendInterleaving(withdrawDiagnosis(finding), interleaving, [phrase("advice-one-critical-section")])
+    : appendInterleaving(finding, interleaving, []);
+  originals.set(extended.story, finding);
+  return extended;
+}
+
+export function namesPreemption({ story }: Finding): boolean {
+  return originals.has(story);
+}
+
+/** Undoes `addPreemption`, once an experiment has shown that the failure does not need it. */
+export function removePreemption(finding: Finding): Finding {
+  return originals.get(finding.story) ?? finding;
 }
 
 /**
  * Whether a check-then-act explains the anomaly at least as well as the story's own diagnosis. It does not if the
  * story blames another node, the network or a kill.
  */
-function suggestsCheckThenAct(run: Run, interleaving: Interleaving, { steps }: Story): boolean {
+function suggestsCheckThenAct(run: Run, interleaving: Interleaving, story: Story): boolean {
   if (!isUpdateInForwardGap(interleaving)) return false;
-  const blamedStep = steps.find(({ isGuilty }) => isGuilty);
+  const blamedStep = story.steps.find(({ isGuilty }) => isGuilty);
   if (blamedStep === undefined) return true;
   const { node } = interleaving.preemption;
   const involvesNode = blamedStep.node === node || blamedStep.to === node;
-  return involvesNode && !showsFault(run, blamedStep);
-}
-
-/** Whether the network or the nemesis acts in a step, and not a node's code. */
-function showsFault(run: Run, { message, at }: StoryStep): boolean {
-  if (message !== undefined) return findFate(run, { id: message }).kind !== "delivered";
-  return listOutages(run).some(({ from, to }) => at === from || at === to);
-}
-
-/** Removes a finding's advice and the mark on the step that it blames. Its facts stay. */
-function withdrawDiagnosis(finding: Finding): Finding {
-  const { story } = finding;
-  const summary = removeAdvice(finding.phrases.summary);
-  const because = removeAdvice(story.phrases.because);
-  return {
-    ...finding,
-    summary: render(summary),
-    phrases: { ...finding.phrases, summary },
-    story: {
-      ...story,
-      because: render(because),
-      steps: story.steps.map(({ isGuilty: _, ...step }) => step),
-      phrases: { ...story.phrases, because },
-    },
-  };
-}
-
-function removeAdvice(phrases: readonly Phrase[]): readonly Phrase[] {
-  return phrases.filter(({ id }) => !id.startsWith("advice-"));
+  return involvesNode && !blamesFault(run, story);
 }
 
 function appendInterleaving(

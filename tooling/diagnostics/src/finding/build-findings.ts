@@ -9,6 +9,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
 import { completeSteps, warnOfOtherRequests } from "../steps/context-steps.ts";
+import { findStoryFaults } from "../steps/story-faults.ts";
 import type { Step, StoryCase, StoryStep } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
@@ -77,7 +78,11 @@ export function buildFindings(
   const storyBecause = appendAdviceIfItFits(because, advice);
 
   const steps = buildSteps(run, first);
-  const quotes = [...warnOfOtherRequests(run, steps, first.steps ?? []), ...ownQuotes];
+  const quotes = [
+    ...warnOfOtherRequests(run, steps, first.steps ?? []),
+    ...ownQuotes,
+    ...findStoryFaults(run, first.steps ?? []).quotes,
+  ];
   const node = findNode(run, first);
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());
   const getDetails = () => [...details, ...getDetailedCases().slice(1).map(getLabel)];
@@ -178,7 +183,7 @@ function getLabel({ label, headline }: FindingCase): Phrase {
 function buildSteps(run: Run, { steps = [], claims = [] }: FindingCase): readonly Step[] {
   const [headline] = claims;
   const key = headline !== undefined && "key" in headline ? headline.key : undefined;
-  return completeSteps(run, steps, key);
+  return completeSteps(run, steps, findStoryFaults(run, steps).steps, key);
 }
 
 /** Adds the sentence, and the source line that sent the message if the trace has it. */

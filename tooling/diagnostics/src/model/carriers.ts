@@ -128,19 +128,12 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
   for (const message of carriers) {
     const isReplication = carriers.length > 1;
     if (isReplication && message.dest !== wrongNode) continue;
-    const [firstAt, secondAt] = listArrivalTimes(run, message);
+    const firstAt = run.deliveries.get(message.id);
+    const secondAt = run.repeats.get(message.id);
     if (firstAt === undefined || secondAt === undefined) continue;
     if (secondAt <= endTime(wrong)) duplicated.push({ call, message, firstAt, secondAt });
   }
   return duplicated;
-}
-
-export function listArrivalTimes(run: Run, message: SendEvent): readonly Nanoseconds[] {
-  const journal = Journal.of(run);
-  return journal
-    .deliveriesTo(message.dest)
-    .filter((delivery) => delivery.message === message)
-    .map(({ position }) => journal.timeAt(position));
 }
 
 /** The first carrier that the call's node sent to each receiver, while it handled the call. */

@@ -1,19 +1,13 @@
 /** The steps that show a few operations of a model's history, with the messages and faults around them. */
 import type { DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
-import { isProcessFault, listOutages, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { isProcessFault, listOutages, type Nanoseconds } from "@gossip-glomers/history";
 import { drawStart, faultSteps } from "../steps/fault-steps.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { abbreviateMiddle } from "./abbreviate.ts";
-import {
-  type DuplicatedCarrier,
-  endTime,
-  listArrivalTimes,
-  listMessagesAbout,
-  wasLossRepaired,
-} from "./carriers.ts";
+import { type DuplicatedCarrier, endTime, listMessagesAbout, wasLossRepaired } from "./carriers.ts";
 import { type LostExchange, listLostExchanges, mayHaveHiddenEffect } from "./lost-exchanges.ts";
 
 /** The longest call, result or state in a sentence. */
@@ -126,7 +120,7 @@ function listFaults(run: Run, calls: readonly DescribedCall[], until: Nanosecond
 
 /** Shows the message that arrived twice, and the call that it carries. */
 function listDuplicateSteps(run: Run, { call, message }: DuplicatedCarrier): readonly Step[] {
-  return [quoteCarrier(run, message), describeRequest(run, call), ...describeReply(run, call, false)];
+  return [quotedStep(run, message), describeRequest(run, call), ...describeReply(run, call, false)];
 }
 
 /** Marks the error reply as the root cause. */
@@ -139,7 +133,7 @@ function listFailureSteps(run: Run, failure: DescribedCall): readonly Step[] {
 function quoteLostExchanges(run: Run, exchanges: readonly LostExchange[]): readonly Step[] {
   return exchanges
     .flatMap(({ request, reply }) => (reply === undefined ? [request] : [reply, request]))
-    .map((message) => quoteCarrier(run, message));
+    .map((message) => quotedStep(run, message));
 }
 
 /**
@@ -152,12 +146,5 @@ function listSideEffects(run: Run, call: DescribedCall, until: Nanoseconds): rea
   const lost = sent.filter(
     (message) => !run.deliveries.has(message.id) && !wasLossRepaired(run, call, message, until),
   );
-  return [...lost, ...delivered].slice(0, MAX_SIDE_EFFECTS).map((message) => quoteCarrier(run, message));
-}
-
-function quoteCarrier(run: Run, message: SendEvent): Step {
-  const step = quotedStep(run, message);
-  const [firstAt, secondAt] = listArrivalTimes(run, message);
-  if (firstAt === undefined || secondAt === undefined) return step;
-  return { ...step, phrase: phrase("step-model-delivered-twice", { step: step.phrase, firstAt, secondAt }) };
+  return [...lost, ...delivered].slice(0, MAX_SIDE_EFFECTS).map((message) => quotedStep(run, message));
 }

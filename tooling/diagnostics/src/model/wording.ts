@@ -2,20 +2,11 @@
  * Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed.
  */
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
 import { pluralize } from "../wording/english.ts";
-import type { Phrase, Renderer } from "../wording/phrase.ts";
-import { formatTime } from "../wording/time.ts";
 
 interface CallOutcome {
   readonly call: string;
   readonly outcome: DescribedOutcome;
-}
-
-interface DuplicatedStep {
-  readonly step: Phrase;
-  readonly firstAt: Nanoseconds;
-  readonly secondAt: Nanoseconds;
 }
 
 /** Prints a predicate whose subject is a call, such as `returned 3`. */
@@ -93,6 +84,4 @@ export const MODEL_WORDING = {
     p.node === null ? `${p.client} calls ${p.call}` : `${p.client} calls ${p.call} on ${p.node}`,
   "step-model-reply": (p: CallOutcome & { readonly client: string }): string =>
     `${p.client}'s ${p.call} ${printOutcome(p.outcome)}`,
-  "step-model-delivered-twice": (p: DuplicatedStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.secondAt)}`,
 } as const;

@@ -8,19 +8,20 @@ export const MAX_STEPS = 12;
 /**
  * Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence.
  */
-export function selectSteps(steps: readonly Step[]): readonly Step[] {
+export function selectSteps(steps: readonly Step[], limit: number = MAX_STEPS): readonly Step[] {
   const byIdentity = new Map<string, Step>();
   for (const step of steps) {
     const identity = identify(step);
     // The earlier step wins in each field, and a later one only adds fields, such as a mark.
     byIdentity.set(identity, { ...step, ...byIdentity.get(identity) });
   }
-  return [...byIdentity.values()].slice(0, MAX_STEPS);
+  return [...byIdentity.values()].slice(0, limit);
 }
 
 function identify(step: Step): string {
   if (step.message !== undefined) return `message ${step.message}`;
-  if (step.operation !== undefined) return `operation ${step.operation}`;
+  // One operation of the nemesis may hit several nodes.
+  if (step.operation !== undefined) return `operation ${step.operation} ${step.node}`;
   return JSON.stringify(step.phrase);
 }
 
@@ -37,7 +38,8 @@ export function sortSteps(steps: readonly Step[]): readonly Step[] {
 export function annotateLateArrivals(sortedSteps: readonly Step[]): readonly Step[] {
   return sortedSteps.map((step, index) => {
     const { to, arrives } = step;
-    if (to === undefined || arrives === undefined) return step;
+    const statesArrival = step.phrase.id === "step-held-back" || step.phrase.id === "step-delivered-twice";
+    if (to === undefined || arrives === undefined || statesArrival) return step;
     const later = sortedSteps.slice(index + 1);
     // A request is the client's act, although its step names the node.
     const doesReceiverActFirst = later.some(

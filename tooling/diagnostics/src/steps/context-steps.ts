@@ -18,8 +18,8 @@ import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
-import { restartStepsWithin } from "./fault-steps.ts";
 import { quotedStep } from "./quoted-steps.ts";
+import { annotateFate } from "./story-faults.ts";
 
 // Context shares the twelve steps of a story with the operations, and the wrong reply gets the most of it.
 const MAX_MESSAGES_PER_WRONG_REPLY = 4;
@@ -29,11 +29,17 @@ const MAX_LAST_RECEIVED = 2;
 /**
  * Returns the final steps of a story: with context, in order, and with a root cause marked.
  *
+ * @param faultSteps they take precedence over the other context
  * @param key the key that the story is about; messages about other keys are not added
  */
-export function completeSteps(run: Run, steps: readonly Step[], key?: string): readonly Step[] {
-  const context = [...restartStepsWithin(run, steps), ...quoteMessagesOfNode(run, steps, key)];
-  const arranged = annotateLateArrivals(sortSteps(selectSteps([...steps, ...context])));
+export function completeSteps(
+  run: Run,
+  steps: readonly Step[],
+  faultSteps: readonly Step[],
+  key?: string,
+): readonly Step[] {
+  const selected = selectSteps([...steps, ...faultSteps, ...quoteMessagesOfNode(run, steps, key)]);
+  const arranged = annotateLateArrivals(sortSteps(selected).map((step) => annotateFate(run, step)));
   if (arranged.some(({ isGuilty }) => isGuilty)) return arranged;
   // Without a message to blame, the wrong reply itself is marked as the root cause.
   const firstWrong = arranged.find(({ isWrong }) => isWrong);

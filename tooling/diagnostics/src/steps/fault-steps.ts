@@ -3,7 +3,6 @@ import {
   type Fault,
   findNodes,
   type Grudge,
-  listCrashes,
   listOutages,
   type Nanoseconds,
   type Run,
@@ -86,16 +85,6 @@ export function faultSteps(
   return steps
     .filter(({ at }) => from <= at && at <= to)
     .sort((a, b) => a.at - b.at || getTieBreaker(a) - getTieBreaker(b));
-}
-
-/** Returns the first restart that falls between two steps of the restarted node, if there is one. */
-export function restartStepsWithin(run: Run, steps: readonly Step[]): readonly Step[] {
-  const byRestart = listCrashes(run).toSorted((a, b) => a.to - b.to);
-  const crash = byRestart.find(({ node, to }) => {
-    const nodeSteps = steps.filter((step) => step.node === node);
-    return nodeSteps.some(({ at }) => at < to) && nodeSteps.some(({ at }) => at >= to);
-  });
-  return crash === undefined ? [] : drawEnd(crash);
 }
 
 function describeKill({ node, point, lost }: Extract<Fault, { kind: "kill" }>): Step["phrase"] {

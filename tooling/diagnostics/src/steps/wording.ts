@@ -1,7 +1,13 @@
 /** The wording of the steps that all workloads share, and of the requests and replies within them. */
-import { type DropReason, type Nanoseconds, readExactJson } from "@gossip-glomers/history";
+import {
+  type DropReason,
+  type ImpairmentEffect,
+  type Nanoseconds,
+  readExactJson,
+} from "@gossip-glomers/history";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
 import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
+import { joinWithAnd, pluralize } from "../wording/english.ts";
 import type { BodyValue, HistoryValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
 import { formatTime } from "../wording/time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
@@ -62,6 +68,13 @@ interface Conjugation {
 /** The cut links of more nodes do not fit a line. */
 const MAX_LISTED_RECEIVERS = 3;
 
+const IMPAIRMENT_VERBS: { readonly [effect in ImpairmentEffect]: string } = {
+  loss: "lose",
+  duplicate: "duplicate",
+  reorder: "reorder",
+  slow: "delay",
+};
+
 export const STEP_WORDING = {
   // Clients' operations
   "step-invokes": (p: ClientRequest, renderer: Renderer): string =>
@@ -97,6 +110,13 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, but the message is late`,
   "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, arriving at ${formatTime(p.at)}`,
+  "step-delivered-twice": (
+    p: InnerStep & { firstAt: Nanoseconds; secondAt: Nanoseconds },
+    renderer: Renderer,
+  ): string =>
+    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.secondAt)}`,
+  "step-held-back": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, but the network holds it back until ${formatTime(p.at)}`,
   "step-overtaken": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but it is overtaken`,
   "step-undelivered": (
@@ -132,6 +152,16 @@ export const STEP_WORDING = {
       ? "some links of the network are cut"
       : p.links.map(({ receiver, senders }) => `${receiver} no longer hears ${senders.join(" ")}`).join(", "),
   "step-healed": "the network is whole again",
+  "detail-undrawn-faults": (
+    p: { named: readonly (InnerStep & { at: Nanoseconds })[]; otherCount: number },
+    renderer: Renderer,
+  ): string => {
+    const named = p.named.map(({ step, at }) => `at ${formatTime(at)}, ${renderer.phrase(step)}`);
+    const others = p.otherCount === 0 ? [] : [`and ${pluralize(p.otherCount, "further fault")}`];
+    return `Not drawn: ${[...named, ...others].join("; ")}.`;
+  },
+  "detail-impairment": (p: { effects: readonly ImpairmentEffect[] }): string =>
+    `The network was set to ${joinWithAnd(p.effects.map((effect) => IMPAIRMENT_VERBS[effect]))} some messages.`,
 
   // Requests, as verb phrases
   "request-read": (p: Conjugation & { key: Operand }, renderer: Renderer): string =>

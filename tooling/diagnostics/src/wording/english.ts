@@ -44,3 +44,8 @@ export function listNodes(nodes: Iterable<string>, clusterSize?: number): string
   const last = names.pop() ?? "nobody";
   return names.length === 0 ? last : `${names.join(", ")} and ${last}`;
 }
+
+/** `a`, `a and b`, `a, b and c` */
+export function joinWithAnd(items: readonly string[]): string {
+  return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
+}

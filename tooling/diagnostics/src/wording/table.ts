@@ -5,6 +5,7 @@ import { CONCURRENCY_WORDING } from "../concurrency/wording.ts";
 import { COUNTER_WORDING } from "../counter/wording.ts";
 import { ECHO_WORDING } from "../echo/wording.ts";
 import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
+import { EXPERIMENT_WORDING } from "../experiments/wording.ts";
 import { FINDING_WORDING } from "../finding/wording.ts";
 import { KAFKA_WORDING } from "../kafka/wording.ts";
 import { REGISTER_WORDING } from "../linearizability/wording.ts";
@@ -39,6 +40,7 @@ export type Wording = ClaimWording &
   typeof CONCURRENCY_WORDING &
   typeof PERFORMANCE_WORDING &
   typeof TRIAGE_WORDING &
+  typeof EXPERIMENT_WORDING &
   typeof RESULT_WORDING &
   typeof SET_WORDING &
   typeof STATS_WORDING &
@@ -63,6 +65,7 @@ export const WORDING: Wording = {
   ...CONCURRENCY_WORDING,
   ...PERFORMANCE_WORDING,
   ...TRIAGE_WORDING,
+  ...EXPERIMENT_WORDING,
   ...RESULT_WORDING,
   ...SET_WORDING,
   ...STATS_WORDING,

@@ -18,6 +18,7 @@ import {
   type Validity,
 } from "@gossip-glomers/checkers";
 import {
+  applyExperiments,
   diagnose,
   type Finding,
   findIdlePartitions,
@@ -59,6 +60,7 @@ import {
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import { findWorkloadFile, type RecordedOptions, readRecordedOptions } from "./recorded-options.ts";
+import { readStoredExperiments } from "./stored-experiments.ts";
 import { readStoredFindings } from "./stored-findings.ts";
 import { detectUnfinished, type Unfinished } from "./unfinished.ts";
 import {
@@ -173,7 +175,7 @@ export function checkRun(
   const isRelevant = (finding: Finding): boolean =>
     !isSuperseded(finding) && !(isBareHistory && finding.kind === "unexpected-exception");
   // Findings are lazy, because the table for a folder of runs shows only verdicts.
-  const findings = lazily(() =>
+  const triaged = lazily(() =>
     triage(run, [
       ...(unfinished === null ? [] : [unfinished.finding]),
       ...(dependsOnStart ? [] : judged.findings.filter(isRelevant)),
@@ -188,6 +190,12 @@ export function checkRun(
       ...(comparison?.expected ?? []).map(explainExpectedDifference),
     ]),
   );
+  const findings = lazily(() => {
+    // The experiments were judged by the run's own settings.
+    const experiments =
+      comparison?.differences.length === 0 && isSameKind ? readStoredExperiments(directory, files) : null;
+    return experiments === null ? triaged() : applyExperiments(run, triaged(), experiments);
+  });
   return {
     directory,
     isBareHistory,

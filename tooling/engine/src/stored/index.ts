@@ -10,6 +10,7 @@ export type { Difference } from "./compare-results.ts";
 export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";
 export { type RecordedOptions, readRecordedOptions, toRecordedOptions } from "./recorded-options.ts";
 export { isRunCode } from "./stored-code.ts";
+export { toExperimentsFile } from "./stored-experiments.ts";
 export { toFindingsFile } from "./stored-findings.ts";
 export { describeCrash } from "./unfinished.ts";
 export { UnknownWorkloadError, WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";

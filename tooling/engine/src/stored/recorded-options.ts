@@ -4,13 +4,14 @@
  * They are the arguments of `glomers test`, because those keep their meaning in every later version. Unlike the
  * command that the user typed, they need no other file: a script is spelled out in them.
  */
-import { type Files, joinPath, readUtf8 } from "@gossip-glomers/history";
+import { type Files, joinPath } from "@gossip-glomers/history";
 import { splitOperands } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
 import { splitShellWords } from "../options/shell.ts";
 import { toTestArguments } from "../options/write-options.ts";
 import { isWorkloadFile } from "../workloads/registry.ts";
 import { parseStoredFlag } from "./check-config.ts";
+import { isObject, readJson } from "./json-file.ts";
 
 export type RecordedOptions = {
   readonly testArguments: readonly string[];
@@ -57,23 +58,11 @@ function migrateCommand(command: string): RecordedOptions | null {
   };
 }
 
-function readJson(path: string, files: Files): unknown {
-  try {
-    return JSON.parse(readUtf8(files, path));
-  } catch {
-    return null;
-  }
-}
-
 function isRecordedOptions(value: unknown): value is RecordedOptions {
   if (!isObject(value)) return false;
   return (
     isTextList(value.testArguments) && isTextList(value.programArguments) && Number.isSafeInteger(value.seed)
   );
-}
-
-function isObject(value: unknown): value is { readonly [field: string]: unknown } {
-  return typeof value === "object" && value !== null;
 }
 
 function isTextList(value: unknown): boolean {

@@ -11,6 +11,7 @@ import type { Nanoseconds } from "../operation.ts";
 import type { ClockSkew, Crash } from "./machine-faults.ts";
 import {
   type Grudge,
+  type ImpairmentEffect,
   type Injection,
   type LinkFault,
   listNemesisEffects,
@@ -37,7 +38,7 @@ type Targeted =
   | ({ readonly kind: "kill"; readonly node: string } & Crash)
   | { readonly kind: "clock"; readonly node: string; readonly skew: ClockSkew }
   | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
-  | { readonly kind: "impairment" };
+  | { readonly kind: "impairment"; readonly effects: readonly ImpairmentEffect[] };
 
 export type Fault = Interval & Targeted;
 
@@ -112,8 +113,8 @@ function listInjectedFaults(run: Run): readonly Fault[] {
   }
 
   for (const effect of listNemesisEffects(run)) {
-    const { operation, invokedAt, at } = effect;
-    const act = { operation, invokedAt, at };
+    const { operation, invokedAt, at, isScripted } = effect;
+    const act = { operation, invokedAt, at, isScripted };
     if (effect.phase === "stop") {
       for (const node of effect.nodes ?? [undefined]) close(toKey(effect.kind, node), at, act);
       continue;

@@ -5,7 +5,7 @@
  * Each operation appears twice, both times as `info`. The invocation has a wish, such as `:minority`. The
  * completion has what was done, such as `{"n1" :killed}`.
  */
-import { type Datum, isVector, Keyword } from "../datum.ts";
+import { type Datum, Float, isRecord, isVector, Keyword } from "../datum.ts";
 import type { Nanoseconds, Operation } from "../operation.ts";
 import { type ClockSkew, type Crash, readClockSkew, readCrash } from "./machine-faults.ts";
 import type { Run } from "./run.ts";
@@ -15,6 +15,8 @@ export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
 
 /** A scripted fault on one directed link: the extra delay of its messages, and how many copies arrive. */
 export type LinkFault = readonly [src: string, dest: string, delayMs: number, copies: number];
+
+export type ImpairmentEffect = "loss" | "duplicate" | "reorder" | "slow";
 
 /** What one operation of the nemesis has started. */
 export type Injection =
@@ -26,7 +28,7 @@ export type Injection =
   /** Loss, duplication or delay on some links: from a script, or a random delay of seconds. */
   | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
   /** Random loss, duplication or delay on all links. */
-  | { readonly kind: "impairment" };
+  | { readonly kind: "impairment"; readonly effects: readonly ImpairmentEffect[] };
 
 export type InjectedKind = Injection["kind"];
 
@@ -68,6 +70,8 @@ export interface NemesisAct {
   /** The effect came between these two times. They differ by much only if a node has to start. */
   readonly invokedAt: Nanoseconds;
   readonly at: Nanoseconds;
+  /** Whether its invocation named the targets, as those of a script do, instead of leaving them to chance. */
+  readonly isScripted: boolean;
 }
 
 export type NemesisEffect =
@@ -81,8 +85,9 @@ export function listNemesisEffects({ history }: Run): readonly (NemesisAct & Nem
   for (const op of history) {
     if (op.process !== "nemesis") continue;
     const effect = decodeEffect(op);
-    const invokedAt = invocation?.f === op.f ? invocation.time : op.time;
-    if (effect !== null) effects.push({ ...effect, operation: op.index, invokedAt, at: op.time });
+    const { time: invokedAt, value: wish } = invocation?.f === op.f ? invocation : { ...op, value: null };
+    const isScripted = wish instanceof Map || isVector(wish) || isRecord(wish);
+    if (effect !== null) effects.push({ ...effect, operation: op.index, invokedAt, at: op.time, isScripted });
     invocation = effect === null ? op : undefined;
   }
   return effects;
@@ -138,7 +143,7 @@ function readInjection(kind: InjectedKind, value: Datum): Injection | null {
     case "straggle":
       return isLinkFaultList(value) ? { kind, links: value } : null;
     case "impairment":
-      return { kind };
+      return { kind, effects: readImpairmentEffects(value) };
   }
 }
 
@@ -189,6 +194,23 @@ function readByNode<T>(value: Datum, read: (detail: Datum) => T | null): Readonl
     if (detail !== null) details.set(String(node), detail);
   }
   return details;
+}
+
+/** Reads `{:loss 0.1, :duplicate 0, :reorder-ms 0, :slow-ms {"n1" 200}}`. */
+function readImpairmentEffects(value: Datum): readonly ImpairmentEffect[] {
+  if (!isRecord(value)) return [];
+  const slowMs = value["slow-ms"];
+  const effects: ImpairmentEffect[] = [];
+  if (isPositive(value.loss)) effects.push("loss");
+  if (isPositive(value.duplicate)) effects.push("duplicate");
+  if (isPositive(value["reorder-ms"])) effects.push("reorder");
+  if (slowMs instanceof Map && slowMs.size > 0) effects.push("slow");
+  return effects;
+}
+
+function isPositive(amount: Datum | undefined): boolean {
+  const number = amount instanceof Float ? amount.value : amount;
+  return typeof number === "number" && number > 0;
 }
 
 export function isLinkFaultList(value: Datum): value is readonly LinkFault[] {

@@ -15,6 +15,7 @@ import type { Context } from "../cli/context.ts";
 import { saveCode } from "../code/save-code.ts";
 import { displayPath } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
+import { withExperiments } from "../run/experiments.ts";
 import { createProgressObserver } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runCase } from "../run/run-case.ts";
@@ -102,14 +103,15 @@ export async function runChallenge(
   const completed = await runHardRuns(hardRuns, { workload, isRealTime, signal, execute });
   const last = completed.at(-1);
   if (last !== undefined && (last.verdict === "failed" || signal.aborted)) {
-    const folder = storeRun(last.run, storeConfig);
-    return reportFailure(last.run, summarizeHardRun(last, signal), folder, last.hardRun.difference);
+    const failed = await withExperiments(last.run, { subject, signal });
+    const folder = storeRun(failed, storeConfig);
+    return reportFailure(failed, summarizeHardRun(last, signal), folder, last.hardRun.difference);
   }
 
   const { testCase, config } = prepare(officialArgs, "official");
   const run = task.storesPasses
     ? await runAndStore(testCase, config, storeConfig)
-    : { ...(await runCase(testCase, config)), folder: null };
+    : { ...(await withExperiments(await runCase(testCase, config), config)), folder: null };
   const summary = summarizeOfficialRun(row, run, signal);
   if (!gradeReport(row, summary).passed) {
     return reportFailure(run, summary, run.folder ?? storeRun(run, storeConfig), null);

@@ -3,6 +3,7 @@ import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-g
 import { toFindingsFile, toRecordedOptions } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
+import { withExperiments } from "./experiments.ts";
 import {
   type CompletedRun,
   runCase,
@@ -39,7 +40,7 @@ export async function runAndStore(
     config.trace?.write(event);
   };
   try {
-    const run = await runCase(testCase, { ...config, trace: { write } });
+    const run = await withExperiments(await runCase(testCase, { ...config, trace: { write } }), config);
     store.saveFiles(listFiles(run));
     store.finish(run.outcome.results);
     return { ...run, folder: store.directory };

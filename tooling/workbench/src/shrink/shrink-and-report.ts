@@ -1,10 +1,13 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { saveCode } from "../code/save-code.ts";
 import { displayPath } from "../files.ts";
+import { withExperiments } from "../run/experiments.ts";
+import { listFaultNames, selectUnofficial } from "../run/fault-options.ts";
 import { printRun } from "../run/print-run.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, isPreemptible, type SharedRunConfig } from "../run/run-case.ts";
@@ -43,7 +46,8 @@ export async function shrinkAndReport(
   const { output, directory, version } = context;
   const searchMs = setup.subject.kind === "bin" ? budgetMs * REAL_TIME_SEARCH_FRACTION : budgetMs;
   const trials = new Trials(found, setup, searchMs);
-  const { run: shrunk, failures } = await shrink(found, trials);
+  const { run: smallest, failures } = await shrink(found, trials);
+  const shrunk = await withExperiments(smallest, setup);
   const { outcome, again } = shrunk;
   // The stored command and the regression test keep the whole script, so that they work wherever they move.
   const folder = storeRun(shrunk, { root, version });
@@ -69,12 +73,21 @@ export async function shrinkAndReport(
       timeout: trials.hasRunOutOfTime ? { budgetSeconds, command } : null,
     });
     if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
+    if (setup.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
     lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
     output.print(`${lines.join("\n")}\n`);
   }
   await saveCode(shrunk, folder, setup);
   printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
   return { ...shrunk, folder };
+}
+
+/** Real time allows no experiment. But the shrinker has tried to remove each fault that it kept. */
+function noteUnofficialFaults({ options }: CompletedRun): readonly string[] {
+  const faults = selectUnofficial(options, listFaultNames(options));
+  return faults.length === 0
+    ? []
+    : [render([phrase("faults-kept"), phrase("faults-unofficial", { faults })])];
 }
 
 function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSeconds: number): string {

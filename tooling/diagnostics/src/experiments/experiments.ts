@@ -1,0 +1,81 @@
+/**
+ * Puts the results of experiments into the story of a failure.
+ *
+ * A trace shows that a fault touched a message, but not that the failure needed it. In virtual time, the run
+ * can be repeated without its faults, or without preemption. Either is named as the cause only if the run then
+ * passes. The workbench makes those runs, and only after a failure.
+ */
+import type { ImpairmentEffect, InjectedKind, Run } from "@gossip-glomers/history";
+import { removePreemption } from "../concurrency/preemption.ts";
+import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
+import type { Finding } from "../finding.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import { fitWordLimit } from "../wording/word-limit.ts";
+
+/** A kind of fault that a run's options can turn on. `delay` is a script's delay of single messages. */
+export type FaultName = Exclude<InjectedKind, "links" | "impairment"> | ImpairmentEffect | "delay";
+
+/** How a run ended that differed from the failed one in one respect. */
+export type Trial = "passed" | "failed" | "undecided";
+
+export type Experiments = {
+  /** Null if the run had no faults. */
+  readonly withoutFaults: Trial | null;
+  /** The kinds of fault of which each is needed: the run passes without that kind alone. */
+  readonly needed: readonly FaultName[];
+  /** Those of the needed kinds that no official challenge has, if the workload is that of a challenge. */
+  readonly unofficial: readonly FaultName[];
+  /** Null if the story names no preemption. */
+  readonly withoutPreemption: Trial | null;
+};
+
+/** The experiments are about the first finding. The others are returned as they are. */
+export function applyExperiments(
+  run: Run,
+  findings: readonly Finding[],
+  { withoutFaults, needed, unofficial, withoutPreemption }: Experiments,
+): readonly Finding[] {
+  let [finding] = findings;
+  if (finding?.severity !== "error") return findings;
+  if (withoutPreemption === "passed") finding = addQuotes(finding, [phrase("passes-without-preemption")]);
+  else if (withoutPreemption !== null) finding = removePreemption(finding);
+
+  if (withoutFaults === "passed") {
+    const note = unofficial.length === 0 ? [] : [phrase("faults-unofficial", { faults: unofficial })];
+    finding = addQuotes(finding, [phrase("passes-without-faults", { faults: needed }), ...note]);
+  } else if (withoutFaults !== null) {
+    const result = phrase(withoutFaults === "failed" ? "fails-without-faults" : "undecided-without-faults");
+    finding = blamesFault(run, finding.story)
+      ? leadCauseWith(withdrawDiagnosis(finding), result)
+      : addQuotes(finding, [result]);
+  }
+  return [finding, ...findings.slice(1)];
+}
+
+function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {
+  const { story, phrases } = finding;
+  const lines = added.map((quote) => render(quote));
+  return {
+    ...finding,
+    story: {
+      ...story,
+      quotes: [...lines, ...(story.quotes ?? [])],
+      phrases: { ...story.phrases, quotes: [...added, ...story.phrases.quotes] },
+    },
+    details: [...lines, ...finding.details],
+    phrases: { ...phrases, details: [...added, ...phrases.details] },
+  };
+}
+
+function leadCauseWith(finding: Finding, lead: Phrase): Finding {
+  const { story, phrases } = finding;
+  const because = fitWordLimit(lead, ...story.phrases.because);
+  const summary = phrases.summary.toSpliced(1, 0, lead);
+  return {
+    ...finding,
+    summary: render(summary),
+    phrases: { ...phrases, summary },
+    story: { ...story, because: render(because), phrases: { ...story.phrases, because } },
+  };
+}

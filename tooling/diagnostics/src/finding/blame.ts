@@ -1,0 +1,40 @@
+/** Inspects and withdraws what a finding blames, for those who learn more after it was built. */
+import { findFate, listOutages, type Run } from "@gossip-glomers/history";
+import type { Finding } from "../finding.ts";
+import type { Story, StoryStep } from "../story.ts";
+import type { Phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+
+/** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
+export function blamesFault(run: Run, { steps }: Story): boolean {
+  return steps.some((step) => step.isGuilty === true && showsFault(run, step));
+}
+
+function showsFault(run: Run, { message, operation }: StoryStep): boolean {
+  if (message !== undefined) return findFate(run, { id: message }).kind === "dropped";
+  return (
+    operation !== undefined && listOutages(run).some(({ startedBy }) => operation === startedBy?.operation)
+  );
+}
+
+/** Removes a finding's advice and the mark on the step that it blames. Its facts stay. */
+export function withdrawDiagnosis(finding: Finding): Finding {
+  const { story } = finding;
+  const summary = removeAdvice(finding.phrases.summary);
+  const because = removeAdvice(story.phrases.because);
+  return {
+    ...finding,
+    summary: render(summary),
+    phrases: { ...finding.phrases, summary },
+    story: {
+      ...story,
+      because: render(because),
+      steps: story.steps.map(({ isGuilty: _, ...step }) => step),
+      phrases: { ...story.phrases, because },
+    },
+  };
+}
+
+function removeAdvice(phrases: readonly Phrase[]): readonly Phrase[] {
+  return phrases.filter(({ id }) => !id.startsWith("advice-"));
+}

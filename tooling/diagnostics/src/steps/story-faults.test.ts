@@ -1,0 +1,83 @@
+import { keyword, runOfEvents } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { buildFindings } from "../finding/build-findings.ts";
+import { phrase } from "../wording/phrase.ts";
+import { messageStep } from "./steps.ts";
+
+/** Returns the story whose own steps are the messages that `write` returns. */
+function tell(write: (builder: RunBuilder) => readonly number[]) {
+  const builder = new RunBuilder();
+  const ids = write(builder);
+  const run = runOfEvents(builder.events);
+  const steps = ids.map((id) => messageStep(run, id));
+  const [finding] = buildFindings(run, "undecided", "error", [
+    { headline: phrase("case-unexplained"), steps },
+  ]);
+  return { sentences: finding?.story.steps.map(({ sentence }) => sentence), quotes: finding?.story.quotes };
+}
+
+const PING = { type: "ping" };
+const isolate = (a: string, b: string) => [
+  keyword("isolated"),
+  new Map([
+    [a, new Set([b])],
+    [b, new Set([a])],
+  ]),
+];
+
+test("the partition that dropped a message is drawn, and one that touched nothing is not", () => {
+  const { sentences } = tell((run) => {
+    run.nemesis("start-partition", isolate("n0", "n2"));
+    run.nemesis("stop-partition", keyword("network-healed"));
+    run.nemesis("start-partition", isolate("n0", "n1"));
+    const id = run.wait(1).sendInFlight("n0", "n1", PING);
+    run.drop(id);
+    return [id];
+  });
+  expect(sentences).toEqual([
+    "the network is cut: n0 | n1",
+    'n0 sends n1 "ping", but the network is cut between them',
+  ]);
+});
+
+test("a kill is drawn if it hit one of the story's nodes between its steps", () => {
+  const { sentences } = tell((run) => {
+    const first = run.send("n0", "n1", PING);
+    run.kill("n1");
+    run.kill("n2");
+    run.start("n1");
+    const second = run.wait(1).send("n1", "n0", PING);
+    run.kill("n0");
+    return [first, second];
+  });
+  expect(sentences?.slice(1, -1)).toEqual(["n1 is killed", "n1 starts again with an empty memory"]);
+});
+
+test("a scripted duplication is drawn, although the story does not have its message", () => {
+  const { sentences } = tell((run) => {
+    run.nemesis("harm-links", [["n2", "n0", 0, 2]]);
+    const id = run.wait(1).send("n2", "n0", PING);
+    run.wait(1).deliver(id);
+    return [run.wait(1).send("n0", "n1", PING)];
+  });
+  expect(sentences?.[0]).toMatch(/^n2 sends n0 .*, and it arrives twice, at 0.002 s and 0.003 s$/);
+});
+
+test("a fault that does not fit is named beneath the story", () => {
+  const { sentences, quotes } = tell((run) => {
+    const early = Array.from({ length: 11 }, () => run.send("n0", "n1", PING));
+    run.kill("n1");
+    return [...early, run.wait(1).send("n0", "n2", PING)];
+  });
+  expect(sentences).toHaveLength(12);
+  expect(quotes).toEqual(["Not drawn: at 0.001 s, n1 is killed."]);
+});
+
+test("random faults on messages are named", () => {
+  const { quotes } = tell((run) => {
+    run.nemesis("start-impairment", { loss: 0.1, duplicate: 0, "reorder-ms": 5, "slow-ms": new Map() });
+    return [run.send("n0", "n1", PING)];
+  });
+  expect(quotes).toEqual(["The network was set to lose and reorder some messages."]);
+});

@@ -1,0 +1,25 @@
+/** The experiments on a failed run. They are stored with it, because its trace cannot tell their results. */
+import { type Experiments, isFaultName, type Trial } from "@gossip-glomers/diagnostics";
+import { type Files, joinPath, type SavedFile } from "@gossip-glomers/history";
+import { isObject, readJson } from "./json-file.ts";
+
+const EXPERIMENTS_FILE = "experiments.json";
+
+export function toExperimentsFile(experiments: Experiments): SavedFile {
+  return { path: EXPERIMENTS_FILE, content: new TextEncoder().encode(`${JSON.stringify(experiments)}\n`) };
+}
+
+/** Returns null if the file is missing or malformed. The run's report is of use without it. */
+export function readStoredExperiments(directory: string, files: Files): Experiments | null {
+  const content = readJson(joinPath(directory, EXPERIMENTS_FILE), files);
+  if (!isObject(content)) return null;
+  const { withoutFaults, needed, unofficial, withoutPreemption } = content;
+  if (!isTrialOrNull(withoutFaults) || !isTrialOrNull(withoutPreemption)) return null;
+  if (!Array.isArray(needed) || !needed.every(isFaultName)) return null;
+  if (!Array.isArray(unofficial) || !unofficial.every(isFaultName)) return null;
+  return { withoutFaults, needed, unofficial, withoutPreemption };
+}
+
+function isTrialOrNull(value: unknown): value is Trial | null {
+  return value === null || value === "passed" || value === "failed" || value === "undecided";
+}

@@ -1,0 +1,76 @@
+/**
+ * Repeats a run that failed in virtual time without its faults, and without preemption, to learn whether the
+ * failure needs them. A run that passed, or that had neither, costs nothing more.
+ */
+import {
+  applyExperiments,
+  type Experiments,
+  type FaultName,
+  namesPreemption,
+  type Trial,
+} from "@gossip-glomers/diagnostics";
+import type { TestOptions } from "@gossip-glomers/engine";
+import { toExperimentsFile } from "@gossip-glomers/engine/stored";
+import { listFaultNames, selectUnofficial, withoutFaults } from "./fault-options.ts";
+import { type CompletedRun, runCase, type SharedRunConfig } from "./run-case.ts";
+
+type RunTrial = (options: TestOptions) => Promise<Trial>;
+
+/** Returns the run with the results in its first finding, and among the files to store. */
+export async function withExperiments(
+  run: CompletedRun,
+  { subject, workload, signal }: SharedRunConfig,
+): Promise<CompletedRun> {
+  const { options, seed, outcome } = run;
+  if (subject.kind === "bin" || outcome.kind === "crashed") return run;
+  const { judged } = outcome;
+  if (judged.valid !== false || judged.findings[0]?.severity !== "error") return run;
+  const faults = listFaultNames(options);
+  const hasPreemption = namesPreemption(judged.findings[0]);
+  if (faults.length === 0 && !hasPreemption) return run;
+
+  // The hooks of the original run stay behind: they would store or print the events of these runs as its own.
+  const setup = { subject, ...(workload && { workload }), ...(signal && { signal }) };
+  const runTrial: RunTrial = async (variant) => classify(await runCase({ options: variant, seed }, setup));
+  const faultless = faults.length === 0 ? null : await runTrial(withoutFaults(options, faults));
+  const needed = faultless === "passed" ? await findNeededFaults(options, faults, runTrial) : [];
+  const experiments: Experiments = {
+    withoutFaults: faultless,
+    needed,
+    unofficial: selectUnofficial(options, needed.length > 0 ? needed : findJointlyNeeded(options, faults)),
+    withoutPreemption: hasPreemption ? await runTrial({ ...options, preemptMs: 0 }) : null,
+  };
+  if (signal?.aborted === true) return run;
+
+  const findings = applyExperiments(judged.run, judged.findings, experiments);
+  return {
+    ...run,
+    outcome: { ...outcome, judged: { ...judged, findings } },
+    files: [...run.files, toExperimentsFile(experiments)],
+  };
+}
+
+async function findNeededFaults(
+  options: TestOptions,
+  faults: readonly FaultName[],
+  runTrial: RunTrial,
+): Promise<readonly FaultName[]> {
+  if (faults.length === 1) return faults;
+  const needed: FaultName[] = [];
+  for (const fault of faults) {
+    if ((await runTrial(withoutFaults(options, [fault]))) === "passed") needed.push(fault);
+  }
+  return needed;
+}
+
+/** If no single kind is needed, the failure still needs an unofficial one if the run has no other. */
+function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): readonly FaultName[] {
+  return selectUnofficial(options, faults).length === faults.length ? faults : [];
+}
+
+function classify({ outcome }: CompletedRun): Trial {
+  if (outcome.kind === "crashed") return "undecided";
+  const { valid, nodeExited } = outcome.judged;
+  if (valid === false || nodeExited) return "failed";
+  return valid === true ? "passed" : "undecided";
+}

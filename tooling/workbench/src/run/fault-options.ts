@@ -1,0 +1,59 @@
+/** Names the kinds of fault that a run's options turn on, and turns them off. */
+import type { FaultName } from "@gossip-glomers/diagnostics";
+import { CHALLENGES, type TestOptions } from "@gossip-glomers/engine";
+import { flagValue } from "@gossip-glomers/history";
+import type { ScriptedFault } from "@gossip-glomers/simulator";
+
+export function listFaultNames(options: TestOptions): readonly FaultName[] {
+  const { nemesis, faults, loss, duplicate, reorderMs, slowMs, script } = options;
+  const names = new Set<FaultName>([...nemesis, ...faults, ...(script?.faults ?? []).map(nameScriptedFault)]);
+  if (loss > 0) names.add("loss");
+  if (duplicate > 0) names.add("duplicate");
+  if (reorderMs > 0) names.add("reorder");
+  if (slowMs.size > 0) names.add("slow");
+  return [...names];
+}
+
+/** Each kind has a random stream of its own, so the others stay as they are. */
+export function withoutFaults(options: TestOptions, names: readonly FaultName[]): TestOptions {
+  const isKept = (name: FaultName): boolean => !names.includes(name);
+  const { script } = options;
+  return {
+    ...options,
+    nemesis: options.nemesis.filter(isKept),
+    faults: options.faults.filter(isKept),
+    loss: isKept("loss") ? options.loss : 0,
+    duplicate: isKept("duplicate") ? options.duplicate : 0,
+    reorderMs: isKept("reorder") ? options.reorderMs : 0,
+    slowMs: isKept("slow") ? options.slowMs : new Map(),
+    script: script && {
+      ...script,
+      faults: script.faults.filter((fault) => isKept(nameScriptedFault(fault))),
+    },
+  };
+}
+
+/**
+ * Returns the faults that no official challenge has, or none if the workload is not that of a challenge.
+ * Maelstrom has only partitions, but in a small cluster those include one-way cuts.
+ */
+export function selectUnofficial(
+  { workload }: TestOptions,
+  names: readonly FaultName[],
+): readonly FaultName[] {
+  const isChallenge = CHALLENGES.some(({ args }) => flagValue(args.split(" "), ["-w"]) === workload);
+  return isChallenge ? names.filter((name) => name !== "partition" && name !== "one-way") : [];
+}
+
+function nameScriptedFault({ verb }: ScriptedFault): FaultName {
+  switch (verb) {
+    case "cut":
+      return "partition";
+    case "lose":
+      return "loss";
+    case "repeat":
+      return "duplicate";
+    default:
+      return verb;
+  }
+}
