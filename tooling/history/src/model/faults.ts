@@ -12,6 +12,7 @@ import type { ClockSkew, Crash } from "./machine-faults.ts";
 import {
   type Grudge,
   type ImpairmentEffect,
+  type InjectedKind,
   type Injection,
   type LinkFault,
   listNemesisEffects,
@@ -140,7 +141,7 @@ function listInjectedFaults(run: Run): readonly Fault[] {
 }
 
 /** At most one fault with the same key is in force at a time. */
-function toKey(kind: Fault["kind"], node: string | undefined): string {
+function toKey(kind: Fault["kind"] | InjectedKind, node: string | undefined): string {
   return node === undefined ? kind : `${kind} ${node}`;
 }
 
