@@ -16,7 +16,7 @@ test("names the one fault that the failure needs, also when the run is checked a
   const { path, out } = await testScript("broadcast", "send-once.mjs", ...script);
   const result = /passes without message loss outside partitions\.\n +No official challenge has message loss/;
   expect(out).toMatch(result);
-  expect(out).toContain("▶ 1.000");
+  expect(out).toMatch(/^▶ .* but the message is lost/m);
   expect((await glomers(path, "check", "store/latest")).out).toMatch(result);
 });
 
