@@ -29,6 +29,9 @@ const MAX_ERROR_WORDS = 7;
 
 export function explainOutage(run: Run): readonly Finding[] {
   if (hasAnyFault(run)) return [];
+  // Most runs have too few failures, and need no index of their requests.
+  const failures = run.history.filter(({ type }) => type === "fail" || type === "info");
+  if (failures.length < MIN_REJECTIONS) return [];
   const replies = clientRequests(run)
     .flatMap(({ reply }) => reply ?? [])
     .sort((a, b) => a.id - b.id);

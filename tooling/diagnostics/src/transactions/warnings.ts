@@ -13,7 +13,6 @@ import type { Transaction, TransactionAnalysis } from "@gossip-glomers/checkers"
 import { involvesClient } from "@gossip-glomers/history";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
 import { estimateSettlingTime } from "../evidence/settling-time.ts";
-import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -64,7 +63,11 @@ function warnOfAlteredReplies(context: TransactionContext): readonly Finding[] {
 
 function warnOfMissingReplication(context: TransactionContext): readonly Finding[] {
   const { run } = context;
-  if (ValueFlow.of(run).nodes.length < 2) return [];
+  const askedNodes = new Set<string>();
+  for (const { node } of run.operationEvents.values()) {
+    if (node !== undefined) askedNodes.add(node);
+  }
+  if (askedNodes.size < 2) return [];
   const isIsolated = areNodesIsolated(run);
   if (!isIsolated && !doWritesStayLocal(context)) return [];
   const explained = buildCase({

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { StandstillLimit } from "./standstill-limit.ts";
 
 interface Traffic {
+  readonly destOf?: (index: number) => string;
   readonly latencyMs?: number;
   readonly operations?: number;
   readonly areReplies?: boolean;
@@ -12,6 +13,7 @@ interface Traffic {
 
 /** Sends 20,000 messages that differ in their ids, in a run of five nodes. */
 function isStopped({
+  destOf = () => "n1",
   latencyMs = 0,
   operations = 1,
   areReplies = false,
@@ -28,7 +30,7 @@ function isStopped({
       msg_id: id,
       ...(areReplies && { in_reply_to: id - 1 }),
     };
-    limit.write({ kind: "send", at: timeOf(id), id, src: "n0", dest: "n1", body });
+    limit.write({ kind: "send", at: timeOf(id), id, src: "n0", dest: destOf(id), body });
   }
   return limit.signal.aborted;
 }
@@ -61,4 +63,10 @@ test("at the default latency, messages that repeat hop after hop end the run", (
 test("periodic gossip goes on, on a fast network and on a slow one", () => {
   expect(isStopped({ latencyMs: 1, timeOf: (index) => Math.floor(index / 600) * 1e7 })).toBe(false);
   expect(isStopped({ latencyMs: 100, timeOf: (index) => index * 1e6 })).toBe(false);
+});
+
+test("new values for a service do not hide a storm between the nodes", () => {
+  const isWrite = (index: number): boolean => index % 3 === 0;
+  const destOf = (index: number): string => (isWrite(index) ? "seq-kv" : "n1");
+  expect(isStopped({ destOf, valueOfMessage: (index) => (isWrite(index) ? index : 1) })).toBe(true);
 });

@@ -13,6 +13,7 @@ import { DEFAULT_HOP_MS, HARD_LATENCY_MS } from "@gossip-glomers/engine";
 import {
   involvesClient,
   isExactRecord,
+  isService,
   type Nanoseconds,
   printExactJson,
   type SendEvent,
@@ -42,6 +43,8 @@ export class StandstillLimit implements TraceSink {
   readonly #fingerprintsInBurst = new Set<string>();
   /** The number of messages since the last one that was new in this burst. */
   #repeats = 0;
+  /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
+  #repeatsBetweenNodes = 0;
 
   constructor(nodeCount: number, latencyMs: number) {
     this.#nodeCount = nodeCount;
@@ -69,9 +72,14 @@ export class StandstillLimit implements TraceSink {
     if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
 
     const fingerprint = fingerprintWithoutIds(event);
-    this.#repeats = this.#fingerprintsInBurst.has(fingerprint) ? this.#repeats + 1 : 0;
+    const isRepeat = this.#fingerprintsInBurst.has(fingerprint);
     this.#fingerprintsInBurst.add(fingerprint);
-    if (this.#repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
+    this.#repeats = isRepeat ? this.#repeats + 1 : 0;
+    if (!isService(event.src) && !isService(event.dest)) {
+      this.#repeatsBetweenNodes = isRepeat ? this.#repeatsBetweenNodes + 1 : 0;
+    }
+    const repeats = Math.max(this.#repeats, this.#repeatsBetweenNodes);
+    if (repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
       const pace = this.#maxGap === 0 ? "at one instant" : "without a pause";
       this.#controller.abort(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
     }
@@ -90,6 +98,7 @@ export class StandstillLimit implements TraceSink {
     if (this.#messagesInBurst > UNCOMPARED_MESSAGES) this.#fingerprintsInBurst.clear();
     this.#messagesInBurst = 0;
     this.#repeats = 0;
+    this.#repeatsBetweenNodes = 0;
   }
 }
 

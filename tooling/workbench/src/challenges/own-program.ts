@@ -84,7 +84,10 @@ export async function concludeFailure(
   if (first !== undefined && verdict !== "unknown") {
     const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
     lines.push(
-      ...wrapText(`${name} failed${place}: ${first.headline} ${first.cause}`.trim(), context.output.columns),
+      ...wrapText(
+        `Challenge ${name} failed${place}: ${first.headline} ${first.cause}`.trim(),
+        context.output.columns,
+      ),
     );
   }
   return [...lines, renderAgain(seed, context)];

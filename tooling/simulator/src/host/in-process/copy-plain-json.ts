@@ -33,7 +33,8 @@ function copyList(list: readonly unknown[], depth: number): ExactJson | undefine
 
 function copyRecord(record: object, depth: number): ExactJson | undefined {
   const copy: { [key: string]: ExactJson } = {};
-  for (const [key, original] of Object.entries(record)) {
+  for (const key of Object.keys(record)) {
+    const original: unknown = Reflect.get(record, key);
     if (original === undefined) continue;
     const item = copyPlainJson(original, depth);
     if (item === undefined) return undefined;
