@@ -77,6 +77,8 @@ export class Replica<T extends Json> {
   /** Each writer's entries, in ascending order of timestamp. */
   readonly #entriesByWriter = new Map<string, Entry<T>[]>();
   readonly #version = new Map<string, number>();
+  /** `#version` as a record, until it changes. It is read for every peer, and copying is far cheaper than building. */
+  #versionRecord: VersionVector | null = null;
   #addedCount = 0;
 
   constructor(writer: string, clock: Clock, stateMachine: StateMachine<T>) {
@@ -88,7 +90,8 @@ export class Replica<T extends Json> {
 
   /** A snapshot of this replica's version vector. */
   get version(): VersionVector {
-    return Object.fromEntries(this.#version);
+    this.#versionRecord ??= Object.fromEntries(this.#version);
+    return { ...this.#versionRecord };
   }
 
   /** Appends a local entry, applies it, and returns its timestamp. */
@@ -172,6 +175,7 @@ export class Replica<T extends Json> {
 
   #advanceVersion(writer: string, timestamp: number): void {
     this.#version.set(writer, Math.max(timestamp, this.#version.get(writer) ?? 0));
+    this.#versionRecord = null;
     this.#clock.observe(timestamp);
   }
 

@@ -118,12 +118,33 @@ function indexOperationEvents(
     (completion, invocation) => {
       const completionEvent = byIndex.get(completion.index);
       if (invocation === undefined || completionEvent === undefined) return;
-      const { reply: _, ...inherited } = completionEvent;
-      const recorded = byIndex.get(invocation.index);
-      byIndex.set(invocation.index, { ...inherited, ...recorded, at: invocation.time, op: invocation });
+      byIndex.set(
+        invocation.index,
+        describeInvocation(invocation, completionEvent, byIndex.get(invocation.index)),
+      );
     },
   );
   return byIndex;
+}
+
+/** Runs once per operation, where rest and spread syntax would take a hundredth of a whole run. */
+function describeInvocation(
+  invocation: Operation,
+  completion: OperationEvent,
+  recorded: OperationEvent | undefined,
+): OperationEvent {
+  const event: { -readonly [field in keyof OperationEvent]: OperationEvent[field] } = {
+    kind: "op",
+    at: invocation.time,
+    op: invocation,
+  };
+  const client = recorded?.client ?? completion.client;
+  const node = recorded?.node ?? completion.node;
+  const request = recorded?.request ?? completion.request;
+  if (client !== undefined) event.client = client;
+  if (node !== undefined) event.node = node;
+  if (request !== undefined) event.request = request;
+  return event;
 }
 
 /** Returns the request and the reply of the operation with this index. */

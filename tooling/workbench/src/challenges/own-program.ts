@@ -80,7 +80,8 @@ export async function concludeFailure(
 ): Promise<readonly string[]> {
   const offer = await offerVirtualTime(subject, context);
   const lines = offer === null ? [""] : [offer, ""];
-  const [first] = findings;
+  // A storm is the cause of its run's early end.
+  const first = findings.find(({ kind }) => kind !== "interrupted") ?? findings[0];
   if (first !== undefined && verdict !== "unknown") {
     const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
     lines.push(
