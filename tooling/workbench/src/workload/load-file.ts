@@ -22,8 +22,9 @@ import {
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
+import { readGuestLimits } from "@gossip-glomers/guests/node";
 import { transform } from "sucrase";
-import { type EndlessLoopHandler, watchForEndlessLoops } from "./loop-watchdog.ts";
+import { type EndlessLoopHandler, watchWorkloads } from "../run/watchdog.ts";
 import { Sources } from "./sources.ts";
 
 const API_SPECIFIERS: readonly string[] = ["glomers/workload", "@gossip-glomers/workbench/workload"];
@@ -41,7 +42,7 @@ export function loadWorkloadFile(
   if (!isFile(path)) {
     throw new OptionError(`Failed to validate "-w ${file}": Must be a file that exists, and ${path} is not`);
   }
-  if (onEndlessLoop !== null) watchForEndlessLoops(onEndlessLoop);
+  if (onEndlessLoop !== null) watchWorkloads(readGuestLimits(process.env).stepSeconds, onEndlessLoop);
   const sources = new Sources(directory);
   const locate = sources.createLocate(path);
   let exports: unknown;
