@@ -16,7 +16,7 @@ export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
 export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";
 export type { Symptom } from "./model/symptom.ts";
-export { explainMessageCost, isEmptyRequest } from "./performance/message-cost.ts";
+export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart, type MachineLoad } from "./performance/overload.ts";
 export {
   explainLatency,
@@ -41,6 +41,7 @@ export {
   type StoryStep,
 } from "./story.ts";
 export { rulesOutBusyMachine } from "./triage/busy-machine.ts";
+export { explainStorm } from "./triage/explain-storm.ts";
 export { isStormFinding } from "./triage/questions.ts";
 export { findLoggedError } from "./triage/stack-trace.ts";
 export { triage } from "./triage/triage.ts";

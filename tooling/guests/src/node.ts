@@ -11,4 +11,3 @@ export { findFolderWith, findProgramFolder } from "./javascript/build/program-fo
 export { GuestPool, GuestWorker, type JobListener } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";
 export { digestRun, type RecordingRequest } from "./worker/record-run.ts";
-export { markStopped } from "./worker/standstill-limit.ts";

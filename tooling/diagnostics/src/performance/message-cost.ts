@@ -132,7 +132,7 @@ function countEarlyRetries(run: Run, requests: readonly SendEvent[]): number {
 }
 
 /** Whether a message is a request that cannot contain a value. Replies need none, so they never count. */
-export function isEmptyRequest(body: SendEvent["body"]): boolean {
+function isEmptyRequest(body: SendEvent["body"]): boolean {
   if (!isExactRecord(body) || body.in_reply_to !== undefined) return false;
   const { type: _type, msg_id: _msgId, ...payload } = body;
   return !mayEncodeValue(payload);

@@ -19,12 +19,15 @@ import { judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { detectSharedState } from "./shared-state.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
+import { StormLimit } from "./storm-limit.ts";
 
 /** What a simulation leaves behind. It can be judged in another thread. */
 export interface Recording {
   readonly events: readonly TraceEvent[];
   /** Why the run could not be completed. Null if it was, or if it was interrupted. */
   readonly crash: { readonly reason: string; readonly isNodesFault: boolean } | null;
+  /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
+  readonly stopReason: string | null;
 }
 
 type JudgeConfig = Omit<RunConfig, "environment">;
@@ -40,30 +43,42 @@ export async function runAndJudge(config: RunConfig): Promise<RunOutcome> {
 
 export async function recordRun(config: RunConfig): Promise<Recording> {
   const events: TraceEvent[] = [];
-  const simulation = buildSimulationConfig(config, {
-    write(event) {
-      events.push(event);
-      config.trace?.write(event);
-    },
+  const { nodes, latencyMs, subject } = config.options;
+  const stormLimit = new StormLimit({
+    nodeCount: nodes.length,
+    latencyMs,
+    isRealTime: subject.kind === "bin",
   });
+  const signal = AbortSignal.any([stormLimit.signal, config.signal].filter((each) => each !== undefined));
+  const write = (event: TraceEvent): void => {
+    events.push(event);
+    if (config.limitsStorms === true) stormLimit.write(event);
+    config.trace?.write(event);
+  };
+  const simulation = buildSimulationConfig({ ...config, signal }, { write });
   try {
     // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
     await runSimulation(simulation);
   } catch (error) {
     if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
-    if (config.signal?.aborted !== true) {
+    if (!signal.aborted) {
       const run = runOfEvents(events);
       return {
         events,
         crash: { reason: explainCrash(error, run), isNodesFault: !mayBeSlowStart(error, run) },
+        stopReason: null,
       };
     }
   }
-  return { events, crash: null };
+  return { events, crash: null, stopReason: stormLimit.stopReason };
 }
 
-export async function judgeRecording(config: JudgeConfig, { events, crash }: Recording): Promise<RunOutcome> {
+export async function judgeRecording(
+  given: JudgeConfig,
+  { events, crash, stopReason }: Recording,
+): Promise<RunOutcome> {
+  const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
   if (crash !== null) return createCrashedOutcome(events, crash.reason, crash.isNodesFault);
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };

@@ -40,6 +40,8 @@ export interface RunConfig {
   readonly endsEarly?: boolean;
   /** Whether all nodes come from one instance of a module. If they share its variables, the run crashes. */
   readonly mayShareState?: boolean;
+  /** Whether a storm ends the run. Modules are cheap enough for many a storm to pass, and keep their verdicts. */
+  readonly limitsStorms?: boolean;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
 }

@@ -19,7 +19,6 @@ import { asGuests } from "../host/environment.ts";
 import type { GuestHost } from "../host/guest-host.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
 import { digestRun, type RecordingRequest } from "./record-run.ts";
-import { StandstillLimit } from "./standstill-limit.ts";
 import {
   decodeTestCase,
   encodeEvent,
@@ -38,7 +37,7 @@ const EVENTS_PER_BATCH = 2_000;
 
 const REPORT_INTERVAL_MS = 100;
 
-export type SimulatedRun = Recording & TestCase & Pick<RunEnd, "files" | "stopReason">;
+export type SimulatedRun = Recording & TestCase & Pick<RunEnd, "files">;
 
 type SimulationConfig = Omit<Parameters<typeof recordRun>[0], "environment"> & {
   /** Sends the events while the run goes on. The job must then end with this run. */
@@ -107,12 +106,9 @@ async function simulate(
     hosts.push(created.host);
     return created;
   };
-  const standstillLimit = new StandstillLimit(options.nodes.length, options.latencyMs);
-  const signals = [standstillLimit.signal, hooks.signal].filter((signal) => signal !== undefined);
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const recordEvent = (event: TraceEvent): void => {
     unsentEvents.push(event);
-    standstillLimit.write(event);
     hooks.trace?.write(event);
     if (streamsEvents && unsentEvents.length >= EVENTS_PER_BATCH) sendEvents();
   };
@@ -124,13 +120,13 @@ async function simulate(
     options,
     seed,
     environment,
-    signal: AbortSignal.any(signals),
+    limitsStorms: true,
     trace: { write: recordEvent },
   });
   Atomics.store(status, SLOT.run, 0);
   const dataFiles = hosts.flatMap((host) => host.listDataFiles());
   const files = dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content }));
-  return { ...recording, options, seed, files, stopReason: standstillLimit.stopReason };
+  return { ...recording, options, seed, files };
 }
 
 async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {

@@ -47,8 +47,6 @@ export type Request<Job = TestCase> =
 /** The end of a run whose events the worker has sent. */
 export interface RunEnd extends TestCase, Omit<Recording, "events"> {
   readonly files: readonly SavedFile[];
-  /** Why the worker has cut the run short; see `StandstillLimit`. */
-  readonly stopReason: string | null;
 }
 
 export interface JobResult<Summary> {

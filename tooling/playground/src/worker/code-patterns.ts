@@ -10,7 +10,6 @@ export const CODE_PATTERNS = {
   sendsInsideTry: /try\s*\{[^}]*node\.send\(/,
   negatesPeerCheck: /!\s*node\.peers\.includes/,
   skipsPeersButLoopsOverNeighbours: /node\.peers\.includes.*of neighbours/s,
-  usesInOnPeers: /\bin node\.peers/,
   collectsBatch: /waiting\.push/,
   resetsBatchInsideLoop: /for\s*\(.*\)\s*\{[^}]*waiting\s*=\s*\[\]/,
   /** A `catch` block with nothing but comments after the compiler's `$caught(…)`. */

@@ -53,6 +53,26 @@ export function server(node) {
   });
 });
 
+test("a storm gets the explanation that the command line gives, and the line that sends it", async () => {
+  const code = `import { broadcast } from "@gossip-glomers/protocol";
+
+export function server(node) {
+  node.serve(broadcast, {
+    topology() {},
+    broadcast({ message }) {
+      for (const other of node.peers) node.send(other, broadcast.broadcast, { message });
+    },
+    read: () => ({ messages: [] }),
+  });
+}
+`;
+  const options = "-w broadcast --node-count 3 --rate 10";
+  expect(await runWorkspace({ step: "3d", code, options, seed: 1 })).toMatchObject({
+    because: expect.stringMatching(/the same message [\d,]+ times.*It goes round/),
+    line: 7,
+  });
+});
+
 test("a storm caused by a throwing handler is explained by the error and the misspelt field", async () => {
   const code = editSolution(
     "3e",

@@ -1,10 +1,21 @@
-/** Stops runs that would never end or would exhaust the memory: endless loops and message storms. */
-import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
+/**
+ * Stops the learner's code from within, since a browser has no thread that could interrupt it: in an endless loop,
+ * or before its trace exhausts the memory.
+ */
+import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
+import {
+  bodyField,
+  involvesClient,
+  Journal,
+  runOfEvents,
+  type SendEvent,
+  type TraceEvent,
+} from "@gossip-glomers/history";
 import type { ErrorTracker } from "./error-tracker.ts";
 import { createCodeErrorRun } from "./explain-error.ts";
 import type { LineTracker } from "./line-tracker.ts";
 import { createStoppedRun, type SimulateRequest, type StoppedRun } from "./messages.ts";
-import { explainStorm, isNotSupportedReply } from "./storm.ts";
+import { chooseWording } from "./wording.ts";
 
 /** No working node makes this many calls and loop iterations between two trace events. */
 const MAX_STEPS_BETWEEN_EVENTS = 10_000_000;
@@ -16,6 +27,7 @@ const MAX_EVENTS = { shortRun: 300_000, grading: 1_000_000 };
 const MAX_EVENTS_PER_SIMULATED_SECOND = 25_000;
 /** No node deliberately sends this many requests that have no handler. */
 const MAX_NOT_SUPPORTED_REPLIES = 2000;
+const NOT_SUPPORTED = 10;
 /** Shorter than the page's own timeout, so that the worker can still explain what the trace shows. */
 const SHORT_RUN_TIMEOUT_MS = 15_000;
 const EVENTS_PER_TIMEOUT_CHECK = 1000;
@@ -28,8 +40,7 @@ export class Watchdog {
   readonly #errors: ErrorTracker;
   readonly #onStop: (stopped: StoppedRun) => void;
   readonly #startedAtMs = performance.now();
-  readonly #messages: SendEvent[] = [];
-  #eventCount = 0;
+  readonly #events: TraceEvent[] = [];
   #notSupportedCount = 0;
 
   // These count since the last trace event. An event shows that the code is making progress.
@@ -77,42 +88,58 @@ export class Watchdog {
   }
 
   countEvent(event: TraceEvent): void {
-    this.#eventCount += 1;
+    this.#events.push(event);
     this.#caughtErrorCount = 0;
     if (this.#stepCount > 0) {
       this.#stepCount = 0;
       this.#iterationsByLine.fill(0);
     }
-    if (event.kind === "send") {
-      this.#messages.push(event);
-      if (isNotSupportedReply(event)) this.#notSupportedCount += 1;
+    if (event.kind === "send" && !involvesClient(event) && bodyField(event, "code") === NOT_SUPPORTED) {
+      this.#notSupportedCount += 1;
+      if (this.#notSupportedCount >= MAX_NOT_SUPPORTED_REPLIES) this.#stopForMissingHandler(event);
     }
-    const simulatedSeconds = event.at / NANOSECONDS_PER_SECOND;
-    const hasTimedOut = this.#hasTimedOut();
-    if (!hasTimedOut && !this.#isStorm(simulatedSeconds)) return;
+    if (this.#hasTimedOut()) this.#stopForTraffic("The run took too long.");
+    if (this.#isStorm(event.at / NANOSECONDS_PER_SECOND))
+      this.#stopForTraffic("The nodes send too many messages.");
+  }
 
-    // A handler that throws makes its peers retry, so the error is the better explanation.
+  /** A node that retries on every error also retries a request that no handler will ever accept. */
+  #stopForMissingHandler(error: SendEvent): never {
     this.#stopIfCodeFailed();
-    const { headline, because, messageId } = explainStorm(this.#messages, this.#request.code);
-    const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${this.#messages.length} messages.`;
+    const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
     this.#stop(
       createStoppedRun(
-        hasTimedOut ? "The run took too long." : headline,
-        `${because} ${progress}`.trimStart(),
-        messageId === null ? null : this.#lines.getCallingLine(messageId),
+        `${error.src} has no handler for “${request && bodyField(request, "type")}”.`,
+        `${this.#notSupportedCount} messages were answered with such an error. node.on adds a handler.`,
+        request === undefined ? null : this.#lines.getCallingLine(request.id),
       ),
     );
+  }
+
+  #stopForTraffic(headline: string): never {
+    // A handler that throws makes its peers retry, so the error is the better explanation.
+    this.#stopIfCodeFailed();
+    const run = runOfEvents(this.#events);
+    const messages = [...run.messages.values()];
+    const [finding] = explainStorm(run);
+    const story = finding && renderFinding(finding, chooseWording(this.#request)).story;
+    const guilty = story?.steps.find(({ isGuilty }) => isGuilty)?.message;
+    const messageId = guilty ?? messages.findLast((message) => !involvesClient(message))?.id;
+    const simulatedSeconds = (this.#events.at(-1)?.at ?? 0) / NANOSECONDS_PER_SECOND;
+    const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${messages.length} messages.`;
+    const line = messageId === undefined ? null : this.#lines.getCallingLine(messageId);
+    this.#stop(createStoppedRun(headline, `${story?.because ?? ""} ${progress}`.trimStart(), line));
   }
 
   #isStorm(simulatedSeconds: number): boolean {
     const maxEvents = this.#request.isGrading
       ? MAX_EVENTS.grading
       : Math.min(MAX_EVENTS.shortRun, MAX_EVENTS_PER_SIMULATED_SECOND * (1 + simulatedSeconds));
-    return this.#eventCount >= maxEvents || this.#notSupportedCount >= MAX_NOT_SUPPORTED_REPLIES;
+    return this.#events.length >= maxEvents;
   }
 
   #hasTimedOut(): boolean {
-    if (this.#request.isGrading || this.#eventCount % EVENTS_PER_TIMEOUT_CHECK !== 0) return false;
+    if (this.#request.isGrading || this.#events.length % EVENTS_PER_TIMEOUT_CHECK !== 0) return false;
     return performance.now() - this.#startedAtMs > SHORT_RUN_TIMEOUT_MS;
   }
 

@@ -1,6 +1,6 @@
 /** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
 import { buildTestCommand, judgeRecording, type Workload } from "@gossip-glomers/engine";
-import { type JobContext, markStopped, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
+import { type JobContext, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
 import { explore, type ScheduleHooks } from "../explore/explore.ts";
 import { summarizePassedRun } from "../sweep/results.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
@@ -25,9 +25,9 @@ async function loadWorkload({ options }: TestCase, directory: string): Promise<W
 }
 
 async function judge(run: SimulatedRun, workload: Workload): Promise<CompletedRun> {
-  const { options, seed, files, stopReason } = run;
+  const { options, seed, files } = run;
   const again = buildTestCommand(options, seed);
-  const outcome = await judgeRecording({ options, seed, again, workload, ...markStopped(stopReason) }, run);
+  const outcome = await judgeRecording({ options, seed, again, workload }, run);
   return { options, seed, again, outcome, machineLoad: null, files };
 }
 

@@ -16,12 +16,11 @@ import {
   withDefaultPreemption,
 } from "@gossip-glomers/engine";
 import type { GuestPool } from "@gossip-glomers/guests/node";
-import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
+import type { SavedFile } from "@gossip-glomers/history";
 import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
-import { StormLimit } from "./storm-limit.ts";
 import { watchRun } from "./watchdog.ts";
 
 /** The code under test: an executable at its absolute path, the server that a module exports, or a guest. */
@@ -108,23 +107,13 @@ async function runProcesses({ file, args }: Program, config: BaseRunConfig): Pro
     return { clock, host: new ProcessHost({ clock, bin: file, args, folders, muteOnFault }) };
   };
   const monitor = new LoadMonitor();
-  const stormLimit = new StormLimit();
-  const write = (event: TraceEvent): void => {
-    config.trace?.write(event);
-    stormLimit.write(event);
-  };
-  const signal = AbortSignal.any([
-    stormLimit.signal,
-    ...(config.signal === undefined ? [] : [config.signal]),
-  ]);
   try {
     const observer = monitor.wrapObserver(config.observer);
     const outcome = await runAndJudge({
       ...config,
       environment,
       observer,
-      signal,
-      trace: { write },
+      limitsStorms: true,
       machineLoad: () => monitor.stop(),
     });
     const isValid = outcome.kind === "judged" && outcome.judged.valid === true;

@@ -1,6 +1,6 @@
 /** Runs, screens and explores with guests: a worker simulates, and this thread judges the events that it sends. */
 import { judgeRecording } from "@gossip-glomers/engine";
-import { type GuestPool, type JobListener, markStopped } from "@gossip-glomers/guests/node";
+import type { GuestPool, JobListener } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { ExploreLimits, ExploreProgress, ExploreResult } from "../explore/explore.ts";
 import type { PassedRun } from "../sweep/results.ts";
@@ -80,8 +80,7 @@ async function perform(
   const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
   if (result.run === null) return { ...result.summary, run: null };
   const { options, seed, crash, files, stopReason } = result.run;
-  const judgeConfig = { ...config, options, seed, ...markStopped(stopReason) };
-  const outcome = await judgeRecording(judgeConfig, { events, crash });
+  const outcome = await judgeRecording({ ...config, options, seed }, { events, crash, stopReason });
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { options, seed, again: config.again, outcome, machineLoad: null, files: isValid ? [] : files };
   return { ...result.summary, run };

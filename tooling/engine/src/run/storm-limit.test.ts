@@ -1,6 +1,6 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { StandstillLimit } from "./standstill-limit.ts";
+import { StormLimit } from "./storm-limit.ts";
 
 interface Traffic {
   readonly destOf?: (index: number) => string;
@@ -20,7 +20,7 @@ function isStopped({
   timeOf = () => 0,
   valueOfMessage = () => 1,
 }: Traffic): boolean {
-  const limit = new StandstillLimit(5, latencyMs);
+  const limit = new StormLimit({ nodeCount: 5, latencyMs, isRealTime: false });
   const op = { index: 0, time: 0, type: "invoke", process: 0, f: "add", value: 1 } as const;
   for (let count = 0; count < operations; count++) limit.write({ kind: "op", at: 0, op });
   for (let id = 0; id < 20_000; id++) {
@@ -69,4 +69,23 @@ test("new values for a service do not hide a storm between the nodes", () => {
   const isWrite = (index: number): boolean => index % 3 === 0;
   const destOf = (index: number): string => (isWrite(index) ? "seq-kv" : "n1");
   expect(isStopped({ destOf, valueOfMessage: (index) => (isWrite(index) ? index : 1) })).toBe(true);
+});
+
+function isStoppedInRealTime(operations: number, messages: number, seconds: number): boolean {
+  const limit = new StormLimit({ nodeCount: 5, latencyMs: 0, isRealTime: true });
+  const op = { index: 0, time: 0, type: "invoke", process: 0, f: "read", value: null } as const;
+  for (let count = 0; count < operations; count++) limit.write({ kind: "op", at: 0, op });
+  const send = { kind: "send", at: seconds * 1e9, id: 0, src: "n0", dest: "n1", body: {} } as const;
+  for (let count = 0; count < messages; count++) limit.write(send);
+  return limit.signal.aborted;
+}
+
+test("in real time, a storm ends the run", () => {
+  expect(isStoppedInRealTime(20, 500_001, 30)).toBe(true);
+});
+
+test("in real time, a small storm, a run with many operations and a long run go on", () => {
+  expect(isStoppedInRealTime(20, 400_000, 30)).toBe(false);
+  expect(isStoppedInRealTime(2_000, 600_000, 30)).toBe(false);
+  expect(isStoppedInRealTime(20, 600_000, 3_600)).toBe(false);
 });

@@ -1,15 +1,12 @@
 /**
- * Ends a run in virtual time whose nodes exchange the same messages without end, and without a pause.
+ * Ends a run whose nodes send messages without end. The run is judged as far as it got, like one that the user
+ * interrupted, so that the report shows the message that circulates.
  *
- * Without latency, neither a message nor its handler takes time. So two nodes that reply to each other's replies
- * stop the clock, and the run would never reach its time limit. With the least latency, they slow it to a crawl.
- * Like a storm in real time (`StormLimit`), the run is judged as far as it got, so that the report shows the
- * message that circulates.
- *
- * A *burst* is a series of messages without a pause: at one instant if there is no latency, and else at most
- * one hop apart.
+ * In real time, a storm fills the memory with its trace, so its size is limited. In virtual time, it stops the
+ * clock, or slows it to a crawl, long before that: two nodes that reply to each other's replies take no time.
+ * There, the limit is on the repeats within a *burst*, a series of messages without a pause: at one instant if
+ * there is no latency, and else at most one hop apart.
  */
-import { DEFAULT_HOP_MS, HARD_LATENCY_MS } from "@gossip-glomers/engine";
 import {
   involvesClient,
   isExactRecord,
@@ -21,6 +18,18 @@ import {
   type TraceSink,
 } from "@gossip-glomers/history";
 
+import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
+import { DEFAULT_HOP_MS } from "../options/test-options.ts";
+
+/** With their deliveries and logs, this many messages take several hundred megabytes. */
+const MAX_MESSAGES = 500_000;
+
+/** Flooding every value to all of 25 nodes costs about 600 messages per operation. */
+const MAX_MESSAGES_PER_OPERATION = 1_000;
+
+/** Heartbeats reach the limits above only in a long run with few operations, and are much slower than this. */
+const MAX_MESSAGES_PER_SECOND = 2_000;
+
 /** Comparing messages takes time, so it begins only after this many in one burst, which few runs reach. */
 const UNCOMPARED_MESSAGES = 1_000;
 
@@ -30,12 +39,20 @@ const MIN_REPEATS = 4_000;
 /** A backlog has about one request for each operation and node. This leaves room for retries. */
 const BACKLOG_PER_OPERATION_AND_NODE = 2;
 
-export class StandstillLimit implements TraceSink {
+interface Network {
+  readonly nodeCount: number;
+  readonly latencyMs: number;
+  readonly isRealTime: boolean;
+}
+
+export class StormLimit implements TraceSink {
   readonly #controller = new AbortController();
   readonly #nodeCount: number;
+  readonly #isRealTime: boolean;
   /** The longest gap within a burst. */
   readonly #maxGap: Nanoseconds;
   #operations = 0;
+  #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
   #lastSentAt: Nanoseconds = 0;
@@ -46,7 +63,8 @@ export class StandstillLimit implements TraceSink {
   /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
   #repeatsBetweenNodes = 0;
 
-  constructor(nodeCount: number, latencyMs: number) {
+  constructor({ nodeCount, latencyMs, isRealTime }: Network) {
+    this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
     // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
@@ -65,6 +83,21 @@ export class StandstillLimit implements TraceSink {
   write(event: TraceEvent): void {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind !== "send" || involvesClient(event)) return;
+    if (this.#isRealTime) this.#limitSize(event);
+    else this.#limitRepeats(event);
+  }
+
+  #limitSize({ at }: SendEvent): void {
+    this.#messages += 1;
+    const limit = Math.max(
+      MAX_MESSAGES,
+      this.#operations * MAX_MESSAGES_PER_OPERATION,
+      (at / 1e9) * MAX_MESSAGES_PER_SECOND,
+    );
+    if (this.#messages > limit) this.#controller.abort(`stopped by a storm of ${this.#messages} messages`);
+  }
+
+  #limitRepeats(event: SendEvent): void {
     if (!isReply(event)) this.#requests += 1;
     if (event.at - this.#lastSentAt > this.#maxGap) this.#beginBurst();
     this.#lastSentAt = event.at;
@@ -100,11 +133,6 @@ export class StandstillLimit implements TraceSink {
     this.#repeats = 0;
     this.#repeatsBetweenNodes = 0;
   }
-}
-
-/** Returns the part of a run's configuration from which the engine learns that the run was cut short. */
-export function markStopped(stopReason: string | null): { readonly signal?: AbortSignal } {
-  return stopReason === null ? {} : { signal: AbortSignal.abort(stopReason) };
 }
 
 function isReply({ body }: SendEvent): boolean {
