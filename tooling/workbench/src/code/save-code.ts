@@ -2,7 +2,7 @@
  * Stores the code behind a run's findings: the source of its program and, for a failure in Go, the lines that the
  * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
  */
-import type { StoryStep } from "@gossip-glomers/diagnostics";
+import { isStormFinding, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
 import { digestRun, type GuestPool } from "@gossip-glomers/guests/node";
 import {
@@ -34,8 +34,9 @@ export async function saveCode(
   const { judged } = run.outcome;
   if (judged.findings.length === 0) return;
   const hasFailed = judged.valid !== true || judged.nodeExited;
-  // A storm takes as long to repeat as it took to stop.
-  const isRecorded = pool.language === "go" && hasFailed && judged.interrupted === null;
+  // A storm is slow to repeat.
+  const isSlow = judged.interrupted !== null || judged.findings.some(isStormFinding);
+  const isRecorded = pool.language === "go" && hasFailed && !isSlow;
   const executions = isRecorded ? await recordStory(run, judged, pool, signal) : [];
   const namedFiles = listNamedFiles(judged.run, executions);
   const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
