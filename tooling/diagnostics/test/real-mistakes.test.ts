@@ -127,3 +127,11 @@ test("a handler that never replies is not blamed on a busy machine", () => {
     "No read was ever answered, though every add was.",
   ]);
 });
+
+test("a node that hangs in every handler is not said to lack the handler of one type", () => {
+  const run = new RunBuilder();
+  run.reply(run.call("n0", { type: "topology" }), { type: "topology_ok" });
+  run.reply(run.callBroadcast("n0", 1), { type: "broadcast_ok" });
+  run.timeOut(run.call("n0", { type: "read" }), run.call("n0", { type: "read" }), run.callBroadcast("n0", 2));
+  expect(run.diagnose(checkSetFull)[0]?.story.headline).toMatch(/^n0 stopped answering/);
+});

@@ -50,9 +50,11 @@ export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
 function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePattern | null {
   if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
   const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
+  const workingTypes = otherTypes.filter(([, { answered }]) => answered > 0);
+  // If a type that worked times out too, the nodes hang for a reason that is not the type.
+  if (workingTypes.some(([, { timedOut }]) => timedOut > 0)) return null;
   // The headline names one type that does work, for contrast.
-  const [answeredType] =
-    otherTypes.findLast(([, { timedOut, answered }]) => answered > 0 && timedOut === 0) ?? [];
+  const [answeredType] = workingTypes.at(-1) ?? [];
   if (answeredType === undefined) return null;
   return {
     headline: { kind: "type-never-answered", request: type, answered: answeredType },
