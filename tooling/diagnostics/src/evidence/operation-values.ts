@@ -62,7 +62,7 @@ function parseMicroOps(items: readonly Datum[]): readonly MicroOp[] {
   return microOps;
 }
 
-function listItems(value: Datum): readonly Datum[] {
+export function listItems(value: Datum): readonly Datum[] {
   if (value instanceof EdnList) return value.items;
   return isVector(value) ? value : [];
 }

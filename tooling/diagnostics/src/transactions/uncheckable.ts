@@ -6,14 +6,14 @@ import {
   type UncheckableReason,
   type UndecidedModel,
 } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { type Datum, Keyword, type Operation } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
-import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
 export function explainUncheckedModels(run: Run, models: readonly string[]): readonly Finding[] {
@@ -55,7 +55,7 @@ function describeUndecided(cause: UndecidedModel["cause"]): Phrase[] {
 /** Explains a history that breaks one of Elle's assumptions, so that its analysis stops. */
 export function explainUncheckable(run: Run, reason: UncheckableReason): readonly Finding[] {
   const last = reason.operations.at(-1);
-  const altered = findUnrequestedWrite(run, reason);
+  const altered = findAlteredWrite(run, reason)?.completion;
   return buildFindings(run, reason.kind, "error", [
     {
       ...describeUncheckable(run, reason),
@@ -77,6 +77,15 @@ export function describeUncheckable(
       because: [phrase("advice-known-models")],
     };
   }
+  const altered = findAlteredWrite(run, reason);
+  if (altered !== undefined) {
+    const { completion, requested, returned } = altered;
+    const steps = { requested: historyValue(requested), returned: historyValue(returned) };
+    return {
+      headline: phrase("reply-invents-write", { node: nameHandler(run, completion), ...steps }),
+      because: [phrase("advice-repeat-every-step")],
+    };
+  }
   const [node = "A node"] = reason.operations.map((operation) => nameHandler(run, operation));
   if (reason.kind === "mixed-keys") {
     const [key, otherKey] = reason.keys;
@@ -89,7 +98,6 @@ export function describeUncheckable(
     return { headline: phrase("mixed-keys", { node }), because: [phrase("advice-keep-key-types", examples)] };
   }
   const entry = { key: formatValue(reason.key), value: formatValue(reason.value) };
-  const altered = findUnrequestedWrite(run, reason);
   switch (reason.kind) {
     case "phantom-element":
       return {
@@ -99,10 +107,6 @@ export function describeUncheckable(
     case "duplicate-append":
       return { headline: phrase("duplicate-append", entry), because: [phrase("duplicate-stops-check")] };
     case "duplicate-write":
-      if (altered !== undefined) {
-        const headline = phrase("reply-invents-write", { node: nameHandler(run, altered), ...entry });
-        return { headline, because: [phrase("advice-repeat-every-step")] };
-      }
       return { headline: phrase("duplicate-write", entry), because: [phrase("duplicate-stops-check")] };
     case "read-is-no-list":
       return {
@@ -112,12 +116,26 @@ export function describeUncheckable(
   }
 }
 
-/** Elle believes a reply even about writes, so a node can make a write appear twice. Finds that reply. */
-function findUnrequestedWrite(run: Run, reason: UncheckableReason): Operation | undefined {
-  if (reason.kind !== "duplicate-write") return undefined;
-  const isRequested = (completion: Operation) =>
-    valuesWrittenBy(findInvocation(run, completion)).some(
-      ([value, key]) => key === String(reason.key) && isSameDatum(value, reason.value),
-    );
-  return reason.operations.find((completion) => !isRequested(completion));
+interface AlteredWrite {
+  readonly completion: Operation;
+  readonly requested: Datum;
+  readonly returned: Datum;
+}
+
+/**
+ * Elle believes a reply even about writes, so a node can make a write appear twice. Finds a write in a reply
+ * that is not the step which the client requested.
+ */
+function findAlteredWrite(run: Run, reason: UncheckableReason): AlteredWrite | undefined {
+  if (reason.kind !== "duplicate-append" && reason.kind !== "duplicate-write") return undefined;
+  for (const completion of reason.operations) {
+    const requestedSteps = listItems(findInvocation(run, completion).value);
+    for (const [index, returned] of listItems(completion.value).entries()) {
+      const requested = requestedSteps[index] ?? null;
+      const [f] = listItems(returned);
+      const isWrite = f instanceof Keyword && f.name !== "r";
+      if (isWrite && !isSameDatum(requested, returned)) return { completion, requested, returned };
+    }
+  }
+  return undefined;
 }

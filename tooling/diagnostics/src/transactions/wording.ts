@@ -1,5 +1,6 @@
 /** The wording of advice, of steps, and of what restates a checker's result. Claims are in claims.ts. */
-import type { Phrase, Renderer } from "../wording/phrase.ts";
+import type { HistoryValue, Phrase, Renderer } from "../wording/phrase.ts";
+import { formatOperand } from "../wording/values.ts";
 import { PHENOMENA, type Phenomenon } from "./phenomena.ts";
 import { formatReadResult, type ReadResult } from "./read-result.ts";
 
@@ -178,8 +179,11 @@ export const TRANSACTION_WORDING = {
     `Clients appended ${p.value} to key ${p.key} twice.`,
   "duplicate-write": (p: { key: string; value: string }): string =>
     `Clients wrote ${p.value} to key ${p.key} twice.`,
-  "reply-invents-write": (p: { node: string; key: string; value: string }): string =>
-    `${p.node} answered with a write of ${p.value} to key ${p.key}, which the request lacks.`,
+  "reply-invents-write": (
+    p: { node: string; requested: HistoryValue; returned: HistoryValue },
+    renderer: Renderer,
+  ): string =>
+    `${p.node} answered the step ${formatOperand(p.requested, renderer)} with ${formatOperand(p.returned, renderer)}.`,
   "duplicate-stops-check": "A value identifies its writer only if it is unique, so nothing was checked.",
   "read-is-not-a-list": (p: { node: string; key: string; value: string }): string =>
     `${p.node} answered a read of key ${p.key} with ${p.value}, which is not a list.`,

@@ -88,9 +88,7 @@ function addAppend({ appends }: ListAccesses, transaction: Transaction, step: Mi
 }
 
 function wasRequested({ requestedSteps }: Transaction, { keyIdentity, value }: MicroOperation): boolean {
-  return requestedSteps.some(
-    (step) => isWrite(step) && step.keyIdentity === keyIdentity && isSameDatum(step.value, value),
-  );
+  return requestedSteps.some((step) => step.keyIdentity === keyIdentity && isSameDatum(step.value, value));
 }
 
 function addRead({ reads }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
