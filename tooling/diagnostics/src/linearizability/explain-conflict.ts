@@ -6,9 +6,6 @@
  * 2. The recognisers in causes/ look for what led to it, in this order: a failed update that was applied, a
  *    mistake at a service, a restart or an answer from a local copy.
  * 3. describe-conflict.ts words the headline, and supplies the broken rule if there is no cause.
- *
- * To add a cause, write a function in causes/ that returns a `Cause`, declare its claim in claims.ts, prove
- * the claim in test/proofs/linearizability/, and call the function in `diagnoseConflict`.
  */
 import {
   type ClientRegisterOp,
@@ -162,18 +159,22 @@ function diagnoseConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
   }
 
   const [partner] = partners;
-  if (partner === undefined) return diagnoseLargeConflict(run, conflict);
+  if (partner === undefined) return diagnoseByLastUpdate(run, conflict);
   // Among three or more results, nothing says which one is stale.
   if (partners.length > 1) return undefined;
   // Of two results that contradict each other, either may be the stale one.
   return (
     diagnosePair(run, conflict, unlinearizable, partner) ??
-    diagnosePair(run, conflict, partner, unlinearizable)
+    diagnosePair(run, conflict, partner, unlinearizable) ??
+    diagnoseByLastUpdate(run, conflict)
   );
 }
 
-/** If a conflict has too many operations to be found, the last confirmed update stands for them. */
-function diagnoseLargeConflict(run: Run, conflict: Conflict): Diagnosis | undefined {
+/**
+ * Lets the last confirmed update stand for the other operations: they may be too many to be found, or a
+ * concurrent cas may only reveal that update.
+ */
+function diagnoseByLastUpdate(run: Run, conflict: Conflict): Diagnosis | undefined {
   const { history, unlinearizable } = conflict;
   const update = history.findLast(
     ({ f, completedAt }) => f !== "read" && completedAt < unlinearizable.invokedAt,
