@@ -45,7 +45,7 @@ export type Fate =
   | { readonly kind: "never-sent" }
   | {
       readonly kind: "lost";
-      /** The last of the `attempts`. */
+      /** The last of the `attempts`. If they only may carry the write, the first, which is the likeliest. */
       readonly carrier: SendEvent;
       /** All that one node sent to the reader before it replied. */
       readonly attempts: readonly SendEvent[];
@@ -79,7 +79,8 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
   if (lastAttempt !== undefined && sentInTime.every(isLost)) {
     const isFinal = carriers.isComplete && sentInTime.length === toReader.length;
-    return { kind: "lost", carrier: lastAttempt, attempts, isFinal };
+    const carrier = carriers.isCertain ? lastAttempt : (attempts[0] ?? lastAttempt);
+    return { kind: "lost", carrier, attempts, isFinal };
   }
   if (firstDelivered !== undefined) return { kind: "late", carrier: firstDelivered };
 

@@ -20,7 +20,7 @@ import type { MissingValueCause } from "./missing-value-cause.ts";
 
 type Lost = Extract<Fate, { kind: "lost" }>;
 
-/** A story has room for few steps, so it shows the last attempt to reach only this many nodes. */
+/** A story has room for few steps, so it shows a lost message to only this many nodes. */
 const MAX_SHOWN_LINKS = 4;
 
 /** A sender that is killed within this time of a lost message may have been about to send it again. */
@@ -36,12 +36,13 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   const { carrier, attempts } = loss.fate;
   const site = { kind: "network", from: carrier.src, to: carrier.dest } as const;
 
-  const retryDeadline = journal.positionAt(carrier.at + MAX_RETRY_DELAY_NS);
-  const kill = explainKill(flow, carrier.src, journal.sendPosition(carrier), retryDeadline);
+  const last = attempts.at(-1) ?? carrier;
+  const retryDeadline = journal.positionAt(last.at + MAX_RETRY_DELAY_NS);
+  const kill = explainKill(flow, carrier.src, journal.sendPosition(last), retryDeadline);
   if (kill !== undefined) return { ...kill, site, claims: [loss.claim, ...kill.claims] };
 
-  const lastAttempts = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
-  const shown = [...attempts.slice(0, 1), ...lastAttempts.slice(0, MAX_SHOWN_LINKS)];
+  const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
+  const shown = [...attempts.slice(0, 1), ...carriers.slice(0, MAX_SHOWN_LINKS)];
   return {
     ...explainLoss(loss, { lost: chooseRetryAdvice(journal, loss.fate) }),
     site,
