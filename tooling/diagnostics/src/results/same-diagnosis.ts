@@ -27,6 +27,8 @@ function identifyCause({ kind, story }: Diagnosis): string | null {
   if (firstClaim?.id === "raised-at") return `${firstClaim.params.file}:${firstClaim.params.line}`;
   // For these kinds the headline has the error or the wrong field, and the claims are only circumstances.
   if (kind === "exited" || kind === "malformed-reply") return identifyHeadline(headline);
+  // A small run has too few messages to prove which of them carry a write.
+  if (firstClaim?.id === "write-possibly-lost") return "write-lost";
   return firstClaim?.id ?? null;
 }
 
