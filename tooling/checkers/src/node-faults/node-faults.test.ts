@@ -33,3 +33,16 @@ test("a late reply is excused only if the workbench's own timers were equally la
   });
   expect(checkNodeFaults(run, { maelstromCompat: false, lateness: 600e6 }).valid).toBe(false);
 });
+
+test.each([
+  { stalledAtMs: 100, valid: true },
+  { stalledAtMs: 8_000, valid: false },
+])("a late reply is excused only after a straggler: %j", ({ stalledAtMs, valid }) => {
+  const script = new Script();
+  script.fault(7_000, "n0", { fault: "late-reply", line: "{}", client: "c1", request: 1 });
+  const time = stalledAtMs * 1e6;
+  const value = [["n0", "n1", 3_000, 1]];
+  const op = { index: 0, time, type: "info", process: "nemesis", f: "stall-links", value } as const;
+  const run = runOfEvents([...script.events, { kind: "op", at: time, op }]);
+  expect(checkNodeFaults(run, { maelstromCompat: false }).valid).toBe(valid);
+});

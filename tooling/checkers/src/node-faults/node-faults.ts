@@ -6,7 +6,7 @@
  * still end with "Everything looks good!". Here such a fault makes the run invalid, except with
  * `maelstromCompat`.
  */
-import type { Nanoseconds, NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
+import { listFaults, type Nanoseconds, type NodeFault, type NodeFaultEvent } from "@gossip-glomers/history";
 import type { CheckOptions } from "../run/check-options.ts";
 import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
@@ -45,11 +45,22 @@ export function checkNodeFaults(
   const excused = findRepliesDelayedByLoad(run, lateness);
   // Interleaved output causes two faults, and only the second is kept.
   const interleaved = new Set(run.nodeFaults.map((event) => findInterleavedLine(run, event)));
-  const faults = run.nodeFaults.filter((event) => !excused.has(event) && !interleaved.has(event));
+  const faults = run.nodeFaults.filter(
+    (event) => !excused.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
+  );
   const errors = new Set(maelstromCompat ? [] : faults.filter(({ fault }) => FATAL_FAULTS.has(fault.fault)));
   return {
     valid: errors.size === 0,
     result: {},
     analysis: { kind: "node-faults", faults, errors, excused, lateness },
   };
+}
+
+/**
+ * A node may forward a request and wait for the answer without a timeout. If the network then holds both back
+ * for seconds, the node's reply is late through no fault of its own.
+ */
+function mayFollowStraggler(run: Run, { fault, at }: NodeFaultEvent): boolean {
+  if (fault.fault !== "late-reply") return false;
+  return listFaults(run).some(({ kind, from }) => kind === "straggle" && from <= at);
 }
