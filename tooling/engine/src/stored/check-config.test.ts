@@ -60,6 +60,7 @@ describe("the options", () => {
       availability: "total",
       maelstromCompat: false,
       isForeignRun: false,
+      hasScriptedOperations: false,
       isStoredVerdictMaelstroms: false,
       assumed: [],
     });

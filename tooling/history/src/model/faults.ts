@@ -117,7 +117,8 @@ function listInjectedFaults(run: Run): readonly Fault[] {
     const { operation, invokedAt, at, isScripted } = effect;
     const act = { operation, invokedAt, at, isScripted };
     if (effect.phase === "stop") {
-      for (const node of effect.nodes ?? [undefined]) close(toKey(effect.kind, node), at, act);
+      const kind = effect.kind === "power-loss" ? "kill" : effect.kind;
+      for (const node of effect.nodes ?? [undefined]) close(toKey(kind, node), at, act);
       continue;
     }
     for (let targeted of splitByTarget(effect.injection)) {

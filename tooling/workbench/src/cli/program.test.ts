@@ -235,7 +235,10 @@ describe("a bad command line", () => {
       "test --bin x --nemesis fire",
       'Failed to validate "--nemesis fire": Must be one of partition, kill, pause',
     ],
-    ["test --bin x --faults fire", "Must be one of pause, kill, one-way, partition"],
+    [
+      "test --bin x --faults fire",
+      "Must be one of pause, kill, one-way, power-loss, clock, straggle, partition",
+    ],
     ["test --bin x --loss 1.1", 'Failed to validate "--loss 1.1": Must be a probability from 0 to 1'],
     ["test --bin x --duplicate -1", "Must be a probability from 0 to 1"],
     ["test --bin x --reorder x", "Must be a non-negative number"],
