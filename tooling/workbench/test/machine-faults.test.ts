@@ -37,7 +37,7 @@ test.each([
   ],
   ["no-sync", "power-loss", /power-loss n0/, /n0 loses power.*not synced, and lost:.*\/data\/log/],
   ["no-directory-sync", "power-loss", /power-loss n0/, /n0 loses power.*directory entry \/data\/log/],
-  ["trust-clock", "clock", /clock n0 [+-]/, /n0 answers/],
+  ["trust-clock", "clock", /clock n0 [+-]/, /n0's wall clock (jumps|runs)/],
 ])("%s is found with %s, and its shrunk script passes once it is fixed", async (bug, fault, line, step) => {
   const { path } = createDirectory();
   const search = ["--faults", fault, "--seeds", "30", "--max-failures", "1", "--budget", "0"];

@@ -54,6 +54,16 @@ test("a kill is drawn if it hit one of the story's nodes between its steps", () 
   expect(sentences?.slice(1, -1)).toEqual(["n1 is killed", "n1 starts again with an empty memory"]);
 });
 
+test("a power loss that lost a write is drawn, although it was over before the story began", () => {
+  const { sentences } = tell((run) => {
+    const lost = [{ kind: "data", path: "/data/log", count: 1, isTorn: false }];
+    run.nemesis("power-loss", new Map([["n1", { point: null, lost }]]));
+    run.start("n1");
+    return [run.wait(1).send("n1", "n0", PING)];
+  });
+  expect(sentences?.[0]).toBe("n1 loses power; not synced, and lost: the last write to /data/log");
+});
+
 test("a scripted duplication is drawn, although the story does not have its message", () => {
   const { sentences } = tell((run) => {
     run.nemesis("harm-links", [["n2", "n0", 0, 2]]);

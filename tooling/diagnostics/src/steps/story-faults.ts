@@ -3,7 +3,8 @@
  *
  * 1. the faults that touched one of its messages, such as the partition that dropped it;
  * 2. those that touched one of its nodes between its first and its last step;
- * 3. those of a script. The shrinker keeps only faults that the failure needs.
+ * 3. the latest power loss in which one of its nodes lost writes, however long ago;
+ * 4. those of a script. The shrinker keeps only faults that the failure needs.
  *
  * A fault is shown as a fact of the run. Only an experiment can show that it is the cause (../experiments).
  */
@@ -87,11 +88,20 @@ function listRelevantFaults(
     (fault) =>
       isProcessFault(fault) && nodes.has(fault.node) && fault.from <= span.to && span.from <= fault.to,
   );
+  const dataLosses = listFaults(run).filter(
+    (fault) =>
+      fault.kind === "kill" &&
+      nodes.has(fault.node) &&
+      fault.from <= span.to &&
+      (fault.lost?.length ?? 0) > 0,
+  );
   const scripted = listFaults(run).filter(
     ({ kind, startedBy, from }) => (kind === "links" || startedBy?.isScripted === true) && from <= span.to,
   );
   // The latest faults are the closest to the anomaly.
-  return [...new Set([...onMessages, ...onNodes.toReversed(), ...scripted.toReversed()])];
+  return [
+    ...new Set([...onMessages, ...onNodes.toReversed(), ...dataLosses.slice(-1), ...scripted.toReversed()]),
+  ];
 }
 
 /** A fault on links has no step of its own. A message that it touched stands for it, unless the story has one. */
