@@ -74,12 +74,23 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
   armNext();
 }
 
+/**
+ * Half of the crashes go to the disk, whose four kinds of event the types of message would outnumber. No fault
+ * comes before a send: to the other nodes and the disk, that is the same as after the previous event.
+ */
+function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): readonly [string, EventKind][] {
+  const seen = [...triggers.seenKinds];
+  const sends = seen.filter(([, { event, when }]) => event === "send" && when === "after");
+  const diskCalls = seen.filter(([, { event }]) => event !== "send");
+  return isCrash && diskCalls.length > 0 ? random.choice([sends, diskCalls]) : sends;
+}
+
 /** As in swarm testing, each run has favourites: a bug may need several faults at the same kind of event. */
-function drawEventKind(isCrash: boolean, { triggers, random }: AimOptions): EventKind | undefined {
+function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undefined {
+  const { random } = options;
   let winner: EventKind | undefined;
   let shortestWait = Number.POSITIVE_INFINITY;
-  for (const [name, kind] of triggers.seenKinds) {
-    if (!isCrash && (kind.event !== "send" || kind.when !== "after")) continue;
+  for (const [name, kind] of listCandidates(isCrash, options)) {
     // Of several exponential waits, each is the shortest with a probability in proportion to its rate.
     const wait = random.exponential(1 / random.split(name).exponential(1));
     if (wait >= shortestWait) continue;
