@@ -10,7 +10,8 @@ export function ConversationSection({ run }: { readonly run: Run }): JSX.Element
   return (
     <section id="conversation">
       <h2>The conversation</h2>
-      <div class="scrolls">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys must be able to scroll it on a phone */}
+      <div class="scrolls" tabIndex={0}>
         <table>
           <thead>
             <tr>

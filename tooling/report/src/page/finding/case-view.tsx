@@ -63,7 +63,7 @@ export function CaseView(props: Props): JSX.Element {
   const linearization = finding?.linearization;
   const quotes = finding === undefined ? [] : listQuotes(finding);
   return (
-    <div ref={ref}>
+    <div class="case" ref={ref}>
       {linearization !== undefined && (
         <LinearizationView key={shownCase.finding} linearization={linearization} />
       )}
