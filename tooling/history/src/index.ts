@@ -32,7 +32,6 @@ export {
 } from "./exact-json.ts";
 export { operationDatum } from "./history-file/operation-datum.ts";
 export {
-  type AddressKind,
   classifyAddress,
   involvesClient,
   isBetweenNodes,
@@ -55,7 +54,6 @@ export {
   listFaults,
   listOutages,
   listStops,
-  type ProcessFault,
 } from "./model/faults.ts";
 export { type Delivery, Journal, type TracePosition } from "./model/journal.ts";
 export {

@@ -9,7 +9,7 @@
  *     anything else                                              explainContradiction
  */
 import { formatValue, isSameDatum, type Run, readErrorName } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import { type Datum, listCrashes } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -46,9 +46,7 @@ export function explainObservation(run: Run, conflict: Conflict): FindingCase {
 /** @param earlier shows that the key had held a value */
 function explainMissingKey(run: Run, earlier: RegisterCall, missing: RegisterCall): FindingCase {
   const cause = findCauseOfMissingKey(run, earlier, missing);
-  const crashes = faultSteps(run, earlier.end.time, missing.end.time).filter(
-    ({ role }) => role === "killed" || role === "restarted",
-  );
+  const crashes = faultSteps(run, earlier.end.time, missing.end.time, listCrashes(run));
   return buildCase({
     headline: {
       kind: "register-key-reported-missing",

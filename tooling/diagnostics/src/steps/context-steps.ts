@@ -11,6 +11,7 @@
  */
 import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import { isClient, isService, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { findHandling } from "../evidence/handling.ts";
 import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
@@ -63,7 +64,8 @@ function quoteCalls(run: Run, steps: readonly Step[], key?: string): readonly St
   // Without a key, the calls for the other replies would look just like those for the wrong one.
   const others = key === undefined ? [] : replies.filter((step) => step !== wrong);
   // If the story follows its data from a peer to the node, the services play no part in it.
-  const showsReplication = steps.some((step) => isReplicationTo(run, step, wrong.node));
+  const forwarded = new Set(steps.flatMap((step) => listForwardedRequests(run, step)));
+  const showsReplication = steps.some((step) => isReplicationTo(run, step, wrong.node, forwarded));
   const shownCalls = steps.flatMap(({ message: id }) => {
     const message = id === undefined ? undefined : run.messages.get(id);
     return (message && findServiceRequest(run, message)) ?? [];
@@ -107,10 +109,22 @@ function printServiceKey(call: SendEvent): string {
   return printExactJson(bodyField(call, "key") ?? null);
 }
 
+/** Returns the messages with which nodes passed on the request of a step's operation. */
+function listForwardedRequests(run: Run, { operation }: Step): readonly SendEvent[] {
+  const op = operation === undefined ? undefined : run.operationEvents.get(operation)?.op;
+  const forwards = (op && findHandling(run, op)?.forwards) ?? [];
+  return forwards.flatMap(({ request, firstAttempt }) => [request, firstAttempt]);
+}
+
 /** Whether a step is a peer's message to `node`, other than a client's request that the peer passed on. */
-function isReplicationTo(run: Run, step: Step, node: string | undefined): boolean {
+function isReplicationTo(
+  run: Run,
+  step: Step,
+  node: string | undefined,
+  forwarded: ReadonlySet<SendEvent>,
+): boolean {
   const message = step.message === undefined ? undefined : run.messages.get(step.message);
-  if (message === undefined || step.phrase.id === "step-forwards") return false;
+  if (message === undefined || forwarded.has(message)) return false;
   return isBetweenNodes(message) && message.dest === node;
 }
 

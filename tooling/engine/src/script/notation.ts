@@ -36,8 +36,19 @@ import type { Workload } from "../workloads/workload.ts";
 
 type FaultVerb = ScriptedFault["verb"];
 
-const NETWORK_VERBS: readonly FaultVerb[] = ["cut", "lose", "repeat", "delay"];
-const FAULT_VERBS: readonly FaultVerb[] = ["kill", "pause", ...NETWORK_VERBS, "power-loss", "clock"];
+/** A fault of the network may also target links. */
+const TARGET_BY_VERB: { readonly [verb in FaultVerb]: "process" | "network" } = {
+  kill: "process",
+  pause: "process",
+  cut: "network",
+  lose: "network",
+  repeat: "network",
+  delay: "network",
+  "power-loss": "process",
+  clock: "process",
+};
+const FAULT_VERBS = Object.keys(TARGET_BY_VERB) as readonly FaultVerb[];
+const NETWORK_VERBS = FAULT_VERBS.filter((verb) => TARGET_BY_VERB[verb] === "network");
 
 /** Captures a number and an optional unit. */
 const TIME = String.raw`(\d+(?:\.\d+)?)\s*(ms|s)?`;

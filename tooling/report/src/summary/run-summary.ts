@@ -1,5 +1,5 @@
 /** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
-import { lookupNumber, type Path } from "@gossip-glomers/engine/data";
+import { lookupNumber, type Path, type TestOptions } from "@gossip-glomers/engine/data";
 import type { DatumRecord, TraceHeader } from "@gossip-glomers/history";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
 import type { Headline } from "../page-data.ts";
@@ -10,7 +10,7 @@ export const REPLAY_NOTES = {
   wall: "The same seed repeats operations and faults, but timing may lead to another failure.",
 };
 
-const FAULT_LABELS: { readonly [fault: string]: string } = {
+const FAULT_LABELS: { readonly [fault in TestOptions["nemesis" | "faults"][number]]: string } = {
   partition: "partitions",
   pause: "pauses",
   kill: "kills",
@@ -19,6 +19,9 @@ const FAULT_LABELS: { readonly [fault: string]: string } = {
   clock: "skewed clocks",
   straggle: "stragglers",
 };
+
+/** A stored run may name a fault of another version. */
+const LABEL_BY_NAME: ReadonlyMap<string, string> = new Map(Object.entries(FAULT_LABELS));
 
 /** `broadcast on 5 nodes, 10 s at 10 operations/s, latency 20 ms, with partitions` */
 export function describeSettings({ workload, nodes, options }: TraceHeader): string {
@@ -31,7 +34,8 @@ export function describeSettings({ workload, nodes, options }: TraceHeader): str
   if (typeof latency === "number" && latency > 0) parts.push(`latency ${latency} ms`);
   if (typeof loss === "number" && loss > 0) parts.push(`${loss * 100} % message loss`);
   const faults = [...readNames(options.nemesis), ...readNames(options.faults)];
-  if (faults.length > 0) parts.push(`with ${faults.map((name) => FAULT_LABELS[name] ?? name).join(", ")}`);
+  if (faults.length > 0)
+    parts.push(`with ${faults.map((name) => LABEL_BY_NAME.get(name) ?? name).join(", ")}`);
   return parts.join(", ");
 }
 

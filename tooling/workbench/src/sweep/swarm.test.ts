@@ -1,6 +1,7 @@
 import { parseTestArguments } from "@gossip-glomers/engine";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
+import type { FaultName } from "../simulate/api.ts";
 import { drawRun, SWEEP_FAULTS, type SweepFault } from "./swarm.ts";
 import type { SweepOptions } from "./sweep.ts";
 
@@ -108,4 +109,8 @@ test("a Go program is preempted, and otherwise gets the same run as a module", (
   const runs = seeds.map((seed) => draw(seed, { isPreemptible: true }));
   expect(new Set(runs.map(({ preemptMs }) => preemptMs))).toEqual(new Set([20, 100, 300]));
   expect(runs.map((run) => ({ ...run, preemptMs: null }))).toEqual(seeds.map((seed) => draw(seed)));
+});
+
+test("simulate accepts every fault of a sweep", () => {
+  expectTypeOf<FaultName>().toEqualTypeOf<SweepFault>();
 });
