@@ -120,9 +120,13 @@ describe("an error or a slip in the code", () => {
   });
 
   test("a reply that is not an object is reported at its handler", async () => {
-    expect(await explainSolution("4", ["await store.update", "return store.update"])).toMatchObject({
-      note: expect.stringMatching(/^`add` returned \d+\. Return an object, or nothing$/),
-      markedLine: expect.stringContaining("add("),
+    const bareValue = [
+      '{ value: await store.readOr("total", 0) }',
+      'await store.readOr("total", 0)',
+    ] as const;
+    expect(await explainSolution("4", bareValue)).toMatchObject({
+      note: expect.stringMatching(/^`read` returned \d+\. Return an object, or nothing$/),
+      markedLine: expect.stringContaining("read("),
     });
     expect(await explainSolution("3a", ["{ messages: [...seen] }", "[...seen]"])).toMatchObject({
       note: expect.stringMatching(/^`read` returned a list\./),

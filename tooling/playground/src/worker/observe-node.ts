@@ -69,22 +69,25 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
     // Throwing an RpcError is the normal way to send an error reply.
     if (!isRpcError(error)) observer.onUncaughtError(error);
   };
-  const wrap = (type: string, handler: AnyHandler): AnyHandler => {
-    if (typeof handler !== "function") return handler;
+  // Without a definition or a function, the node throws a better error than this wrapper would.
+  const wrap = (definition: AnyDefinition | undefined, handler: AnyHandler): AnyHandler => {
+    if (definition === undefined || typeof handler !== "function") return handler;
     const offset = code.indexOf(String(handler));
     // A library's handler is not in the source, but may call code that is.
     if (offset < 0) return reportErrors(handler, onError);
     const line = code.slice(0, offset).split("\n").length;
-    observer.onHandler(type, line);
-    return reportErrors(reportSlips(type, handler, line, observer), onError);
+    observer.onHandler(definition.type, line);
+    return reportErrors(reportSlips(definition, handler, line, observer), onError);
   };
   Object.assign(node, {
     on(definition: AnyDefinition, handler: AnyHandler): void {
-      // The definition may be undefined. The node then throws a better error than this wrapper would.
-      on.call(node, definition, wrap(definition?.type, handler));
+      on.call(node, definition, wrap(definition, handler));
     },
     serve(contract: Contract, handlers: Handlers<Contract>): void {
-      const wrapped = Object.entries(handlers).map(([type, handler]) => [type, wrap(type, handler)]);
+      const wrapped = Object.entries(handlers).map(([type, handler]) => [
+        type,
+        wrap(contract?.[type], handler),
+      ]);
       serve.call(node, contract, Object.fromEntries(wrapped));
     },
   });
@@ -116,7 +119,15 @@ function reportErrors<Args extends unknown[], Result>(
 }
 
 /** Wraps a handler to notice when it reads a field that the request lacks, or returns an invalid reply. */
-function reportSlips(type: string, handler: AnyHandler, line: number, observer: CodeObserver): AnyHandler {
+function reportSlips(
+  definition: AnyDefinition,
+  handler: AnyHandler,
+  line: number,
+  observer: CodeObserver,
+): AnyHandler {
+  const { type, replyType } = definition;
+  // The node ignores a result such as a number if the reply needs no payload.
+  const needsPayload = definition.checkReply?.({ type: replyType, in_reply_to: 0 }) !== null;
   const optionalFields = findFieldsWithDefaults(handler);
   const readField = (request: object, field: string | symbol): unknown => {
     // JavaScript itself looks for `then` and `toJSON` when a request is returned or serialized.
@@ -129,7 +140,7 @@ function reportSlips(type: string, handler: AnyHandler, line: number, observer: 
   };
   const checkReply = (reply: unknown): void => {
     const isObject = typeof reply === "object" && reply !== null && !Array.isArray(reply);
-    if (reply === undefined || isObject) return;
+    if (reply === undefined || isObject || !needsPayload) return;
     const description = Array.isArray(reply) ? "a list" : String(reply);
     observer.onLikelySlip(`\`${type}\` returned ${description}. Return an object, or nothing`, line);
   };
