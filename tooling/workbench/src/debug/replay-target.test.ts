@@ -62,7 +62,7 @@ test("the receiver of a service's error is blamed, not the service", () => {
 });
 
 test("a node that mishandles a correct message is blamed, not its sender", () => {
-  const told = { node: "n1", to: "n0", isGuilty: true };
+  const told = { node: "n1", to: "n0", arrives: 1, isGuilty: true };
   expect(findBlamedNode([{ ...finding(told), node: "n0" }], nodes)).toBe("n0");
   expect(findBlamedNode([finding(told)], nodes)).toBe("n1");
 });
