@@ -46,11 +46,17 @@ const entryPoints = [
     ),
   ),
 ];
+const bundleOptions = bin(Object.fromEntries(entryPoints));
 await build({
-  ...bin(Object.fromEntries(entryPoints)),
+  ...bundleOptions,
   splitting: true,
   minifyWhitespace: true,
   config: false,
+  // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
+  esbuildOptions(options, context) {
+    bundleOptions.esbuildOptions?.(options, context);
+    options.logOverride = { ...options.logOverride, "ignored-bare-import": "silent" };
+  },
 });
 
 for (const { manifest, outputPath } of solutions) {

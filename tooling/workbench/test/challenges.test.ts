@@ -124,6 +124,7 @@ it("reports a row whose node crashes as invalid, and as the node's fault", async
     seed: 1,
     colours: false,
     storesPasses: false,
+    isOwnProgram: false,
     isOfficialOnly: false,
   };
   const context = { directory: project.path, interruption: new Interruption(() => {}), version: "0.0.0" };
@@ -210,7 +211,7 @@ describe("interrupting the challenges", () => {
       const { code, out } = await run.finished;
       if (signal === "SIGINT") {
         expect(code).toBe(130);
-        expect(out).toMatch(/^1 +echo: not run, interrupted while running$/m);
+        expect(out).toMatch(/^1 +echo: no verdict, interrupted while running$/m);
         expect(out).toMatch(/– 1 +\d+\.\d s {3}interrupted/);
         expect(out).toContain("0 rows passed, 2 not run.");
         expect(out).not.toMatch(/FAIL|✗|Analysis|looks good/);

@@ -24,7 +24,7 @@ describe("a row fails", () => {
     expect(out).toContain("seq-kv answers from the");
     expect(code).toBe(1);
 
-    const [, command = ""] = /^Again +glomers (test .*)$/m.exec(out) ?? [];
+    const [, command = ""] = /^This run +glomers (test .*)$/m.exec(out) ?? [];
     const repeated = await glomers(directory.path, ...splitShellWords(command));
     const headline = /^INVALID .*$/m;
     expect(repeated.out).toContain(headline.exec(out)?.[0]);

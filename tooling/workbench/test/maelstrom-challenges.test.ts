@@ -176,7 +176,7 @@ describe.concurrent("--jobs", () => {
     running.kill("SIGINT");
     const { code, out } = await running.finished;
     expect(code).toBe(130);
-    expect(out.match(/: not run, interrupted while running$/gm)).toHaveLength(2);
+    expect(out.match(/: no verdict, interrupted while running$/gm)).toHaveLength(2);
     await vi.waitFor(() => expect(all.filter(isAlive)).toEqual([]), { timeout: 20_000 });
   });
 

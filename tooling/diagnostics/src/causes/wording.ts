@@ -4,7 +4,7 @@ import { formatOverwrite, type Overwrite } from "./service-claims.ts";
 export const CAUSE_WORDING = {
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
-  "advice-refresh-seq-kv": "Write to it before reading, or use lin-kv.",
+  "advice-refresh-seq-kv": "Write to it before reading.",
   "advice-ask-service-again": "Ask again, or use lin-kv.",
   "advice-no-op-cas-proves-nothing":
     "A cas that changes nothing can succeed against an old state: write first.",

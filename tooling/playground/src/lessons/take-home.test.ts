@@ -19,13 +19,10 @@ function unzipProject(id: string, language: "js" | "ts"): ReadonlyMap<string, st
 
 test("a TypeScript project has the files of `glomers new --lang ts`, with the learner's node", () => {
   const project = unzipProject("3c", "ts");
-  const { files } = planProject(
-    "ts",
-    resolveLanguage("ts", "24.0.0"),
-    "broadcast",
-    "glomers-3c",
-    "npx glomers",
-  );
+  const { files } = planProject("ts", resolveLanguage("ts", "24.0.0"), "broadcast", "glomers-3c", {
+    here: "npx glomers",
+    inFolder: "npx glomers",
+  });
   // The bundled packages replace the template's maelstrom.ts.
   expect([...project.keys(), "maelstrom.ts"].sort()).toEqual([...files.keys()].sort());
   for (const [path, content] of files) {

@@ -74,8 +74,9 @@ function formatOutcome(outcome: RowResult["outcome"], palette: Palette): string 
     case "failed":
       return palette.red("FAIL");
     case "not judged":
-    case "not run":
       return palette.yellow(outcome);
+    case "not run":
+      return palette.yellow("no verdict");
     case "not solved":
       return palette.dim("not yet");
   }

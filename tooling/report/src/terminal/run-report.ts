@@ -29,6 +29,8 @@ export interface RunReportOptions {
   readonly columns?: number;
   /** The URL of the run's HTML report. Many terminals open it on a click. */
   readonly page?: string | null;
+  /** Replaces "Again" if the caller ends with a command of that name itself. */
+  readonly againLabel?: string | undefined;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;
   /** The code behind the findings, if the run is that of a whole program in virtual time. */
@@ -61,7 +63,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   fields.push(...renderStatistics(results, summarizeLatencies(run), columns));
   fields.push(...renderAnomalyNames(results, palette));
   if (page !== null) fields.push(renderField("Page", page));
-  fields.push(renderRunLocation(store, again));
+  fields.push(renderRunLocation(store, again, options.againLabel));
   if (valid !== true) fields.push(renderField("", REPLAY_NOTES[header.clock], columns));
   if (interrupted === null && debugCommand !== null) fields.push(renderField("Debug", debugCommand));
   if (interrupted === null && timeNote !== null) fields.push(renderField("Time", timeNote));
@@ -97,16 +99,20 @@ export function renderCrash(
   store: string,
   again: string,
   machineLoad: MachineLoad | null = null,
+  againLabel?: string,
 ): string {
-  const paragraphs = [`The test crashed: ${escapeControls(reason)}`, renderRunLocation(store, again)];
+  const paragraphs = [
+    `The test crashed: ${escapeControls(reason)}`,
+    renderRunLocation(store, again, againLabel),
+  ];
   const overload = explainSlowStart(machineLoad);
   if (overload.length > 0) paragraphs.unshift(render(overload));
   return paragraphs.join("\n\n");
 }
 
 /** Renders a run's folder, and the command that replays it. */
-export function renderRunLocation(store: string, again: string): string {
-  return `${renderField("Store", store)}\n${renderField("Again", again)}`;
+export function renderRunLocation(store: string, again: string, againLabel = "Again"): string {
+  return `${renderField("Store", store)}\n${renderField(againLabel, again)}`;
 }
 
 /** `echo on 1 node: all 50 operations succeeded in 10.0 s` */

@@ -26,6 +26,8 @@ interface Failure {
   /** The run's folder, for display. */
   readonly store: string;
   readonly colours: boolean;
+  /** The output for the user's own program ends with the one command to run again. */
+  readonly isOwnProgram: boolean;
 }
 
 /** Writes the run's HTML report, and returns the text for the terminal. */
@@ -38,16 +40,17 @@ export function explainFailure(run: CompletedRun, failure: Failure): string {
 
 function renderFailedRun(
   { outcome, options, again, machineLoad }: CompletedRun,
-  { grade, folder, store, colours }: Failure,
+  { grade, folder, store, colours, isOwnProgram }: Failure,
 ): string {
+  const againLabel = isOwnProgram ? "This run" : undefined;
   if (outcome.kind === "crashed") {
-    return renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad);
+    return renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad, againLabel);
   }
   const { judged } = outcome;
   const page = writePage(folder, judged);
   const debugCommand = debugCommandFor(store, judged);
   const paragraphs = [
-    renderRunDetails(judged, { store, colours, page, debugCommand, code: readCodeFile(folder) }),
+    renderRunDetails(judged, { store, colours, page, debugCommand, againLabel, code: readCodeFile(folder) }),
   ];
   // Missed limits matter only once the run is valid.
   if (judged.valid === true && !judged.nodeExited) {

@@ -1,9 +1,12 @@
 /** What `challenges` does for the user's own program: builds it first, and in the end says what to do next. */
-import { buildRepeatCommand, type Subject } from "@gossip-glomers/engine";
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
+import { readHead } from "../files.ts";
 import { resolveSubject, resolveSubjectPath } from "../subject/resolve-subject.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
@@ -56,8 +59,10 @@ export function concludePass(
   const last = rows.at(-1);
   if (last === undefined) return [];
   const lines: string[] = [];
-  const hasLimits = rows.some(({ limit }) => limit !== null && limit.length > 0);
-  if (subject.kind === "module" && hasLimits) lines.push(REAL_TIME_NOTE);
+  const limited = rows.findLast(({ limit }) => limit !== null && limit.length > 0);
+  if (subject.kind === "module" && limited !== undefined) {
+    lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, { subject, file, isGo }));
+  }
   if (isGo) {
     const isSingleNode = listNodes(last).length === 1;
     lines.push(
@@ -68,18 +73,42 @@ export function concludePass(
   return [...lines, "", text, ...(command === null ? [] : [command])];
 }
 
+/** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
+function listRealTimeCommand({ id }: Challenge, { subject, file, isGo }: OwnProgram): readonly string[] {
+  const programArgs = subject.args.length === 0 ? [] : ["--", ...subject.args];
+  const formatRun = (bin: string): string =>
+    [getCliName(), ...["challenges", id, "--bin", bin, ...programArgs].map(shellQuote)].join(" ");
+  if (statSync(file).isFile()) return readHead(file, 2) === "#!" ? [`  ${formatRun(file)}`] : [];
+  if (!isGo) return [];
+  const build =
+    subject.file === "." ? "go build -o node ." : `(cd ${shellQuote(file)} && go build -o node .)`;
+  return [`  ${build} && ${formatRun(join(subject.file, "node"))}`];
+}
+
+interface Failure {
+  readonly row: Challenge;
+  readonly test: TestResult;
+  readonly seed: number;
+  readonly programWords: readonly string[];
+}
+
 /**
  * Returns the last lines after a row that has not passed: its cause, and the command that repeats it. The
  * report above them may have scrolled out of sight.
  */
 export async function concludeFailure(
-  { subject }: OwnProgram,
-  { name, verdict, findings }: TestResult,
-  seed: number,
+  { subject, file }: OwnProgram,
+  { row, test: { name, verdict, findings }, seed, programWords }: Failure,
   context: Context,
 ): Promise<readonly string[]> {
   const offer = await offerVirtualTime(subject, context);
-  const lines = offer === null ? [""] : [offer, ""];
+  const lines = offer === null ? [] : [offer];
+  if (findings[0]?.kind === "missed-limit") {
+    const { command } = planNextStep(row, file, programWords, context);
+    if (command !== null)
+      lines.push(`The run is valid, so you may also leave the limits for later: ${command}`);
+  }
+  lines.push("");
   // A storm is the cause of its run's early end.
   const first = findings.find(({ kind }) => kind !== "interrupted") ?? findings[0];
   if (first !== undefined && verdict !== "unknown") {

@@ -38,6 +38,8 @@ export interface ChallengeTask {
   readonly colours: boolean;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
   readonly storesPasses: boolean;
+  /** Whether the program is the user's, and not a solution in the workspace. */
+  readonly isOwnProgram: boolean;
   /** Skips the hard runs. */
   readonly isOfficialOnly: boolean;
 }
@@ -93,7 +95,14 @@ export async function runChallenge(
     await saveCode(run, folder, { subject, signal });
     const store = displayPath(folder, directory);
     const grade = gradeReport(row, summary);
-    const text = explainFailure(run, { grade, difference, folder, store, colours: task.colours });
+    const text = explainFailure(run, {
+      grade,
+      difference,
+      folder,
+      store,
+      colours: task.colours,
+      isOwnProgram: task.isOwnProgram,
+    });
     const test = describeFailedRun(run, grade, folder, directory);
     return { ...summary, store, text, test, notes: [], isNodesFault: isNodesFault(run.outcome) };
   }

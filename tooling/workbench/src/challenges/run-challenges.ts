@@ -22,6 +22,9 @@ const ID_COLUMN_WIDTH = 6;
  */
 const LARGE_CLUSTER_NODES = 10;
 
+/** In a pipe every line of progress stays, so there are few. */
+const PIPE_INTERVAL_MS = 15_000;
+
 interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
   readonly jobs: number;
@@ -49,9 +52,13 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
 
   async function runAttempt(task: Task, retryReason: string | null = null): Promise<void> {
     const { row } = task;
+    let lastPrintedAt = performance.now();
     const onProgress = (line: string): void => {
       progressById.set(row.id, line);
       showStatus();
+      if (output.interactive || !isSlow || performance.now() - lastPrintedAt < PIPE_INTERVAL_MS) return;
+      lastPrintedAt = performance.now();
+      output.print(`  ${row.id.padEnd(ID_COLUMN_WIDTH)}${line}`.trimEnd());
     };
     onProgress("starting nodes");
     // A pipe shows no status, and half a minute without output would look like a hang.

@@ -23,6 +23,7 @@ interface RunOptions {
   readonly store: string;
   /** Whether a pass is stored, too, with its page. */
   readonly storesPasses: boolean;
+  readonly isOwnProgram: boolean;
   /** Skips the hard runs. */
   readonly isOfficialOnly: boolean;
 }
@@ -56,7 +57,7 @@ export function runSolutions(
 
 function createTask(
   { row, file, args }: Solution,
-  { kind, seed, store, storesPasses, isOfficialOnly }: RunOptions,
+  { kind, seed, store, storesPasses, isOwnProgram, isOfficialOnly }: RunOptions,
   { directory, output }: Context,
 ): ChallengeTask {
   const sharedArguments = [`--${kind}`, relative(directory, file) || "."];
@@ -69,6 +70,7 @@ function createTask(
     seed,
     colours: output.colours,
     storesPasses,
+    isOwnProgram,
     isOfficialOnly,
   };
 }

@@ -205,13 +205,21 @@ async function runOwnProgram(
     recordPassedRows(store, resolve(directory, subject.file), passedIds);
   const note = warnOfLargeStore(store, options.store);
   if (note !== null) output.printError(note);
-  if (interruption.cause !== null) return code;
+  if (interruption.cause !== null) {
+    output.print(renderAgain(seed, context));
+    return code;
+  }
 
   const failed = results.find(({ outcome }) => outcome !== "passed");
+  const programWords = listProgramWords(subject, options);
   const lines =
     failed === undefined
-      ? concludePass(program, results, listProgramWords(subject, options), context)
-      : await concludeFailure(program, describe(failed), seed, context);
+      ? concludePass(program, results, programWords, context)
+      : await concludeFailure(
+          program,
+          { row: failed.row, test: describe(failed), seed, programWords },
+          context,
+        );
   output.print(lines.join("\n"));
   return code;
 }
@@ -248,6 +256,7 @@ async function runRows(
     jobs,
     store: options.store,
     storesPasses,
+    isOwnProgram: subject !== null,
     isOfficialOnly: options.official,
   } as const;
   const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
