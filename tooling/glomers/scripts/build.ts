@@ -46,17 +46,11 @@ const entryPoints = [
     ),
   ),
 ];
-const bundleOptions = bin(Object.fromEntries(entryPoints));
 await build({
-  ...bundleOptions,
+  ...bin(Object.fromEntries(entryPoints)),
   splitting: true,
   minifyWhitespace: true,
   config: false,
-  // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
-  esbuildOptions(options, context) {
-    bundleOptions.esbuildOptions?.(options, context);
-    options.logOverride = { ...options.logOverride, "ignored-bare-import": "silent" };
-  },
 });
 
 for (const { manifest, outputPath } of solutions) {

@@ -29,6 +29,8 @@ async function bundleForBrowser(entryPoint: string, globalName = ""): Promise<Bu
   const { outputFiles, metafile } = await build({
     entryPoints: [join(PACKAGE_DIRECTORY, entryPoint)],
     bundle: true,
+    // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
+    logOverride: { "ignored-bare-import": "silent" },
     minify: true,
     write: false,
     metafile: true,
@@ -58,6 +60,8 @@ async function bundleProjectFiles(): Promise<Readonly<Record<string, string>>> {
       "kv-client": "@gossip-glomers/kv-client",
     },
     bundle: true,
+    // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
+    logOverride: { "ignored-bare-import": "silent" },
     minify: true,
     splitting: true,
     write: false,

@@ -54,7 +54,7 @@ describe("renderResults", () => {
     const renderFirstLine = (result: Pick<RowResult, "outcome"> & { reason: string }) =>
       renderResults([{ row, ...result }], options).split("\n")[0];
     expect(renderFirstLine({ outcome: "not run", reason: "interrupted" })).toBe(
-      "1     echo: not run, interrupted",
+      "1     echo: no verdict, interrupted",
     );
     expect(renderFirstLine({ outcome: "not solved", reason: "no packages/echo" })).toBe(
       "1     echo: not yet, no packages/echo",
