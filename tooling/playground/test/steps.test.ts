@@ -128,10 +128,10 @@ browserTest(
     await page.getByRole("heading", { name: "Tell the others" }).waitFor();
     await page.locator(".steps button", { hasText: "3a" }).locator(".check-mark").click();
     await page.locator(".grade", { hasText: "Solved." }).waitFor();
-    // This node passes the short run, but not the official one.
+    // This node passes the short runs, but not the official one, which lasts more than 15 s.
     await page.locator(".cm-line", { hasText: "seen.add(message);" }).click();
     await page.keyboard.press("Home");
-    await page.keyboard.insertText("if (seen.size < 50) ");
+    await page.keyboard.insertText("if (Date.now() < (seen.since ??= Date.now()) + 15_000) ");
     const waitForSettings = (text: string) =>
       page.locator(".explanation header", { hasText: text }).waitFor();
     await waitForSettings("20 s");
