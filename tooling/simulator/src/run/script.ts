@@ -67,18 +67,25 @@ export function createScriptGenerator({ faults, operations }: Script, nodes: rea
   ]);
 }
 
+const HEAL_LINKS: OpSpec = { f: NEMESIS_OPERATIONS.links.stop, value: null };
+const RESTART_ALL: OpSpec = { f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") };
+
+/** The operation that ends every fault with a verb, in the order of the recovery phase. */
+const HEALING_OPS: { readonly [verb in ScriptedFault["verb"]]: OpSpec } = {
+  cut: { f: NEMESIS_OPERATIONS.partition.stop, value: null },
+  lose: HEAL_LINKS,
+  repeat: HEAL_LINKS,
+  delay: HEAL_LINKS,
+  pause: { f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") },
+  clock: { f: NEMESIS_OPERATIONS.clock.stop, value: keyword("all") },
+  kill: RESTART_ALL,
+  "power-loss": RESTART_ALL,
+};
+
 /** Lists the nemesis operations that end every fault the script may have started. */
 export function listHealingOps({ faults }: Script): readonly OpSpec[] {
-  const verbs = new Set(faults.map(({ verb }) => verb));
-  const ops: OpSpec[] = [];
-  if (verbs.has("cut")) ops.push({ f: NEMESIS_OPERATIONS.partition.stop, value: null });
-  if (faults.some(isLinkFault)) ops.push({ f: NEMESIS_OPERATIONS.links.stop, value: null });
-  if (verbs.has("pause")) ops.push({ f: NEMESIS_OPERATIONS.pause.stop, value: keyword("all") });
-  if (verbs.has("clock")) ops.push({ f: NEMESIS_OPERATIONS.clock.stop, value: keyword("all") });
-  if (verbs.has("kill") || verbs.has("power-loss")) {
-    ops.push({ f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") });
-  }
-  return ops;
+  const needed = new Set(faults.map(({ verb }) => HEALING_OPS[verb]));
+  return [...new Set(Object.values(HEALING_OPS))].filter((op) => needed.has(op));
 }
 
 function isLinkFault({ verb }: ScriptedFault): boolean {
@@ -88,7 +95,7 @@ function isLinkFault({ verb }: ScriptedFault): boolean {
 function scheduleNodeFaults(faults: readonly ScriptedFault[]): readonly ScheduledOp[] {
   const ops: ScheduledOp[] = [];
   for (const { verb, targets, from, to, point, skew } of faults) {
-    if (verb !== "kill" && verb !== "power-loss" && verb !== "pause" && verb !== "clock") continue;
+    if (verb === "cut" || verb === "lose" || verb === "repeat" || verb === "delay") continue;
     // triggered-faults.ts injects the faults that wait for an event.
     if (point !== undefined) continue;
     const value = skew === undefined ? targets : { nodes: targets, skew };
