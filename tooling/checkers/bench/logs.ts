@@ -10,9 +10,8 @@
  *     send   invoked as [[:send "3" 1]]   completed as [[:send "3" [0 1]]]
  *     poll   invoked as [[:poll]]         completed as [[:poll {"3" [[0 1] [1 2]]}]]
  */
-import { type Datum, isVector, keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, isVector, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { checkKafka } from "../src/maelstrom/kafka.ts";
-import { runOfHistory } from "../src/run/run.ts";
 import { randomFrom } from "../test/random-from.ts";
 import { measure, sizesUpTo } from "./measure.ts";
 

@@ -1,6 +1,7 @@
 /** Benchmarks the search under a model. The time per operation should not grow with the length of the history. */
+
+import { runOfHistory } from "@gossip-glomers/history";
 import { checkSpecification } from "../src/model/check-specification.ts";
-import { runOfHistory } from "../src/run/run.ts";
 import { TEST_OBJECTS } from "../test/model/models.ts";
 import { simulateObject } from "../test/model/simulated-object.ts";
 import { measure, sizesUpTo } from "./measure.ts";

@@ -2,9 +2,8 @@
  * Benchmarks the linearizability checker on histories of a correct register, and on the same histories with a
  * wrong last read. The time per operation should not grow with the length of the history.
  */
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { checkLinearizableByKey } from "../src/maelstrom/lin-kv.ts";
-import { runOfHistory } from "../src/run/run.ts";
 import { simulateRegister } from "../test/linearizability/simulated-register.ts";
 import { measure, sizesUpTo } from "./measure.ts";
 

@@ -5,9 +5,8 @@
  * reads, hence half a million values, and should take less than 0.1 s. The longer histories have only 20
  * values per read, so almost all their elements are lost.
  */
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { checkCounter } from "../src/counter/counter.ts";
-import { runOfHistory } from "../src/run/run.ts";
 import { checkSetFull } from "../src/set-full/set-full.ts";
 import { measure, sizesUpTo } from "./measure.ts";
 

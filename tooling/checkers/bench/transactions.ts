@@ -2,7 +2,7 @@
  * Measures how fast valid histories of transactions are judged. Run by run.ts. The time per transaction should
  * not grow with the length of the history.
  */
-import { runOfHistory } from "../src/run/run.ts";
+import { runOfHistory } from "@gossip-glomers/history";
 import { checkListAppend, checkRwRegister } from "../src/transactions/check.ts";
 import { type Simulation, simulateStore } from "../test/isolation/simulated-stores.ts";
 import { measure, sizesUpTo } from "./measure.ts";

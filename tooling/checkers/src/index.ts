@@ -1,7 +1,6 @@
 /** Start with `judge`. The other exports are the checkers, and what diagnostics need to read analyses. */
 export type { CycleName, ElleAnomalyName, LogAnomalyName } from "./anomaly-names.ts";
 export { type AvailabilityAnalysis, checkAvailability } from "./availability/availability.ts";
-export { countBefore } from "./count-before.ts";
 export { type CounterAnalysis, checkCounter } from "./counter/counter.ts";
 export type { BoundedRead, JudgedRead } from "./counter/reads.ts";
 export { isPossibleSum } from "./counter/sums.ts";
@@ -10,12 +9,10 @@ export { abbreviate, formatValue } from "./datum/format.ts";
 export { type Identity, identityOf, isSameDatum } from "./datum/identity.ts";
 export { type CompletedCall, checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
 export { checkExceptions, type ExceptionsAnalysis } from "./exceptions/exceptions.ts";
-export { getOrAdd, groupBy } from "./get-or-add.ts";
 export type { LogAnalysis } from "./kafka/analysis.ts";
 export { type CasesByType, datumOf, findObserver, type LogCase } from "./kafka/cases.ts";
 export { type Message, messagesOf } from "./kafka/messages.ts";
 export type { Unseen } from "./kafka/unseen.ts";
-export { lazily } from "./lazily.ts";
 export type { RegisterResult } from "./linearizability/check-register.ts";
 export type { ClientRegisterOp } from "./linearizability/client-ops.ts";
 export { effectOf, type RegisterOp } from "./linearizability/register-op.ts";
@@ -60,14 +57,9 @@ export {
   type RunVerdict,
   resultsDatum,
 } from "./results/judge.ts";
-export { type Call, pairCalls } from "./run/calls.ts";
 export type { CheckOptions } from "./run/check-options.ts";
 export { readErrorName } from "./run/error-name.ts";
 export { MalformedOperationError } from "./run/malformed-operation.ts";
-export { perRun } from "./run/per-run.ts";
-export { type ClientRequest, clientRequests } from "./run/requests.ts";
-export type { ExpectedReply, ReplyContract } from "./run/run.ts";
-export { bodyField, exchangeOf, type Run, runOfEvents, runOfHistory, typeOf } from "./run/run.ts";
 export type { SearchMonitor, SearchProgress } from "./search-budget.ts";
 export type { UnexpectedValue } from "./set-full/convergence.ts";
 export { checkSetFull, type SetAnalysis } from "./set-full/set-full.ts";

@@ -9,6 +9,7 @@ import {
   isRecord,
   prettyEdn,
   printEdn,
+  runOfHistory,
 } from "@gossip-glomers/history";
 import { readHistory, readResults } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
@@ -19,7 +20,6 @@ import { checkKafka } from "../src/maelstrom/kafka.ts";
 import { checkLinearizableByKey } from "../src/maelstrom/lin-kv.ts";
 import { checkUniqueIds } from "../src/maelstrom/unique-ids.ts";
 import { type Checker, judge, resultsDatum } from "../src/results/judge.ts";
-import { runOfHistory } from "../src/run/run.ts";
 import { checkSetFull } from "../src/set-full/set-full.ts";
 import { corpusRuns } from "./corpus-runs.ts";
 import { withComparableErrors } from "./kafka/comparable-errors.ts";

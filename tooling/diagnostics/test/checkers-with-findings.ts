@@ -1,16 +1,17 @@
 /** The checkers with their findings attached, so that a test gets verdict and explanation in one call. */
 import * as checkers from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import type { Finding } from "../src/finding.ts";
 import { diagnose, type Results } from "../src/results/diagnose.ts";
 import { explainVerdict } from "../src/results/explain.ts";
 
 type ExplainedChecker<Rest extends readonly unknown[], Verdict> = (
-  run: checkers.Run,
+  run: Run,
   ...rest: Rest
 ) => Verdict & { readonly findings: readonly Finding[] };
 
 function withFindings<Rest extends readonly unknown[], Verdict extends checkers.PartVerdict>(
-  check: (run: checkers.Run, ...rest: Rest) => Verdict,
+  check: (run: Run, ...rest: Rest) => Verdict,
 ): ExplainedChecker<Rest, Verdict> {
   return (run, ...rest) => {
     const verdict = check(run, ...rest);
@@ -33,7 +34,7 @@ export const checkUniqueIds = withFindings(checkers.checkUniqueIds);
 
 /** All checkers and all findings, as the engine composes them. */
 export function judgeAndDiagnose(
-  run: checkers.Run,
+  run: Run,
   checker: checkers.Checker,
   options: checkers.JudgeOptions,
 ): Results {

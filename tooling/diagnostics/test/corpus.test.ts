@@ -1,7 +1,7 @@
 /** The findings for the runs that the real Maelstrom stored. */
-import { judge, runOfHistory } from "@gossip-glomers/checkers";
+import { judge } from "@gossip-glomers/checkers";
 import { corpusRuns } from "@gossip-glomers/checkers/testing";
-import { itemsOf, Keyword } from "@gossip-glomers/history";
+import { itemsOf, Keyword, runOfHistory } from "@gossip-glomers/history";
 import { readHistory } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../src/results/diagnose.ts";

@@ -1,7 +1,6 @@
 /** Builds a run that has only messages. */
 
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
-import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
+import { type Run, runOfEvents, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 
 /** Each message arrives before the next is sent, unless it is lost. */
 export type ScriptedMessage = readonly [src: string, dest: string, body: SendEvent["body"], outcome?: "lost"];

@@ -1,10 +1,11 @@
 /** Builds small runs in virtual time, message by message, and diagnoses them with every statement verified. */
-import { type Checker, runOfEvents } from "@gossip-glomers/checkers";
+import type { Checker } from "@gossip-glomers/checkers";
 import {
   type Datum,
   type ExactRecord,
   keyword,
   type Operation,
+  runOfEvents,
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { expect } from "vitest";

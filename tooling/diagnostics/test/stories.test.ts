@@ -7,7 +7,7 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { runOfEvents } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../src/finding.ts";

@@ -9,8 +9,7 @@
 import { spawnSync } from "node:child_process";
 import { basename } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { runOfHistory } from "@gossip-glomers/checkers";
-import { readStoredRun } from "@gossip-glomers/history";
+import { readStoredRun, runOfHistory } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import { resolveWorkload } from "../src/workload/resolve-workload.ts";
 

@@ -1,8 +1,7 @@
 /** Replies that match no request must be reported in exactly the Maelstrom runs that have them. */
 import { join } from "node:path";
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { explainUnmatchedReplies } from "@gossip-glomers/diagnostics";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { findRuns, readStoredRun } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { CORPUS, SAMPLE } from "./stored-runs.ts";

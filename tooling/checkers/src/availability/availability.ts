@@ -1,7 +1,6 @@
 /** Availability: the fraction of operations that succeeded (MAELSTROM.md 17.1). */
-import type { Operation } from "@gossip-glomers/history";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { float32Datum, float32Ratio } from "../datum/float32.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 
 /** The value of `--availability`: all operations, a fraction from 0 to 1, or no requirement. */

@@ -5,11 +5,19 @@
  * is the sum of all acknowledged adds and some of those that ended with `:info`. It ignores earlier reads and
  * open adds, and is valid if there is no final read.
  */
-import { type Datum, type DatumRecord, EdnList, type Operation } from "@gossip-glomers/history";
+import {
+  type Call,
+  completeOpenCalls,
+  type Datum,
+  type DatumRecord,
+  EdnList,
+  isMarkedFinal,
+  type Operation,
+  pairCalls,
+  type Run,
+} from "@gossip-glomers/history";
 import { operationRecord } from "../datum/operation-record.ts";
-import { type Call, completeOpenCalls, isMarkedFinal, pairCalls } from "../run/calls.ts";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import { mergeValidity, selectVerdict, type Verdict } from "../verdict.ts";
 import {
   type BoundedRead,

@@ -7,10 +7,7 @@
  *
  * A total does not tell which adds it counts, so each read may count an add of unknown outcome or not.
  */
-import type { Operation } from "@gossip-glomers/history";
-import { countBefore } from "../count-before.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import type { Call } from "../run/calls.ts";
+import { type Call, countBefore, getOrAdd, type Operation } from "@gossip-glomers/history";
 import type { Validity } from "../verdict.ts";
 import type { IntegerRange } from "./ranges.ts";
 import { addToSums, isPossibleSum, type Sums, startSums } from "./sums.ts";

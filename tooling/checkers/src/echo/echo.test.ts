@@ -1,8 +1,7 @@
-import { EdnList } from "@gossip-glomers/history";
+import { EdnList, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
-import { runOfHistory } from "../run/run.ts";
 import { checkEcho } from "./echo.ts";
 
 const reply = (text: string) => ({ type: "echo_ok", echo: text, in_reply_to: 1 });

@@ -4,10 +4,8 @@
  * An `info` operation is not checked. A `fail` has no echo and therefore counts as wrong. So a node that
  * replies with a definite error fails this checker, while one that never replies does not.
  */
-import { type Datum, EdnList, isRecord, type Operation } from "@gossip-glomers/history";
+import { type Datum, EdnList, isRecord, type Operation, pairCalls, type Run } from "@gossip-glomers/history";
 import { isSameDatum } from "../datum/identity.ts";
-import { pairCalls } from "../run/calls.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 
 export interface CompletedCall {

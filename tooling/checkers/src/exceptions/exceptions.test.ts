@@ -1,7 +1,6 @@
-import { printEdn } from "@gossip-glomers/history";
+import { printEdn, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { exceptionally, MALFORMED } from "../../test/exceptions/examples.ts";
-import { runOfEvents } from "../run/run.ts";
 import { checkExceptions } from "./exceptions.ts";
 
 describe("checkExceptions", () => {

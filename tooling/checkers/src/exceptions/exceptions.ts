@@ -1,8 +1,14 @@
 /** Jepsen's `unhandled-exceptions`: errors that a client did not expect (MAELSTROM.md 7.2 and 17.1). */
-import { type Datum, type DatumRecord, EdnList, EdnSymbol, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type DatumRecord,
+  EdnList,
+  EdnSymbol,
+  groupBy,
+  type Operation,
+  type Run,
+} from "@gossip-glomers/history";
 import { operationRecord } from "../datum/operation-record.ts";
-import { groupBy } from "../get-or-add.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 
 export interface ExceptionsAnalysis {

@@ -1,8 +1,6 @@
 /** Indexes of a kafka history that the searches for anomalies share. The names are Jepsen's. */
-import type { Operation } from "@gossip-glomers/history";
+import { getOrAdd, type Operation, type Run } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import type { Run } from "../run/run.ts";
 import { isLogFunction, type LogOperation, type MessagesByKey, parseLogOperation } from "./messages.ts";
 import { type VersionOrders, versionOrders } from "./version-order.ts";
 

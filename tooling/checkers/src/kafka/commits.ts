@@ -4,9 +4,14 @@
  *
  * An offset with no message before it is exempt. Many nodes list 0 for a key without a commit.
  */
-import { isClient, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { getOrAdd } from "../get-or-add.ts";
-import { bodyField, typeOf } from "../run/run.ts";
+import {
+  bodyField,
+  getOrAdd,
+  isClient,
+  isExactRecord,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { LogAnalysis } from "./analysis.ts";
 import type { LogCase } from "./cases.ts";
 

@@ -6,10 +6,9 @@
  * As in Maelstrom, there are no write-write edges. Kafka does not isolate writes, so the order of two
  * messages in a log says nothing about their senders.
  */
-import { type DatumRecord, keyword, type Operation } from "@gossip-glomers/history";
+import { type DatumRecord, getOrAdd, keyword, type Operation } from "@gossip-glomers/history";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { Identity } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import { clientOrderRecord, cycleExistsRecord, cycleRecord } from "../transactions/elle/cycle-records.ts";
 import { addRealtimeEdges } from "../transactions/elle/graph/client-order.ts";
 import { findCycles } from "../transactions/elle/graph/cycle-kinds.ts";

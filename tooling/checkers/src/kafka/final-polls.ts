@@ -7,10 +7,9 @@
  * A poll may return any number of messages, so a slow consumer may simply run out of time. A message therefore
  * counts only if the consumer got past its offset, or has stalled.
  */
-import { itemsOf, type Nanoseconds, type Operation, type Process } from "@gossip-glomers/history";
+import { getOrAdd, itemsOf, type Nanoseconds, type Operation, type Process } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, type LogCase } from "./cases.ts";
 import { type LogOperation, type Message, messagesOf } from "./messages.ts";

@@ -1,6 +1,7 @@
 /** Violations of the one-to-one mapping between a log's messages and its offsets. */
+
+import { getOrAdd } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, findObserver, type LogCase } from "./cases.ts";
 

@@ -5,11 +5,17 @@
  * Suppose that offset 1 is acknowledged at 3 s, and a poll that begins at 4 s does not return it. Then offset
  * 0 stopped being the end of the log by 3 s, and the poll lags by at least one second.
  */
-import { type DatumRecord, Float, itemsOf, type Nanoseconds, type Process } from "@gossip-glomers/history";
-import { countBefore } from "../count-before.ts";
+import {
+  countBefore,
+  type DatumRecord,
+  Float,
+  followCalls,
+  getOrAdd,
+  itemsOf,
+  type Nanoseconds,
+  type Process,
+} from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { followCalls } from "../run/calls.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf } from "./cases.ts";
 import type { LogOperation, Message } from "./messages.ts";

@@ -8,13 +8,13 @@ import {
   type Datum,
   type DatumRecord,
   EdnList,
+  getOrAdd,
   itemsOf,
   type Operation,
   type Process,
 } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, type LogCase } from "./cases.ts";
 import type { VersionOrder } from "./version-order.ts";

@@ -3,11 +3,11 @@ import {
   type Datum,
   type DatumRecord,
   EdnList,
+  getOrAdd,
   type Nanoseconds,
   type Operation,
 } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf } from "./cases.ts";
 import { compareIdentities } from "./version-order.ts";

@@ -4,8 +4,9 @@
  * Logs are stored sparsely. Jepsen uses an array indexed by offset, so a node that uses timestamps as offsets
  * makes it run out of memory (jepsen-io/maelstrom#51).
  */
+
+import { getOrAdd } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
 import type { KeyMessages, LogOperation } from "./messages.ts";
 
 export interface LogPosition {

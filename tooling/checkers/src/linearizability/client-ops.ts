@@ -5,11 +5,9 @@
  * is. Checking keys separately is what makes long histories feasible (Horn and Kroening, "Faster
  * linearizability checking via P-compositionality", 2015).
  */
-import { type Datum, isVector, type Operation } from "@gossip-glomers/history";
+import { type Datum, getOrAdd, isVector, type Operation, pairCalls } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import { pairCalls } from "../run/calls.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 import { effectOf, type RegisterEffect, type RegisterOp } from "./register-op.ts";

@@ -1,5 +1,5 @@
 /** A register's indeterminate (`:info`) operations, grouped by effect and indexed by the value they expect. */
-import { groupBy } from "../get-or-add.ts";
+import { groupBy } from "@gossip-glomers/history";
 import { type Entry, NONE } from "./entries.ts";
 import { type Usage, UsageCounts } from "./usage-counts.ts";
 

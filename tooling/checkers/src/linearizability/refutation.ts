@@ -6,7 +6,7 @@
  * last of them had completed, and itself completed before the operation began (compare Gibbons and Korach,
  * "Testing shared memories", 1997).
  */
-import { countBefore } from "../count-before.ts";
+import { countBefore } from "@gossip-glomers/history";
 import { type EncodedHistory, type Entry, NIL, NONE } from "./entries.ts";
 
 /** Returns the refuted operation that completed first, or null. Null does not imply linearizability. */

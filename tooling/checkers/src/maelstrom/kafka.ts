@@ -3,7 +3,7 @@
  * messages that nobody sent, messages that the final polls of some node lack, and offsets that nobody
  * committed. Maelstrom's is unknown wherever its analysis throws, which decides nothing here.
  */
-import { itemsOf, type Operation } from "@gossip-glomers/history";
+import { completeOpenCalls, itemsOf, type Operation, type Run } from "@gossip-glomers/history";
 import { analyse, type LogAnalysis } from "../kafka/analysis.ts";
 import { findAnomalies } from "../kafka/anomalies.ts";
 import type { CasesByType, LogCase } from "../kafka/cases.ts";
@@ -12,9 +12,7 @@ import { findUnseenAtEnd } from "../kafka/final-polls.ts";
 import { type Lag, worstRealtimeLag } from "../kafka/realtime-lag.ts";
 import { kafkaResult } from "../kafka/result.ts";
 import { findUnseen, type Unseen } from "../kafka/unseen.ts";
-import { completeOpenCalls } from "../run/calls.ts";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
 import { FAILURE_ERRORS, findMaelstromFailure, type MaelstromFailure } from "./kafka-failures.ts";
 

@@ -5,10 +5,9 @@
  * key and a wrongly rejected cas. Its verdict is that of the same check on the history without these
  * observations, so it can only be more lenient.
  */
-import { type Datum, type DatumRecord, isVector, keyword } from "@gossip-glomers/history";
+import { type Datum, type DatumRecord, isVector, keyword, lazily, type Run } from "@gossip-glomers/history";
 import { formatValue } from "../datum/format.ts";
 import { validityDatum } from "../datum/validity.ts";
-import { lazily } from "../lazily.ts";
 import {
   checkRegister,
   type LinearizabilityOptions,
@@ -21,7 +20,6 @@ import {
   type RegisterHistory,
   splitByKey,
 } from "../linearizability/client-ops.ts";
-import type { Run } from "../run/run.ts";
 import { type BothVerdicts, mergeValidity, selectVerdict, type Verdict } from "../verdict.ts";
 
 export interface LinKvOptions extends LinearizabilityOptions {

@@ -1,9 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Datum } from "@gossip-glomers/history";
+import { type Datum, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
-import { runOfHistory } from "../run/run.ts";
 import { checkUniqueIds } from "./unique-ids.ts";
 
 const DEFINITION = { maelstromCompat: false };

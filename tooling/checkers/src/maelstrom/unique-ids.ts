@@ -2,8 +2,9 @@
  * The two verdicts on unique-ids. Maelstrom's checker throws if two ids have no order, so its verdict is
  * unknown.
  */
+
+import type { Run } from "@gossip-glomers/history";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import { checkUniqueness, type UniqueIdsAnalysis } from "../unique-ids/unique-ids.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 

@@ -1,8 +1,6 @@
 /** The checker of a workload that is specified by a model, an invariant, or both. */
-import type { Datum, DatumRecord } from "@gossip-glomers/history";
+import type { Call, Datum, DatumRecord, Run } from "@gossip-glomers/history";
 import { operationRecord } from "../datum/operation-record.ts";
-import type { Call } from "../run/calls.ts";
-import type { Run } from "../run/run.ts";
 import { mergeValidity, type Verdict } from "../verdict.ts";
 import { checkInvariant, type ViolatedInvariant } from "./check-invariant.ts";
 import { checkModel, type KeyResult, type ModelOptions } from "./check-model.ts";

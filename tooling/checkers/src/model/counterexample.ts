@@ -1,5 +1,5 @@
 /** Collects the evidence for an invalid key. That takes further searches, so it waits until somebody asks. */
-import { lazily } from "../lazily.ts";
+import { lazily } from "@gossip-glomers/history";
 import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
 import type { DescribedCall } from "./describe-call.ts";
 import type { AnyModel, ModelEntry, Partition } from "./partitions.ts";

@@ -4,7 +4,7 @@
  * Linearizability is local (Herlihy and Wing 1990), so keys can be checked separately (Horn and Kroening,
  * "Faster linearizability checking via P-compositionality", 2015).
  */
-import { getOrAdd } from "../get-or-add.ts";
+import { getOrAdd } from "@gossip-glomers/history";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 import type { AnyOperation, Model } from "./model.ts";
 import { guard } from "./model-error.ts";

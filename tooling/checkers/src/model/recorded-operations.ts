@@ -1,6 +1,5 @@
 /** Converts a history to the operations that models and invariants see. */
-import type { Operation } from "@gossip-glomers/history";
-import { type Call, pairCalls } from "../run/calls.ts";
+import { type Call, type Operation, pairCalls } from "@gossip-glomers/history";
 import { readErrorName } from "../run/error-name.ts";
 import type { RecordedOperation } from "./model.ts";
 import { toJson } from "./values.ts";

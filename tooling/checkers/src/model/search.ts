@@ -18,7 +18,7 @@
  *
  * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
  */
-import { groupBy } from "../get-or-add.ts";
+import { groupBy } from "@gossip-glomers/history";
 import type { ResumableSearch, SearchStatus } from "../linearizability/search-runner.ts";
 import { type Usage, UsageCounts } from "../linearizability/usage-counts.ts";
 import { guard } from "./model-error.ts";

@@ -1,8 +1,7 @@
-import { printEdn } from "@gossip-glomers/history";
+import { printEdn, runOfEvents } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Script } from "../../test/script.ts";
-import { runOfEvents } from "../run/run.ts";
 import { checkNet } from "./net.ts";
 
 describe("checkNet", () => {

@@ -5,9 +5,8 @@
  * nodes and services, including gossip, acknowledgements and messages that a partition dropped. It divides by
  * all client operations, including reads.
  */
-import { type Datum, involvesClient, type SendEvent } from "@gossip-glomers/history";
+import { type Datum, involvesClient, type Run, type SendEvent } from "@gossip-glomers/history";
 import { float32Datum, float32Ratio } from "../datum/float32.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 
 type MessageCounts = Record<"send-count" | "recv-count" | "msg-count", number>;

@@ -2,8 +2,7 @@
  * Finds replies that may have been late only because the machine was overloaded. If the workbench's own
  * timers were delayed, it may have read a punctual reply with the same delay.
  */
-import type { Nanoseconds, NodeFaultEvent } from "@gossip-glomers/history";
-import type { Run } from "../run/run.ts";
+import type { Nanoseconds, NodeFaultEvent, Run } from "@gossip-glomers/history";
 import { findLateRequest } from "./late-reply.ts";
 
 /** The longest time that a client waits for a reply. */

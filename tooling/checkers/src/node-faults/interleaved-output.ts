@@ -4,8 +4,7 @@
  * Two threads each print a message and then a newline. If they interleave, both messages end up on one line
  * (`trailing-text`), and an empty line follows (`not-json`).
  */
-import type { Nanoseconds, NodeFaultEvent } from "@gossip-glomers/history";
-import type { Run } from "../run/run.ts";
+import type { Nanoseconds, NodeFaultEvent, Run } from "@gossip-glomers/history";
 
 /** The maximum time between the two newlines. */
 const MAX_GAP_NS: Nanoseconds = 50e6;

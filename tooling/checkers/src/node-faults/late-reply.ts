@@ -1,7 +1,15 @@
 /** Matches a late reply with its request. */
-import { isExactRecord, type NodeFaultEvent, readExactJson, type SendEvent } from "@gossip-glomers/history";
-import { type ClientRequest, clientRequests } from "../run/requests.ts";
-import { bodyField, type Run, typeOf } from "../run/run.ts";
+import {
+  bodyField,
+  type ClientRequest,
+  clientRequests,
+  isExactRecord,
+  type NodeFaultEvent,
+  type Run,
+  readExactJson,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 
 /** If the fault is a late reply, returns the request that its `in_reply_to` names. */
 export function findLateRequest(run: Run, event: NodeFaultEvent): ClientRequest | undefined {

@@ -1,7 +1,6 @@
-import { keyword, type NodeFault } from "@gossip-glomers/history";
+import { keyword, type NodeFault, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { Script } from "../../test/script.ts";
-import { runOfEvents } from "../run/run.ts";
 import { checkNodeFaults } from "./node-faults.ts";
 
 test.each<[fault: NodeFault, valid: boolean]>([

@@ -6,9 +6,14 @@
  * still end with "Everything looks good!". Here such a fault makes the run invalid, except with
  * `maelstromCompat`.
  */
-import { listFaults, type Nanoseconds, type NodeFault, type NodeFaultEvent } from "@gossip-glomers/history";
+import {
+  listFaults,
+  type Nanoseconds,
+  type NodeFault,
+  type NodeFaultEvent,
+  type Run,
+} from "@gossip-glomers/history";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 import { findRepliesDelayedByLoad } from "./busy-machine.ts";
 import { findInterleavedLine } from "./interleaved-output.ts";

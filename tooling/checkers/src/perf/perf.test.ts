@@ -1,7 +1,7 @@
+import { runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
-import { runOfHistory } from "../run/run.ts";
 import { latencies, okLatenciesMs, quantiles } from "./perf.ts";
 
 test("latencies are those of completed operations, in the order of their invocations", () => {

@@ -1,7 +1,5 @@
 /** The latencies of operations, which Maelstrom plots (MAELSTROM.md 17.2). */
-import type { Nanoseconds, Operation } from "@gossip-glomers/history";
-import { followCalls, pairCalls } from "../run/calls.ts";
-import type { Run } from "../run/run.ts";
+import { followCalls, type Nanoseconds, type Operation, pairCalls, type Run } from "@gossip-glomers/history";
 import type { Verdict } from "../verdict.ts";
 
 /** One completed client operation. */

@@ -2,7 +2,7 @@
  * Runs all checkers on one run, and combines their verdicts into the map that Maelstrom writes to results.edn
  * (MAELSTROM.md 17.1).
  */
-import type { DatumRecord, Operation } from "@gossip-glomers/history";
+import type { DatumRecord, Operation, Run } from "@gossip-glomers/history";
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
@@ -12,7 +12,6 @@ import { checkNodeFaults } from "../node-faults/node-faults.ts";
 import { checkPerf } from "../perf/perf.ts";
 import type { CheckOptions } from "../run/check-options.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
-import type { Run } from "../run/run.ts";
 import { checkStats } from "../stats/stats.ts";
 import { type BothVerdicts, mergeValidity, type Validity, type Verdict } from "../verdict.ts";
 import type { AnyAnalysis, WorkloadAnalysis } from "./analysis.ts";

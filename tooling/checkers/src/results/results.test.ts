@@ -1,10 +1,9 @@
-import { keyword, type Operation, prettyEdn } from "@gossip-glomers/history";
+import { keyword, type Operation, prettyEdn, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { echoRun } from "../../test/echo/examples.ts";
 import { sequentialHistory } from "../../test/script.ts";
 import { checkEcho } from "../echo/echo.ts";
-import { runOfEvents, runOfHistory } from "../run/run.ts";
 import { checkSetFull } from "../set-full/set-full.ts";
 import { mergeValidity, selectVerdict, type Validity } from "../verdict.ts";
 import { type Checker, judge, otherVerdict, resultsDatum } from "./judge.ts";

@@ -1,8 +1,7 @@
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, pairCalls } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { historyOf } from "../../test/script-lines.ts";
-import { pairCalls } from "./calls.ts";
 
 function indices(history: readonly Operation[]): readonly (readonly [number, number | null])[] {
   return pairCalls(history).map(({ invocation, completion }) => [

@@ -1,6 +1,6 @@
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { Script } from "../../test/script.ts";
-import { runOfEvents } from "./run.ts";
 
 test("an invocation inherits its completion's client, node and request, but not its reply", () => {
   const script = new Script();

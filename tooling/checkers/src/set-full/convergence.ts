@@ -7,10 +7,8 @@
  *
  * An add of unknown outcome may take effect at any time after its invocation, or never.
  */
-import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Call, type Datum, getOrAdd, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import { getOrAdd } from "../get-or-add.ts";
-import type { Call } from "../run/calls.ts";
 import type { Validity } from "../verdict.ts";
 import { isAdd, type SetRead } from "./timeline.ts";
 

@@ -1,6 +1,5 @@
 /** Finds the reads by which a set must have converged. Only broadcast marks them; g-set and Jepsen do not. */
-import type { Nanoseconds, Operation } from "@gossip-glomers/history";
-import { type Call, isMarkedFinal } from "../run/calls.ts";
+import { type Call, isMarkedFinal, type Nanoseconds, type Operation } from "@gossip-glomers/history";
 
 /** A shorter pause in a history is not taken for the time that a test gives its nodes to recover. */
 const MIN_RECOVERY_NS: Nanoseconds = 1e9;

@@ -6,13 +6,19 @@
  * fields. The time that an element takes to spread affects neither verdict, and is reported as
  * `stable-latencies`.
  */
-import { type Datum, type DatumRecord, EdnList, keyword, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type DatumRecord,
+  EdnList,
+  keyword,
+  type Operation,
+  pairCalls,
+  type Run,
+} from "@gossip-glomers/history";
 import { identityOf } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import { quantiles } from "../perf/perf.ts";
-import { pairCalls } from "../run/calls.ts";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
 import { type Convergence, checkConvergence } from "./convergence.ts";
 import { findFinalReads } from "./final-reads.ts";

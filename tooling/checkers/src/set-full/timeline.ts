@@ -5,10 +5,9 @@
  * of the reads: they are visited in reverse order of invocation, and each touches only the elements that it
  * contains. `ElementTracker` infers the absences from the gaps.
  */
-import { type Datum, EdnList, isVector, type Operation } from "@gossip-glomers/history";
+import { type Call, type Datum, EdnList, isVector, type Operation } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
 import { type Identity, identityOf } from "../datum/identity.ts";
-import type { Call } from "../run/calls.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 
 /** A successful read. */

@@ -1,9 +1,8 @@
-import { type Operation, printEdn } from "@gossip-glomers/history";
+import { type Operation, printEdn, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
 import { checkAvailability } from "../availability/availability.ts";
-import { runOfHistory } from "../run/run.ts";
 import { checkStats } from "./stats.ts";
 
 const outcome = fc.constantFrom<"ok" | "fail" | "info">("ok", "fail", "info");

@@ -2,8 +2,7 @@
  * Jepsen's `stats`: counts completions by type, and requires each function to succeed once (MAELSTROM.md
  * 17.1).
  */
-import type { DatumRecord, Operation } from "@gossip-glomers/history";
-import type { Run } from "../run/run.ts";
+import type { DatumRecord, Operation, Run } from "@gossip-glomers/history";
 import type { Verdict } from "../verdict.ts";
 
 /** Functions of kafka that are not expected to succeed. Maelstrom exempts them in every workload. */

@@ -6,8 +6,9 @@
  * checks in isolation/. Maelstrom's is Elle's, quirks included: elle/. If a history is invalid for both, the
  * result is Elle's, because it lists every kind of anomaly under the names that users know.
  */
+
+import type { Run } from "@gossip-glomers/history";
 import type { CheckOptions } from "../run/check-options.ts";
-import type { Run } from "../run/run.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 import { type Decision, decideModels, type UndecidedModel, type ViolatedModel } from "./decide.ts";
 import { analyzeLikeElle, type ElleAnalysis, emptyAnalysis, type Workload } from "./elle/analysis.ts";

@@ -2,9 +2,8 @@
  * Parses a history into transactions: it pairs each invocation with its completion, and splits the value into
  * micro-operations. Malformed input is rejected here, so later stages can rely on the types.
  */
-import { type Datum, isVector, itemsOf, Keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, followCalls, isVector, itemsOf, Keyword, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
-import { followCalls } from "../run/calls.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 
 /** The function of a write in a micro-operation: `append` for lists, `w` for registers. */

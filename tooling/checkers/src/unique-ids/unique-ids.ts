@@ -1,9 +1,7 @@
 /** Unique ids: no two acknowledged ids may be equal (MAELSTROM.md 10.2). */
-import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Datum, groupBy, type Operation, type Run } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
 import { identityOf } from "../datum/identity.ts";
-import { groupBy } from "../get-or-add.ts";
-import type { Run } from "../run/run.ts";
 import type { Verdict } from "../verdict.ts";
 
 /** Jepsen lists this many of the most frequent duplicates. */

@@ -1,10 +1,9 @@
-import { type Datum, EdnList, isVector, type Operation } from "@gossip-glomers/history";
+import { type Datum, EdnList, isVector, type Operation, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkCounter } from "../../src/counter/counter.ts";
 import { addOptionalDelta, type IntegerRange, includes } from "../../src/counter/ranges.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { historyOf } from "../script-lines.ts";
 import { COUNTER_EDITS, VALID_COUNTER } from "./examples.ts";
 

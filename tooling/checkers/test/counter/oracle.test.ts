@@ -1,8 +1,9 @@
 /** Compares the verdict on counters with a search through all sets of visible adds. It shares no code with the checker. */
+
+import { runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkCounter } from "../../src/counter/counter.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import type { Validity } from "../../src/verdict.ts";
 import { ORACLE_RUNS, type PlannedCall, plannedCalls, toHistory } from "../convergence-histories.ts";
 

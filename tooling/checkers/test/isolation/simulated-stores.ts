@@ -2,8 +2,7 @@
  * Long histories of correct stores, for tests and the benchmark. Requests follow Maelstrom's generator
  * (MAELSTROM.md 10.8): one to four steps, and each live key twice as likely as the one before it.
  */
-import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
-import { getOrAdd } from "../../src/get-or-add.ts";
+import { type Datum, getOrAdd, keyword, type Operation } from "@gossip-glomers/history";
 import type { DataType } from "../../src/transactions/isolation/reads-from.ts";
 import { randomFrom } from "../random-from.ts";
 

@@ -1,8 +1,7 @@
-import { itemsOf, Keyword, type Operation, printEdn } from "@gossip-glomers/history";
+import { itemsOf, Keyword, type Operation, printEdn, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkKafka } from "../../src/maelstrom/kafka.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { historyOf } from "../script-lines.ts";
 import {
   EARLY_MAELSTROM_LOG,

@@ -2,11 +2,10 @@
  * Compares the anomalies of logs with a naive implementation of their definitions (MAELSTROM.md 14.2). The
  * random histories have so few keys, messages and offsets that every type of anomaly occurs.
  */
-import { type Datum, isRecord, keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, isRecord, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkKafka } from "../../src/maelstrom/kafka.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 
 const KEYS = ["a", "b"];
 const PROCESSES = [0, 1, 2];

@@ -1,10 +1,9 @@
 /** Compares the worst realtime lag with a brute-force search over all polls, keys and offsets. */
-import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { analyse } from "../../src/kafka/analysis.ts";
 import { type Lag, worstRealtimeLag } from "../../src/kafka/realtime-lag.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 
 interface Step {
   readonly process: number;

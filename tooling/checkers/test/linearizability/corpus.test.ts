@@ -1,10 +1,9 @@
 /** Checks logs whose verdicts are known: a sample of ours, and in the full corpus those of Porcupine's tests. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { CORPUS, SAMPLE } from "../corpus-runs.ts";
 import { historyOf } from "../script-lines.ts";
 

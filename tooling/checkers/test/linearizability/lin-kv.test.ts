@@ -1,8 +1,7 @@
-import { keyword, type Operation, printEdn } from "@gossip-glomers/history";
+import { keyword, type Operation, printEdn, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey, type LinKvOptions } from "../../src/maelstrom/lin-kv.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import type { SearchProgress } from "../../src/search-budget.ts";
 import { historyOf } from "../script-lines.ts";
 import { HOPELESS_SEARCH, VALID_REGISTER, withError } from "./examples.ts";

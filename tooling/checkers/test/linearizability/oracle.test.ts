@@ -1,14 +1,13 @@
 /**
  * Compares the checker with a brute-force oracle. Set GLOMERS_ORACLE_HISTORIES to run more than the sample.
  */
-import { type Datum, keyword, type Operation, printEdn } from "@gossip-glomers/history";
+import { type Datum, keyword, type Operation, printEdn, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { splitByKey } from "../../src/linearizability/client-ops.ts";
 import { encodeHistory } from "../../src/linearizability/entries.ts";
 import { findRefutedOp } from "../../src/linearizability/refutation.ts";
 import { Search } from "../../src/linearizability/search.ts";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { randomFrom } from "../random-from.ts";
 import { isLinearizable } from "./oracle.ts";
 import { simulateRegister } from "./simulated-register.ts";

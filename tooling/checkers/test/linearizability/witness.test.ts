@@ -1,9 +1,7 @@
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, pairCalls, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
 import { findRegisterWitness } from "../../src/model/register-model.ts";
-import { pairCalls } from "../../src/run/calls.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { isLinearizable } from "./oracle.ts";
 import { simulateRegister } from "./simulated-register.ts";
 

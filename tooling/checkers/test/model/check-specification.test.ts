@@ -1,11 +1,17 @@
-import { type Datum, keyword, type Operation, type OperationType } from "@gossip-glomers/history";
+import {
+  type Datum,
+  keyword,
+  type Operation,
+  type OperationType,
+  type Run,
+  runOfHistory,
+} from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkSpecification } from "../../src/model/check-specification.ts";
 import type { Json, Model, Specification } from "../../src/model/model.ts";
 import { ModelError } from "../../src/model/model-error.ts";
 import { judge } from "../../src/results/judge.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { type Run, runOfHistory } from "../../src/run/run.ts";
 import { TEST_OBJECTS } from "./models.ts";
 import { simulateObject } from "./simulated-object.ts";
 

@@ -1,10 +1,9 @@
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkSpecification } from "../../src/model/check-specification.ts";
 import { createGuidedSearch } from "../../src/model/guided-search.ts";
 import { partitionCalls } from "../../src/model/partitions.ts";
 import { recordCalls } from "../../src/model/recorded-operations.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { historyOf } from "../script-lines.ts";
 import { TEST_OBJECTS, type TestObject } from "./models.ts";
 import { simulateObject } from "./simulated-object.ts";

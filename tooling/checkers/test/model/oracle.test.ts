@@ -1,9 +1,7 @@
 /** Compares the general search with trying every order, on small random histories of four objects. */
-import { Keyword, type Operation } from "@gossip-glomers/history";
+import { type Call, Keyword, type Operation, pairCalls, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkSpecification } from "../../src/model/check-specification.ts";
-import { type Call, pairCalls } from "../../src/run/calls.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { type Response, TEST_OBJECTS, type TestObject } from "./models.ts";
 import { simulateObject } from "./simulated-object.ts";
 

@@ -1,6 +1,5 @@
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkSetFull } from "../../src/set-full/set-full.ts";
 import { historyOf } from "../script-lines.ts";
 

@@ -1,7 +1,8 @@
 /** Compares the verdict on sets with a search through all executions. It shares no code with the checker. */
+
+import { runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkSetFull } from "../../src/set-full/set-full.ts";
 import type { Validity } from "../../src/verdict.ts";
 import { ORACLE_RUNS, type PlannedCall, plannedCalls, toHistory } from "../convergence-histories.ts";

@@ -1,8 +1,7 @@
-import { type Datum, EdnList, type Operation, printEdn } from "@gossip-glomers/history";
+import { type Datum, EdnList, type Operation, printEdn, runOfHistory } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkSetFull } from "../../src/set-full/set-full.ts";
 import { historyOf } from "../script-lines.ts";
 import { SET_EDITS, VALID_SET } from "./examples.ts";

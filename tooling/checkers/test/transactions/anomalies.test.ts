@@ -1,8 +1,7 @@
 /** Elle's anomalies, and the quirks that Maelstrom's verdict must keep. */
-import { EdnList, Keyword, type Operation } from "@gossip-glomers/history";
+import { EdnList, Keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkListAppend, checkRwRegister } from "../../src/transactions/check.ts";
 import { consistencyModelNames } from "../../src/transactions/elle/model/consistency-models.ts";
 import { boundsOf } from "../../src/transactions/models.ts";

@@ -1,8 +1,7 @@
 /** Compares the port of Elle with the results that the real Maelstrom stored, run by run and kind by kind. */
-import { type Datum, EdnList, isRecord, isVector, Keyword } from "@gossip-glomers/history";
+import { type Datum, EdnList, isRecord, isVector, Keyword, runOfHistory } from "@gossip-glomers/history";
 import { readHistory, readResults } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkListAppend, checkRwRegister } from "../../src/transactions/check.ts";
 import { compareKinds } from "../../src/transactions/elle/agreement.ts";
 import type { Verdict } from "../../src/verdict.ts";

@@ -1,7 +1,6 @@
 /** The verdict by the definition, and where it differs from Maelstrom's. */
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { runOfHistory } from "../../src/run/run.ts";
 import { checkListAppend, checkRwRegister, type TransactionVerdict } from "../../src/transactions/check.ts";
 import { consistencyModelNames } from "../../src/transactions/elle/model/consistency-models.ts";
 import { CLIENT_ORDERS, ISOLATION_LEVELS } from "../../src/transactions/isolation/guarantee.ts";

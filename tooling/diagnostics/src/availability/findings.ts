@@ -1,6 +1,7 @@
 /** Explains a run in which fewer operations succeeded than `--availability` requires. */
 
-import type { AvailabilityAnalysis, Run } from "@gossip-glomers/checkers";
+import type { AvailabilityAnalysis } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

@@ -2,8 +2,7 @@
  * Recognises nodes that each keep their own state, and never share it. That is a solution for a single node,
  * run on several. The evidence is that every message of the run is from or to a client.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { isClient } from "@gossip-glomers/history";
+import { isClient, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Advice } from "../wording/phrase.ts";
 

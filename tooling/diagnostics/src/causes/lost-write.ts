@@ -1,9 +1,14 @@
 /** States the fate of a write that a read lacks. evidence/write-fate.ts decides it. */
 
-import { type Run, typeOf } from "@gossip-glomers/checkers";
-import { type DropReason, isClient, type SendEvent } from "@gossip-glomers/history";
+import {
+  type DropReason,
+  isClient,
+  Journal,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Handling } from "../evidence/handling.ts";
-import { Journal } from "../evidence/journal.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import {
   type Carriers,

@@ -5,8 +5,7 @@
  *     (n0 is killed, and restarts)
  *     n0 → c2   read_ok   with the older value
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { listCrashes, type Nanoseconds } from "@gossip-glomers/history";
+import { listCrashes, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";

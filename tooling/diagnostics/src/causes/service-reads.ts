@@ -5,9 +5,16 @@
  * The callers have established that the client's read is wrong. These functions only say where the old data
  * came from.
  */
-import { exchangeOf, isSameDatum, type Run } from "@gossip-glomers/checkers";
-import { isClient, isKvService, type Operation, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import { isSameDatum } from "@gossip-glomers/checkers";
+import {
+  exchangeOf,
+  isClient,
+  isKvService,
+  Journal,
+  type Operation,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";

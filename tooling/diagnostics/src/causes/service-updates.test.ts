@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { ExactJson } from "@gossip-glomers/history";
+import { type ExactJson, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";

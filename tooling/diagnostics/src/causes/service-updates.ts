@@ -10,9 +10,8 @@
  *
  * So the recognisers compare an update with the node's last read and with the key's previous update.
  */
-import { bodyField, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
-import { isFromPeer, Journal } from "../evidence/journal.ts";
+import { isSameDatum } from "@gossip-glomers/checkers";
+import { bodyField, isFromPeer, Journal, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { mentions } from "../evidence/message-body.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";

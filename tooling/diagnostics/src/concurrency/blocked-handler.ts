@@ -5,15 +5,17 @@
  * left out where a fault of the network may only have delayed the handler.
  */
 
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
   type BlockedHandler,
+  bodyField,
   type GoroutineWait,
+  Journal,
   listOutages,
   type Nanoseconds,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { messageStep } from "../steps/steps.ts";

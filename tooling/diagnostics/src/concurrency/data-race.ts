@@ -3,8 +3,7 @@
  * access, and another one made the `second` during the pause.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
-import type { DataRace, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import type { DataRace, MemoryAccess, Nanoseconds, Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

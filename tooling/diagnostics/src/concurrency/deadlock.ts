@@ -3,8 +3,13 @@
  * without unlocking it, or a cycle in the wait-for graph. Locking a mutex twice is a cycle with one edge.
  */
 
-import { clientRequests, type Run } from "@gossip-glomers/checkers";
-import type { Deadlock, LockWait, Nanoseconds } from "@gossip-glomers/history";
+import {
+  clientRequests,
+  type Deadlock,
+  type LockWait,
+  type Nanoseconds,
+  type Run,
+} from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Step } from "../story.ts";

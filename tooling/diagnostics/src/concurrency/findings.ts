@@ -1,7 +1,13 @@
 /** Explains what the hooks in a Go program observed: data races, deadlocks and blocked handlers. */
 
-import { groupBy, type NodeFaultsAnalysis, type Run } from "@gossip-glomers/checkers";
-import type { ConcurrencyFault, NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
+import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
+import {
+  type ConcurrencyFault,
+  groupBy,
+  type NodeFault,
+  type NodeFaultEvent,
+  type Run,
+} from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { explainBlockedHandler } from "./blocked-handler.ts";

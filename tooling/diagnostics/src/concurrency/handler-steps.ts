@@ -1,7 +1,6 @@
 /** The steps of a story that take place inside a node, and the messages that led to them. */
 
-import type { Run } from "@gossip-glomers/checkers";
-import type { LockCall, Nanoseconds } from "@gossip-glomers/history";
+import type { LockCall, Nanoseconds, Run } from "@gossip-glomers/history";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Phrase } from "../wording/phrase.ts";

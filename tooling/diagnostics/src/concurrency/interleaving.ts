@@ -6,8 +6,14 @@
  * handler that ran during the pause.
  */
 
-import { perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, Preemption, SendEvent } from "@gossip-glomers/history";
+import {
+  type Nanoseconds,
+  type Preemption,
+  perRun,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Story } from "../story.ts";
 
 export interface NodePreemption extends Preemption {

@@ -5,8 +5,7 @@
  * finding of that answer is inferred from messages alone. This adds what happened inside the node.
  */
 
-import { type Run, typeOf } from "@gossip-glomers/checkers";
-import type { LockGap, SourceLine } from "@gossip-glomers/history";
+import { type LockGap, type Run, type SourceLine, typeOf } from "@gossip-glomers/history";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";

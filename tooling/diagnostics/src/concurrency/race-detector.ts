@@ -5,8 +5,7 @@
  * A report has a header and a stack for each of two accesses, and then the stacks that started the goroutines.
  */
 
-import { groupBy, type Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

@@ -1,6 +1,5 @@
 /** Warns of the nodes whose final state was not checked, in the workloads that end with a read on each node. */
-import { type Call, groupBy, type Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { type Call, groupBy, type Operation, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

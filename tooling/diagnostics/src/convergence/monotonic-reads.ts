@@ -2,8 +2,7 @@
  * Finds violations of monotonic reads (Terry et al. 1994) at one node: a grow-only value that goes down.
  * Eventual consistency allows that, but a replica that merges correctly never does it, unless it was killed.
  */
-import { countBefore, groupBy, type Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type LazyCase } from "../finding/build-findings.ts";

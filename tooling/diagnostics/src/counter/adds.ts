@@ -1,7 +1,15 @@
 /** The adds of a run, as the nodes saw them. */
-import { deltaOf, exchangeOf, pairCalls, perRun, type Run } from "@gossip-glomers/checkers";
-import type { Operation, SendEvent } from "@gossip-glomers/history";
-import { Journal, type TracePosition } from "../evidence/journal.ts";
+import { deltaOf } from "@gossip-glomers/checkers";
+import {
+  exchangeOf,
+  Journal,
+  type Operation,
+  pairCalls,
+  perRun,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 
 /** An add that reached its node, and did not fail. Its outcome may be unknown. */
 export interface Add {

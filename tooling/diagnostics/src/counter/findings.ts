@@ -10,12 +10,11 @@ import {
   abbreviate,
   type BoundedRead,
   type CounterAnalysis,
-  groupBy,
   isPossibleSum,
   type JudgedRead,
-  type Run,
   totalOf,
 } from "@gossip-glomers/checkers";
+import { groupBy, type Run } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";

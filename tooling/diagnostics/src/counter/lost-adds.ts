@@ -8,10 +8,8 @@
  *   then in the next such message.
  * - Otherwise any message may carry the add if it follows the add in Lamport's happened-before order.
  */
-import { groupBy, type Run } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import { groupBy, Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts";
-import { Journal, type TracePosition } from "../evidence/journal.ts";
 import type { Carriers } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";

@@ -9,10 +9,9 @@
  * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
+import { Journal, type Run } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite, explainRelayedOverwrite } from "../causes/service-updates.ts";
-import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
 import { hasDecrements, listAdds, listAddsAt } from "./adds.ts";

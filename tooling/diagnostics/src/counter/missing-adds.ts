@@ -2,9 +2,7 @@
  * Recognises which adds a wrong total lacks. These recognisers look only at the clients' operations and the
  * test's faults, so they fit any design of a counter.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { listCrashes } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import { Journal, listCrashes, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";

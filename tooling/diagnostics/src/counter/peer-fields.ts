@@ -1,7 +1,15 @@
 /** The fields in which nodes may send each other counts. Their names do not matter: each one is tried. */
-import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { type ExactJson, isExactRecord, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes } from "../evidence/journal.ts";
+import {
+  bodyField,
+  type ExactJson,
+  groupBy,
+  isBetweenNodes,
+  isExactRecord,
+  perRun,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 
 /** One field of one type of message, such as the `delta` of a `gossip`. */

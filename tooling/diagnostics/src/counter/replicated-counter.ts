@@ -4,7 +4,7 @@
  * A total that is too low may lack adds that never reached the reading node. Otherwise the story quotes
  * the last messages that it received.
  */
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";

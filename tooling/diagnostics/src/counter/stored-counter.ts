@@ -5,13 +5,12 @@
  * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
  * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
  */
-import { exchangeOf, type Run } from "@gossip-glomers/checkers";
+import { exchangeOf, isBetweenNodes, type Run } from "@gossip-glomers/history";
 import {
   explainNoOpCas,
   explainReadWithoutServiceCall,
   explainStaleServiceRead,
 } from "../causes/service-reads.ts";
-import { isBetweenNodes } from "../evidence/journal.ts";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
 import { listCounterNodes } from "./adds.ts";

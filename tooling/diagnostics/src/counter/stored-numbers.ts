@@ -1,5 +1,6 @@
 /** The calls with which nodes store a counter's numbers in a key-value service. */
-import { isSameDatum, perRun, type Run } from "@gossip-glomers/checkers";
+import { isSameDatum } from "@gossip-glomers/checkers";
+import { perRun, type Run } from "@gossip-glomers/history";
 import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 
 export function getStorageKey({ service, key }: ServiceCall): string {

@@ -10,9 +10,8 @@
  * background. It needs the outcome of every add and every update, and each node must store its own adds.
  * A node is blamed only if its sums differ in the direction in which the total is wrong.
  */
-import type { Run } from "@gossip-glomers/checkers";
+import { Journal, type Run } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
-import { Journal } from "../evidence/journal.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";

@@ -1,6 +1,6 @@
 /** Warnings about a counter whose reads are not wrong. */
-import { type CounterAnalysis, isInteger, type Run, totalOf } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { type CounterAnalysis, isInteger, totalOf } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import { buildFindings } from "../finding/build-findings.ts";

@@ -1,7 +1,6 @@
 /** The symptom that the counter's recognisers explain. A cause must agree with its direction and size. */
 
-import type { Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { Operation, Run } from "@gossip-glomers/history";
 import type { Reading } from "../causes/lost-write.ts";
 import { isAcknowledged, listAdds, sumDeltas } from "./adds.ts";
 

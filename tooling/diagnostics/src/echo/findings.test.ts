@@ -1,6 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkEcho } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";

@@ -1,13 +1,6 @@
 /** Explains echoes with the wrong text, and echo requests that a node refused. */
-import {
-  bodyField,
-  type CompletedCall,
-  type EchoAnalysis,
-  echoOf,
-  exchangeOf,
-  type Run,
-} from "@gossip-glomers/checkers";
-import { printExactJson } from "@gossip-glomers/history";
+import { type CompletedCall, type EchoAnalysis, echoOf } from "@gossip-glomers/checkers";
+import { bodyField, exchangeOf, printExactJson, type Run } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";

@@ -17,10 +17,10 @@
  * the number or of an ancestor, a field name above it (`{"log-9":[7]}`), or a field of the request that is
  * answered.
  */
-import { getOrAdd } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
   type ExactRecord,
+  getOrAdd,
   isExactList,
   isExactRecord,
   type SendEvent,

@@ -1,10 +1,8 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import type { SendEvent } from "@gossip-glomers/history";
+import { isBetweenNodes, runOfEvents, type SendEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { nameFieldPaths } from "../../test/field-names.ts";
 import { inferFieldRoles } from "./field-roles.ts";
-import { isBetweenNodes } from "./journal.ts";
 import { Occurrences } from "./occurrences.ts";
 
 type Encoder = (value: number) => SendEvent["body"];

@@ -12,16 +12,18 @@
  * leader's reply contains the result that the client gets, and a backup's does not. So every request with a
  * result votes on whether its receiver is a real handler.
  */
-import { getOrAdd, lazily, type Run } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
+  getOrAdd,
   isExactList,
   isExactRecord,
   isNode,
+  Journal,
+  lazily,
   printExactJson,
+  type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { Journal } from "./journal.ts";
 import { containsError, ENVELOPE_FIELDS, fingerprintMessage, mentions } from "./message-body.ts";
 
 /** One hop of a forwarded request. */

@@ -4,10 +4,15 @@
  * No message says for which request it was sent. If the node was handling several at once, the results
  * include the messages of all of them.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { isClient, type SendEvent } from "@gossip-glomers/history";
+import {
+  isBetweenNodes,
+  isClient,
+  Journal,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import type { Handling } from "./handling.ts";
-import { isBetweenNodes, Journal, type TracePosition } from "./journal.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
 
 /** A request to another node. */

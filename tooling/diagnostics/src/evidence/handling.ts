@@ -4,10 +4,16 @@
  * If c1 asks the follower n1, which forwards the request to its leader n0, then n0 is the *handler*. A stale
  * result is n0's mistake, and what n0 knew when the forward arrived is what counts.
  */
-import { exchangeOf, perRun, type Run } from "@gossip-glomers/checkers";
-import type { Operation, SendEvent } from "@gossip-glomers/history";
+import {
+  exchangeOf,
+  Journal,
+  type Operation,
+  perRun,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";
-import { Journal, type TracePosition } from "./journal.ts";
 
 export interface Handling {
   /** The handler: the last node to which the request was forwarded, or else the one that was asked. */

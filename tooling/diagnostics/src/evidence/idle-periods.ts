@@ -4,8 +4,13 @@
  * A typical cause is a gossip timer that is checked only in the loop that blocks on stdin. Such a node works
  * while clients keep it busy, and keeps its last values to itself once they stop.
  */
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes, type Journal, type TracePosition } from "./journal.ts";
+import {
+  isBetweenNodes,
+  type Journal,
+  type Nanoseconds,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 
 /** A message that is sent within this time of an arrival may be a reaction to it. */
 export const MAX_REACTION_NS: Nanoseconds = 1e8;

@@ -1,7 +1,6 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
+import { Journal, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { Journal } from "./journal.ts";
 
 test("matches a reply to its request by a repeated id, whatever the field is called", () => {
   const script = new Script();

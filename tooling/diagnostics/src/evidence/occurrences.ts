@@ -10,10 +10,15 @@
  * Only nodes to which clients sent requests are tracked, because only their reads show what they know. Any
  * other node is treated like a service: its inputs are ignored, and the numbers that it sends are "external".
  */
-import { getOrAdd, type Run } from "@gossip-glomers/checkers";
-import { isClient, type OperationEvent, type SendEvent } from "@gossip-glomers/history";
+import {
+  getOrAdd,
+  isClient,
+  Journal,
+  type OperationEvent,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { type FieldPath, FieldPaths } from "./field-paths.ts";
-import { Journal } from "./journal.ts";
 import { type KeyedDatum, valuesReadBy, valuesWrittenBy } from "./operation-values.ts";
 import { type WrittenValue, WrittenValues } from "./written-values.ts";
 

@@ -1,6 +1,5 @@
 /** Finds what belongs to an operation of the history: its invocation and its messages. */
-import { pairCalls, perRun, type Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/history";
 
 /** The ids of an operation's request and reply, as far as the trace has them. */
 export function operationMessageIds(run: Run, index: number): readonly number[] {

@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { listServiceCalls } from "./service-calls.ts";
 

@@ -4,17 +4,21 @@
  * In a lost update, a node reads a value, and the key has another by the time the node writes. So each call
  * links to the node's last read and to the key's previous update.
  */
-import { bodyField, countBefore, getOrAdd, perRun, type Run } from "@gossip-glomers/checkers";
 import {
+  bodyField,
+  countBefore,
   type Datum,
   type ExactJson,
+  getOrAdd,
   isKvService,
+  Journal,
   type Nanoseconds,
+  perRun,
   printExactJson,
+  type Run,
   readExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { Journal } from "./journal.ts";
 import { mentions } from "./message-body.ts";
 
 export interface ServiceCall {

@@ -11,8 +11,16 @@
  *
  * So in names of the *template* `entry_#_#`, the first number is the key.
  */
-import { bodyField, groupBy, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, isKvService, printExactJson } from "@gossip-glomers/history";
+import {
+  bodyField,
+  groupBy,
+  isClient,
+  isKvService,
+  perRun,
+  printExactJson,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/history";
 import { mayStoreKey } from "./service-calls.ts";
 
 /** With fewer updates, an offset may equal a key every time by chance. */

@@ -1,6 +1,5 @@
 /** Decides how long a replica may lag behind the others before it gets a warning. */
-import { perRun, type Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 
 /** As long as a client waits for a reply, and several times the usual interval of retries or gossip. */
 const SLOW_GOSSIP_ROUND_NS: Nanoseconds = 5e9;

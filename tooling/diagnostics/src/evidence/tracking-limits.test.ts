@@ -1,6 +1,7 @@
 /** The inference of carriers leaves out some nodes and some paths. That must not lead to false statements. */
-import { runOfEvents } from "@gossip-glomers/checkers";
+
 import { Script } from "@gossip-glomers/checkers/testing";
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { Occurrences } from "./occurrences.ts";
 import { ValueFlow } from "./value-flow.ts";

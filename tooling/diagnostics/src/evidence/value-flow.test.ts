@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import type { SendEvent } from "@gossip-glomers/history";
+import { runOfEvents, type SendEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { ValueFlow } from "./value-flow.ts";
 

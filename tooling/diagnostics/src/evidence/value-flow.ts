@@ -19,10 +19,21 @@
  *     a node's receipts are all that it received       `isProtocolUnderstood`
  */
 
-import { getOrAdd, lazily, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import {
+  type Delivery,
+  getOrAdd,
+  isBetweenNodes,
+  isClient,
+  Journal,
+  lazily,
+  type Nanoseconds,
+  perRun,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+  typeOf,
+} from "@gossip-glomers/history";
 import { type FieldRole, inferFieldRoles } from "./field-roles.ts";
-import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "./journal.ts";
 import { hasOpaqueText } from "./message-body.ts";
 import { Occurrences } from "./occurrences.ts";
 import type { Carriers } from "./write-fate.ts";

@@ -1,6 +1,12 @@
 /** The routes that a set's values took through the cluster, by plain numbers, for diagrams and reports. */
-import { getOrAdd, type Run } from "@gossip-glomers/checkers";
-import { isClient, isVector, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import {
+  getOrAdd,
+  isClient,
+  isVector,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { ValueFlow } from "./value-flow.ts";
 import type { WrittenValue } from "./written-values.ts";
 

@@ -12,10 +12,8 @@
  * A workload only says which messages carry the write, and how sure it is. "Received" needs a message that
  * certainly carries it, and "never sent" needs all that may. causes/lost-write.ts words the result.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import { Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
-import { Journal, type TracePosition } from "./journal.ts";
 import { listServiceCalls } from "./service-calls.ts";
 
 /** The messages between nodes that carry a write. */

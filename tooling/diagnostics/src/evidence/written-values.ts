@@ -4,8 +4,7 @@
  * Each pair of key and value has one object, so written values can be compared by reference and used as map
  * keys. Only numbers are indexed, because only they can be recognised in the nodes' messages.
  */
-import { getOrAdd, perRun, type Run } from "@gossip-glomers/checkers";
-import type { Datum, OperationEvent } from "@gossip-glomers/history";
+import { type Datum, getOrAdd, type OperationEvent, perRun, type Run } from "@gossip-glomers/history";
 import { valuesWrittenBy } from "./operation-values.ts";
 
 export interface WrittenValue {

@@ -5,10 +5,19 @@
  * reply timed out, and one with a reply got either an error or a body that breaks the schema.
  */
 
-import { bodyField, exchangeOf, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, Keyword, type Operation, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  exchangeOf,
+  isClient,
+  Journal,
+  Keyword,
+  type Operation,
+  perRun,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
-import { Journal } from "../evidence/journal.ts";
 import { findSchemaViolation } from "../triage/schema-violation.ts";
 import { abbreviateError } from "../wording/excerpts.ts";
 import { classifyMaelstromException } from "./maelstrom-text.ts";

@@ -1,5 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { exceptionally, Script } from "@gossip-glomers/checkers/testing";
+import { runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkExceptions } from "../../test/checkers-with-findings.ts";
 

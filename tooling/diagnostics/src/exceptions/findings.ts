@@ -5,8 +5,8 @@
  * reply. The last is one of the first questions, and is left to ../triage/malformed-reply.ts.
  */
 
-import type { ExceptionsAnalysis, Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { ExceptionsAnalysis } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";

@@ -1,5 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
+import { runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { phrase } from "../wording/phrase.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "./build-findings.ts";

@@ -4,8 +4,7 @@
  *
  * The usual path of an explanation is: a `Cause` (cause.ts), a `FindingCase` (build-case.ts), a `Finding`.
  */
-import { groupBy, lazily, type Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, lazily, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
 import { completeSteps, warnOfOtherRequests } from "../steps/context-steps.ts";

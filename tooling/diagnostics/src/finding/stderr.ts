@@ -1,6 +1,5 @@
 /** Reads and quotes a node's log, which often has the error behind a crash or a missing reply. */
-import { perRun, type Run } from "@gossip-glomers/checkers";
-import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
+import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 

@@ -2,7 +2,7 @@
  * Warnings about committed offsets. Maelstrom's clients list them but never check the result (MAELSTROM.md
  * 10.7 and 16 #7), so a node may forget every commit and still pass.
  */
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import type { Finding } from "../finding.ts";
 import { explainLostCommits } from "./lost-commits.ts";
 import { explainStaleCommits } from "./stale-commits.ts";

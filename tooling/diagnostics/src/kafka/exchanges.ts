@@ -7,14 +7,18 @@
  *     c1 -> n0   {"type":"poll","offsets":{"7":2,"9":0}}        key 7: offset 2, pairs [[2,15]]
  *     n0 -> c1   {"type":"poll_ok","msgs":{"7":[[2,15]]}}       key 9: offset 0, no pairs
  */
-import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
+  bodyField,
   type ExactJson,
   type ExactRecord,
+  getOrAdd,
   isClient,
   isExactList,
   isExactRecord,
+  perRun,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 
 /** Stands for "no committed offset" in comparisons. */

@@ -4,8 +4,8 @@
  *     c1 -> n0   send 15 to key 7, which gets offset 4
  *     c2 -> n1   poll of key 7 from offset 4, answered with nothing until the run ends
  */
-import { exchangeOf, type KafkaAnalysis, type LogAnalysis, type LogCase } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
+import { exchangeOf, type Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";

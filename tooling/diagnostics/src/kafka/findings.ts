@@ -11,14 +11,8 @@
  *
  * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
-import type {
-  Identity,
-  KafkaAnalysis,
-  LogAnalysis,
-  LogAnomalyName,
-  LogCase,
-  Run,
-} from "@gossip-glomers/checkers";
+import type { Identity, KafkaAnalysis, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";

@@ -8,7 +8,7 @@
  * below every earlier commit. A node is compared only with itself, because no deadline is set for replicating
  * a commit. stale-commits.ts covers the commits on other nodes.
  */
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

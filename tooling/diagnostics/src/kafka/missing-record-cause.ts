@@ -16,13 +16,11 @@
  * If the trace shows none of these, there is no cause, and the story only quotes the messages.
  */
 
-import { exchangeOf, type Run } from "@gossip-glomers/checkers";
-import type { Operation, SendEvent } from "@gossip-glomers/history";
+import { exchangeOf, Journal, type Operation, type Run, type SendEvent } from "@gossip-glomers/history";
 import { explainLoss, locateLossOfValue } from "../causes/lost-write.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listHandlerPeerCalls, listHandlerReads } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
-import { Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { callContains, type ServiceCall } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";

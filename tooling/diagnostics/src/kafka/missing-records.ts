@@ -10,14 +10,12 @@
  */
 import {
   type CasesByType,
-  getOrAdd,
   type LogAnalysis,
   type LogAnomalyName,
   messagesOf,
-  type Run,
   type Unseen,
 } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { getOrAdd, type Operation, type Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";

@@ -8,11 +8,19 @@
  *
  * The recognisers for nodes that take their offsets from a key-value service are in offset-service-causes.ts.
  */
-import { exchangeOf, type Identity, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, Operation, SendEvent } from "@gossip-glomers/history";
+import type { Identity } from "@gossip-glomers/checkers";
+import {
+  exchangeOf,
+  isBetweenNodes,
+  Journal,
+  type Nanoseconds,
+  type Operation,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling } from "../evidence/handling.ts";
-import { isBetweenNodes, Journal } from "../evidence/journal.ts";
 import { fingerprintMessage, mentions } from "../evidence/message-body.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";

@@ -6,10 +6,9 @@
  * is the record's offset if the node counts from 1, and one more if it counts from 0.
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
-import { isExactList } from "@gossip-glomers/history";
+import { isExactList, type TracePosition } from "@gossip-glomers/history";
 import { describeOverwrite } from "../causes/service-updates.ts";
 import type { Handling } from "../evidence/handling.ts";
-import type { TracePosition } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause } from "../finding/cause.ts";

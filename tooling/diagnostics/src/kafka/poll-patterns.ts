@@ -11,8 +11,7 @@
  * A pattern must hold without exception, because it replaces all other findings. To add one, write a function
  * that returns its case, and call it in `findPollPattern`.
  */
-import { bodyField, groupBy, type Run } from "@gossip-glomers/checkers";
-import { isExactList } from "@gossip-glomers/history";
+import { bodyField, groupBy, isExactList, type Run } from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { messageStep } from "../steps/steps.ts";

@@ -3,9 +3,7 @@
  *
  * The nodes' protocol is unknown. evidence/value-flow.ts infers which of their messages carry records.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { isClient, type SendEvent } from "@gossip-glomers/history";
-import { type Delivery, Journal } from "../evidence/journal.ts";
+import { type Delivery, isClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { callContains, listServiceCalls, namesKey, type ServiceCall } from "../evidence/service-calls.ts";
 import { listNumbers, mayConcernKey } from "../evidence/service-keys.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";

@@ -1,4 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { RunBuilder } from "../../test/run-builder.ts";

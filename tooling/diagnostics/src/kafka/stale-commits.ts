@@ -10,8 +10,7 @@
  * A slow consumer may also commit a lower offset later, so every commit of the listed offset must be the
  * older.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { hasFaults, type Nanoseconds } from "@gossip-glomers/history";
+import { hasFaults, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { estimateSettlingTime } from "../evidence/settling-time.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";

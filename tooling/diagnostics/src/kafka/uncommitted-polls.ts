@@ -7,8 +7,7 @@
  * A client commits what it has polled, as part of the same operation. If the commit fails, the history has a
  * failed poll without records. So the mistake is in the commit, and not in the poll.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { isExactList } from "@gossip-glomers/history";
+import { isExactList, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { messageStep, replyStep } from "../steps/steps.ts";

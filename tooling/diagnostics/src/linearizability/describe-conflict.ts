@@ -11,7 +11,8 @@
  *     one that completed before   write 5, and then read 3               register-stale-result
  *     any others                  read 5, read 3, read 5                 register-results-conflict
  */
-import { formatValue, isSameDatum, type Run } from "@gossip-glomers/checkers";
+import { formatValue, isSameDatum } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { citeRequests, type RegisterCall, summarizeCall } from "./operations.ts";

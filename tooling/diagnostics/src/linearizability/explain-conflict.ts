@@ -13,8 +13,8 @@ import {
   formatValue,
   isSameDatum,
   type RegisterResult,
-  type Run,
 } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { buildCase } from "../finding/build-case.ts";

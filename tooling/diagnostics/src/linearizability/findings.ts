@@ -11,10 +11,9 @@ import {
   formatValue,
   identityOf,
   type LinearizabilityAnalysis,
-  lazily,
   type RegisterResult,
-  type Run,
 } from "@gossip-glomers/checkers";
+import { lazily, type Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase, type LazyCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { buildLinearization, type Linearization } from "../model/linearization.ts";

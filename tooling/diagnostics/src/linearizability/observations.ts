@@ -8,8 +8,8 @@
  *     write 3 is confirmed, and then cas 3 to 4 gets error 22    explainRejectedCas
  *     anything else                                              explainContradiction
  */
-import { formatValue, isSameDatum, type Run, readErrorName } from "@gossip-glomers/checkers";
-import { type Datum, listCrashes } from "@gossip-glomers/history";
+import { formatValue, isSameDatum, readErrorName } from "@gossip-glomers/checkers";
+import { type Datum, listCrashes, type Run } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { buildCase } from "../finding/build-case.ts";

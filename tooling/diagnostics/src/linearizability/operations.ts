@@ -11,20 +11,21 @@
  *
  * This folder calls writes and cas *updates*. An update *supplies* a value to an operation that expects it.
  */
+import { effectOf, formatValue, type RegisterOp } from "@gossip-glomers/checkers";
 import {
   type Call,
-  effectOf,
+  type Datum,
   exchangeOf,
-  formatValue,
+  isVector,
   lazily,
+  type Operation,
   pairCalls,
   perRun,
-  type RegisterOp,
   type Run,
-} from "@gossip-glomers/checkers";
-import { type Datum, isVector, type Operation, type SendEvent } from "@gossip-glomers/history";
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { findHandling, type Handling, nameHandler } from "../evidence/handling.ts";
-import type { TracePosition } from "../evidence/journal.ts";
 import type { OperationSummary } from "./claims.ts";
 
 /**

@@ -5,8 +5,8 @@
  * If c1 writes 3 and then 5, and c2 later reads 3, the history is not linearizable. But it is sequentially
  * consistent, because the read can be ordered between the writes. A finding mentions that as a detail.
  */
-import { type ClientRegisterOp, groupBy, identityOf, isSameDatum } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import { type ClientRegisterOp, identityOf, isSameDatum } from "@gossip-glomers/checkers";
+import { type Datum, groupBy } from "@gossip-glomers/history";
 
 /** The search takes about 30 ms to visit this many states, which is as much as a detail is worth. */
 const MAX_STATES = 3_000;

@@ -1,6 +1,5 @@
 /** The steps of a diagram about a register. */
-import type { Run } from "@gossip-glomers/checkers";
-import { isClient } from "@gossip-glomers/history";
+import { isClient, type Run } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
 import { describeReply } from "../steps/describe-operation.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";

@@ -10,15 +10,8 @@
  *
  * findings.ts decides which of these apply to a verdict. Knossos is the checker that Maelstrom uses.
  */
-import {
-  bodyField,
-  formatValue,
-  type Identity,
-  identityOf,
-  type Run,
-  readErrorName,
-} from "@gossip-glomers/checkers";
-import { isKvService, isVector, type SendEvent } from "@gossip-glomers/history";
+import { formatValue, type Identity, identityOf, readErrorName } from "@gossip-glomers/checkers";
+import { bodyField, isKvService, isVector, type Run, type SendEvent } from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";

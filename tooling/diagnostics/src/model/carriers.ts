@@ -3,23 +3,19 @@
  * counts as a carrier if every argument of the operation occurs in its body.
  */
 
-import {
-  type DeadEnd,
-  type DescribedCall,
-  type DescribedOutcome,
-  exchangeOf,
-  type Run,
-} from "@gossip-glomers/checkers";
+import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
 import {
   type Datum,
+  exchangeOf,
   involvesClient,
   isRecord,
   isVector,
+  Journal,
   type Nanoseconds,
+  type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { listReactions } from "../evidence/handler-activity.ts";
-import { Journal } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { classifyWrite } from "../evidence/write-fate.ts";
 

@@ -1,5 +1,5 @@
-import { checkSpecification, type Model, runOfHistory, type Specification } from "@gossip-glomers/checkers";
-import { type Datum, keyword, type Operation } from "@gossip-glomers/history";
+import { checkSpecification, type Model, type Specification } from "@gossip-glomers/checkers";
+import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
 import type { Finding } from "../finding.ts";

@@ -2,19 +2,17 @@
  * Explains a history that contradicts a model or an invariant. Nothing here knows what the model means: the
  * checker supplies the states, what they allow, and a few operations that contradict each other.
  */
-import {
-  type Counterexample,
-  type DeadEnd,
-  type DescribedCall,
-  type DescribedOutcome,
-  exchangeOf,
-  type KeyResult,
-  type ModelError,
-  type Run,
-  type SpecificationAnalysis,
-  typeOf,
-  type ViolatedInvariant,
+import type {
+  Counterexample,
+  DeadEnd,
+  DescribedCall,
+  DescribedOutcome,
+  KeyResult,
+  ModelError,
+  SpecificationAnalysis,
+  ViolatedInvariant,
 } from "@gossip-glomers/checkers";
+import { exchangeOf, type Run, typeOf } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";

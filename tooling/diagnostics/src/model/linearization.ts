@@ -2,8 +2,8 @@
  * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so
  * a stored run can show it without the model.
  */
-import type { DeadEnd, DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
+import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import { faultSteps } from "../steps/fault-steps.ts";
 import type { StepRole } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -2,15 +2,18 @@
  * Finds the calls to services and peers that a node made for an operation, and of which the network lost a
  * part. After a lost reply the call has taken effect, but the node does not know it. Many bugs begin there.
  */
-import { type DescribedCall, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
+import type { DescribedCall } from "@gossip-glomers/checkers";
 import {
+  exchangeOf,
   involvesClient,
   isClient,
   isKvService,
+  Journal,
   type Nanoseconds,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
 import { carries, endTime, lastPositionAt, wasLossRepaired } from "./carriers.ts";
 
 export interface LostExchange {

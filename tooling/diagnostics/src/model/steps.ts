@@ -1,6 +1,6 @@
 /** The steps that show a few operations of a model's history, with the messages and faults around them. */
-import type { DescribedCall, DescribedOutcome, Run } from "@gossip-glomers/checkers";
-import { isProcessFault, listOutages, type Nanoseconds } from "@gossip-glomers/history";
+import type { DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
+import { isProcessFault, listOutages, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { drawStart, faultSteps } from "../steps/fault-steps.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";

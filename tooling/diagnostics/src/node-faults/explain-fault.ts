@@ -5,9 +5,16 @@
  * message. So nothing needs to be inferred here, except the likely reason for such a line.
  */
 
-import { bodyField, findInterleavedLine, type Run } from "@gossip-glomers/checkers";
-import { isClient, isExactRecord, type NodeFaultEvent, readExactJson } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import { findInterleavedLine } from "@gossip-glomers/checkers";
+import {
+  bodyField,
+  isClient,
+  isExactRecord,
+  Journal,
+  type NodeFaultEvent,
+  type Run,
+  readExactJson,
+} from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import { explainExit } from "../triage/crash.ts";

@@ -1,7 +1,7 @@
 /** Turns the faults that a host recorded, such as malformed lines and exits, into findings. */
 
-import { getOrAdd, type NodeFaultsAnalysis, type Run } from "@gossip-glomers/checkers";
-import type { NodeFaultEvent } from "@gossip-glomers/history";
+import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
+import { getOrAdd, type NodeFaultEvent, type Run } from "@gossip-glomers/history";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";

@@ -7,16 +7,15 @@
  *
  * The host records both as a `late-reply` fault, because the receiver no longer exists.
  */
+import { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
   clientRequests,
-  findLateRequest,
-  findUnrequestedReplyType,
-  isLateReplyTo,
+  type NodeFault,
+  type NodeFaultEvent,
   type Run,
   typeOf,
-} from "@gossip-glomers/checkers";
-import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
+} from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";

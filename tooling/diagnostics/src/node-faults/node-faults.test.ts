@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword, type NodeFault } from "@gossip-glomers/history";
+import { keyword, type NodeFault, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";

@@ -4,8 +4,13 @@
  *     c2 → n0   echo
  *     stdout of n0:   {"src":"n0","dest":"c2","body":{…}}     (and no newline, ever)
  */
-import { bodyField, clientRequests, type Run } from "@gossip-glomers/checkers";
-import type { NodeFault, NodeFaultEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  clientRequests,
+  type NodeFault,
+  type NodeFaultEvent,
+  type Run,
+} from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";

@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
+import { runOfEvents, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { render } from "../wording/render.ts";
 import { explainMessageCost } from "./message-cost.ts";

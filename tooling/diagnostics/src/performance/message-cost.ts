@@ -12,16 +12,17 @@
  * on, where removing it makes a difference to the limit.
  */
 
-import { groupBy, type Run } from "@gossip-glomers/checkers";
 import {
+  groupBy,
   involvesClient,
+  isBetweenNodes,
   isDefaultNodeName,
   isExactRecord,
   type Nanoseconds,
   printExactJson,
+  type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
-import { isBetweenNodes } from "../evidence/journal.ts";
 import { traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";

@@ -5,8 +5,8 @@
  * not help a node whose messages are waiting in a queue.
  */
 
-import { latencies, type Run, type Validity } from "@gossip-glomers/checkers";
-import { involvesClient, type TraceHeader } from "@gossip-glomers/history";
+import { latencies, type Validity } from "@gossip-glomers/checkers";
+import { involvesClient, type Run, type TraceHeader } from "@gossip-glomers/history";
 import { getTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { rulesOutBusyMachine } from "../triage/busy-machine.ts";

@@ -1,4 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Arrival, ValueRoutes } from "../evidence/value-routes.ts";
 import { pickSampleValues, tracePropagation } from "./propagation.ts";

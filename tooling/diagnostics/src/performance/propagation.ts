@@ -8,8 +8,7 @@
  * waits.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import type { Nanoseconds, Run, SendEvent } from "@gossip-glomers/history";
 import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";

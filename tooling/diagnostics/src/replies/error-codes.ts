@@ -4,8 +4,14 @@
  * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas
  * with `"code": "22"`, its history allows almost anything, and the verdict says little.
  */
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  isClient,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

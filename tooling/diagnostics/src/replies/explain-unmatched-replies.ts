@@ -2,8 +2,7 @@
  * Says what is wrong with each reply that unmatched-replies.ts finds: its `src` or `dest`, or else its
  * `in_reply_to`.
  */
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import { printExactJson } from "@gossip-glomers/history";
+import { bodyField, printExactJson, type Run, typeOf } from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

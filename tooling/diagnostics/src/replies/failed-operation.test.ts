@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { verifyClaims } from "../../test/proofs/proofs.ts";
 import { readRawTrace } from "../../test/proofs/raw-trace.ts";

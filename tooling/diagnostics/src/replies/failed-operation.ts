@@ -14,19 +14,22 @@
  * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
 
-import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
+  bodyField,
+  exchangeOf,
   type Fault,
   isInForce,
   isVector,
+  Journal,
   listCrashes,
   listStops,
   type Nanoseconds,
   type Operation,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 import { listReactions } from "../evidence/handler-activity.ts";
-import { Journal } from "../evidence/journal.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import {
   classifyFailure,

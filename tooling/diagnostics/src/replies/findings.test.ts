@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import { keyword, type Operation, type TraceEvent } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
 import { explainReplies } from "./findings.ts";

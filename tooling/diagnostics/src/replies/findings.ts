@@ -2,8 +2,8 @@
  * Warnings about replies that only the messages reveal: a reply is missing, sent twice, misaddressed, or has
  * an unknown error code. They apply to every workload, and Maelstrom reports none of them.
  */
-import type { CheckOptions, Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { CheckOptions } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding.ts";
 import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";

@@ -9,9 +9,18 @@
  * A message counts only if a request has no proper reply, and the message was sent while its client waited.
  * The search uses only messages, so it also works on a journal of the real Maelstrom.
  */
-import { bodyField, getOrAdd, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import { type ExactJson, isClient, printExactJson, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  type ExactJson,
+  getOrAdd,
+  isClient,
+  Journal,
+  perRun,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 
 interface ClientRequest {
   readonly request: SendEvent;

@@ -7,8 +7,7 @@
  * Clients accept a reply from any `src`, because one node may reply for another. Only `init` is always
  * answered by its receiver, so only there does a different `src` prove the mistake.
  */
-import { type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import { type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

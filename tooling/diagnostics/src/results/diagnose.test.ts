@@ -4,10 +4,9 @@ import {
   judge,
   MalformedOperationError,
   resultsDatum,
-  runOfEvents,
 } from "@gossip-glomers/checkers";
 import { echoRun } from "@gossip-glomers/checkers/testing";
-import { keyword, prettyEdn } from "@gossip-glomers/history";
+import { keyword, prettyEdn, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
 import { diagnose } from "./diagnose.ts";

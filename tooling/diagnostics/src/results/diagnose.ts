@@ -7,14 +7,12 @@
 
 import {
   type CheckOptions,
-  lazily,
   MalformedOperationError,
-  type Run,
   type RunVerdict,
   resultsDatum,
   type Validity,
 } from "@gossip-glomers/checkers";
-import { type Datum, type DatumRecord, keyword } from "@gossip-glomers/history";
+import { type Datum, type DatumRecord, keyword, lazily, type Run } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { explainLoggedRaces } from "../concurrency/race-detector.ts";
 import { buildFindings } from "../finding/build-findings.ts";

@@ -1,5 +1,6 @@
 /** Reports that the verdict by the definition differs from Maelstrom's. */
-import type { BothVerdicts, Run, Validity } from "@gossip-glomers/checkers";
+import type { BothVerdicts, Validity } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -1,5 +1,6 @@
 /** Routes each checker's analysis to the code that explains it. */
-import type { MalformedOperationError, PartVerdict, Run } from "@gossip-glomers/checkers";
+import type { MalformedOperationError, PartVerdict } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { explainAvailability } from "../availability/findings.ts";
 import { explainConcurrencyFaults } from "../concurrency/findings.ts";
 import { explainCounter } from "../counter/findings.ts";

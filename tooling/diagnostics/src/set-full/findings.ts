@@ -4,14 +4,8 @@
  * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts),
  * and a value that should not be in a read (unexpected-values.ts).
  */
-import {
-  type ElementOutcome,
-  identityOf,
-  type Run,
-  type SetAnalysis,
-  type SetRead,
-} from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import { type ElementOutcome, identityOf, type SetAnalysis, type SetRead } from "@gossip-glomers/checkers";
+import type { Datum, Run } from "@gossip-glomers/history";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import { buildCase } from "../finding/build-case.ts";

@@ -1,5 +1,6 @@
 /** Builds the case of a value that some nodes lack in the end: headline, cause and steps. */
-import { abbreviate, type ElementTimeline, type Run, type SetRead } from "@gossip-glomers/checkers";
+import { abbreviate, type ElementTimeline, type SetRead } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase } from "../finding/build-case.ts";

@@ -2,18 +2,18 @@
  * The nodes' side of a story about a missing value: the route that it took, and where it was dropped. The
  * clients' side is in operation-steps.ts.
  */
-import { typeOf } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
   type Fault,
   isClient,
   isExactList,
   isExactRecord,
+  isFromPeer,
   listCrashes,
   listOutages,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
-import { isFromPeer } from "../evidence/journal.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { drawEnd } from "../steps/fault-steps.ts";

@@ -2,10 +2,15 @@
  * Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input.
  */
 
-import { exchangeOf, getOrAdd, type SetRead } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import type { SetRead } from "@gossip-glomers/checkers";
+import {
+  exchangeOf,
+  getOrAdd,
+  type Journal,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { type LostWrite, locateLoss } from "../causes/lost-write.ts";
-import type { Journal, TracePosition } from "../evidence/journal.ts";
 import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
 import type { NodeReads } from "./node-reads.ts";

@@ -1,13 +1,6 @@
 /** Indexes the reads of a set by the node that answered them. */
-import {
-  type ElementTimeline,
-  groupBy,
-  type Identity,
-  identityOf,
-  type Run,
-  type SetRead,
-} from "@gossip-glomers/checkers";
-import { type Datum, type Operation, printEdn } from "@gossip-glomers/history";
+import { type ElementTimeline, type Identity, identityOf, type SetRead } from "@gossip-glomers/checkers";
+import { type Datum, groupBy, type Operation, printEdn, type Run } from "@gossip-glomers/history";
 
 interface LastRead {
   readonly read: SetRead;

@@ -1,6 +1,6 @@
 /** The clients' side of a story about a missing value: the add, its acknowledgement, and the reads. */
-import type { ElementTimeline, Run, SetRead } from "@gossip-glomers/checkers";
-import type { Datum, Operation } from "@gossip-glomers/history";
+import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
+import type { Datum, Operation, Run } from "@gossip-glomers/history";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";

@@ -2,7 +2,8 @@
  * Explains values that should not be in a read: no client added them, or only later, or the add failed. Those
  * are errors, except under Maelstrom's verdict. A value that a read lists twice is always a warning.
  */
-import type { Identity, Run, SetAnalysis, UnexpectedValue } from "@gossip-glomers/checkers";
+import type { Identity, SetAnalysis, UnexpectedValue } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

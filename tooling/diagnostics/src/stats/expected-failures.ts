@@ -4,9 +4,16 @@
  * In a short run, every cas may find another value, or every read may go to a node that is down. Maelstrom
  * calls such a run invalid. Triage uses these predicates to keep that finding from hiding a real anomaly.
  */
-import { bodyField, exchangeOf, type Run } from "@gossip-glomers/checkers";
-import { type Fault, listCrashes, type Operation, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  exchangeOf,
+  type Fault,
+  Journal,
+  listCrashes,
+  type Operation,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
 
 /** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */

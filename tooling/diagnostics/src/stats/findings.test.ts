@@ -1,6 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkAvailability, checkStats } from "../../test/checkers-with-findings.ts";
 

@@ -2,7 +2,8 @@
  * Explains a type of operation that never succeeded, which makes a run invalid on Maelstrom. All its attempts
  * usually fail alike, so the story shows the first.
  */
-import type { Run, StatsAnalysis, Tally } from "@gossip-glomers/checkers";
+import type { StatsAnalysis, Tally } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

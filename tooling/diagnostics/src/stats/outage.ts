@@ -9,8 +9,16 @@
  * faults a correct cluster may reject requests too, so any fault rules the warning out.
  */
 
-import { bodyField, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
-import { hasNemesisActed, involvesClient, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  clientRequests,
+  hasNemesisActed,
+  involvesClient,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

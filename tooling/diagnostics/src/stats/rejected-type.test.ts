@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";

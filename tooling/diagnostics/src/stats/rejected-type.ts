@@ -7,9 +7,15 @@
  * A failed operation is always consistent, and Maelstrom objects only if a kind of *operation* never
  * succeeds. One success is enough for that, and some of Kafka's operations succeed without sending a request.
  */
-import { bodyField, clientRequests, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  clientRequests,
+  groupBy,
+  Journal,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";

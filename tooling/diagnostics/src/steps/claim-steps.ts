@@ -1,6 +1,5 @@
 /** Turns the messages that the claims of a cause cite into the steps of its story. */
-import type { Run } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
+import type { Run, SendEvent } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -9,10 +9,21 @@
  *     lin-kv tells n0 that key 0 is 5
  *     n0 answers 3
  */
-import { bodyField, exchangeOf, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, isService, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type Delivery,
+  exchangeOf,
+  isBetweenNodes,
+  isClient,
+  isService,
+  Journal,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+  typeOf,
+} from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
-import { type Delivery, isBetweenNodes, Journal, type TracePosition } from "../evidence/journal.ts";
 import { containsError, mentions } from "../evidence/message-body.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
 import type { Step } from "../story.ts";

@@ -1,14 +1,16 @@
 /** Steps that quote the content of a message. They need no understanding of the nodes' protocol. */
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
 import {
+  bodyField,
   type ExactJson,
   isClient,
   isExactRecord,
   isKvService,
+  Journal,
   printExactJson,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";

@@ -1,6 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { render } from "../wording/render.ts";
 import { sortSteps } from "./arrange.ts";

@@ -11,8 +11,17 @@
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
 
-import { abbreviate, bodyField, exchangeOf, isSameDatum, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isClient, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { abbreviate, isSameDatum } from "@gossip-glomers/checkers";
+import {
+  bodyField,
+  exchangeOf,
+  isClient,
+  type Operation,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
 import {
   classifyFailure,

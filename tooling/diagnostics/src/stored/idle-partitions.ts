@@ -3,8 +3,14 @@
  * faults, and Maelstrom does not point that out.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
-import { findNodes, findPartitions, flagValue, type StoredRun, wasAttempted } from "@gossip-glomers/history";
+import {
+  findNodes,
+  findPartitions,
+  flagValue,
+  type Run,
+  type StoredRun,
+  wasAttempted,
+} from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 

@@ -2,20 +2,16 @@
 import {
   type ClientOrder,
   type ElleAnalysis,
-  exchangeOf,
-  getOrAdd,
   type Identity,
   identityOf,
   isWrite,
   lastWrite,
-  lazily,
   type MicroOperation,
   precedes,
-  type Run,
   type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import { type Datum, exchangeOf, getOrAdd, lazily, type Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 
 /** A read of a committed transaction. */

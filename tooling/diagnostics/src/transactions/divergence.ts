@@ -15,17 +15,20 @@
  */
 import {
   completedBefore,
-  countBefore,
   formatValue,
-  getOrAdd,
-  groupBy,
   type Identity,
   identityOf,
   isSameDatum,
-  type Run,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import { listCrashes, type Nanoseconds } from "@gossip-glomers/history";
+import {
+  countBefore,
+  getOrAdd,
+  groupBy,
+  listCrashes,
+  type Nanoseconds,
+  type Run,
+} from "@gossip-glomers/history";
 import { explainLoss } from "../causes/lost-write.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { estimateSettlingTime } from "../evidence/settling-time.ts";

@@ -10,17 +10,16 @@
  * One bug usually produces several kinds of anomaly. A replica that misses a write serves stale reads, loses
  * updates and orders its lists differently. So all witnesses form one finding, led by the best explained one.
  */
-import {
-  type ClientOrder,
-  type ElleAnomalyName,
-  lazily,
-  type Run,
-  type Transaction,
-  type TransactionAnalysis,
-  type Validity,
-  type Witness,
-  type WitnessGroup,
+import type {
+  ClientOrder,
+  ElleAnomalyName,
+  Transaction,
+  TransactionAnalysis,
+  Validity,
+  Witness,
+  WitnessGroup,
 } from "@gossip-glomers/checkers";
+import { lazily, type Run } from "@gossip-glomers/history";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -4,8 +4,7 @@
  * A partition from 2 s to 5 s and a message that is lost at 9 s leave three periods: 0 to 2 s, 5 to 9 s, and
  * 9 s to the end. Only time within one period counts as time in which replicas could have converged.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { type Fault, listOutages, type Nanoseconds } from "@gossip-glomers/history";
+import { type Fault, listOutages, type Nanoseconds, type Run } from "@gossip-glomers/history";
 
 export interface QuietPeriod {
   readonly start: Nanoseconds;

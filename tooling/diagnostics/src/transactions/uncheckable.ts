@@ -2,11 +2,10 @@
 import {
   formatValue,
   isSameDatum,
-  type Run,
   type UncheckableReason,
   type UndecidedModel,
 } from "@gossip-glomers/checkers";
-import { type Datum, Keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, Keyword, type Operation, type Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";

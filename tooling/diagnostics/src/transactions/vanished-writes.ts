@@ -18,21 +18,16 @@
  */
 import {
   completedBefore,
-  countBefore,
   formatValue,
-  getOrAdd,
-  groupBy,
   type Identity,
   isSameDatum,
   isWrite,
   lastWrite,
-  type Run,
   type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import { listCrashes } from "@gossip-glomers/history";
+import { countBefore, getOrAdd, groupBy, Journal, listCrashes, type Run } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
-import { Journal } from "../evidence/journal.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

@@ -10,8 +10,7 @@
  *                 isNothingChecked  the checker had no successful read to judge
  *     isMissingUpdate               the final reads lack something that was acknowledged
  */
-import type { Run } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { boundPartialSums } from "../counter/adds.ts";
 import { classifyFailure, type Failure } from "../exceptions/client-failure.ts";
 import { hasKind } from "../finding/kinds.ts";

@@ -1,6 +1,6 @@
-import { checkEcho, runOfEvents } from "@gossip-glomers/checkers";
+import { checkEcho } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
 

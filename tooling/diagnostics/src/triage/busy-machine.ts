@@ -10,8 +10,8 @@
  * reply may have been read too late. `lateness` is the longest such delay of a run.
  */
 
-import { findLateRequest, type Run } from "@gossip-glomers/checkers";
-import type { Nanoseconds, NodeFaultEvent, Operation } from "@gossip-glomers/history";
+import { findLateRequest } from "@gossip-glomers/checkers";
+import type { Nanoseconds, NodeFaultEvent, Operation, Run } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { buildFindings } from "../finding/build-findings.ts";

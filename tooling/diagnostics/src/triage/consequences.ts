@@ -27,7 +27,7 @@
  * can still come first in the report: see suspects.ts.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { hasKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import {

@@ -1,5 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";

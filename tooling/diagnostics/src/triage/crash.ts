@@ -9,15 +9,16 @@
  * Most libraries exit on a message that has no handler. That gets a headline of its own.
  */
 
-import { type Run, typeOf } from "@gossip-glomers/checkers";
 import {
   isClient,
+  Journal,
   type Nanoseconds,
   type NodeFault,
   printExactJson,
+  type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import type { Cause } from "../finding/cause.ts";
 import { cause } from "../finding/cause.ts";

@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { explainReplies } from "../replies/findings.ts";
 

@@ -9,17 +9,19 @@
  * handler that sends an error and then carries on, and so changes state that the client believes unchanged.
  */
 
+import { findLateRequest } from "@gossip-glomers/checkers";
 import {
   bodyField,
   clientRequests,
-  findLateRequest,
   getOrAdd,
+  isClient,
+  Journal,
+  type NodeFaultEvent,
   perRun,
   type Run,
+  type SendEvent,
   typeOf,
-} from "@gossip-glomers/checkers";
-import { isClient, type NodeFaultEvent, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+} from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";

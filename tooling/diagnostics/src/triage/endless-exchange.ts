@@ -12,9 +12,17 @@
  * run.
  */
 
-import { bodyField, clientRequests, groupBy, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes, Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  clientRequests,
+  groupBy,
+  isBetweenNodes,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { fingerprintFields, fingerprintPayload } from "../evidence/message-body.ts";
 
 /** Retries and fan-out explain fewer copies of one message on one link. */

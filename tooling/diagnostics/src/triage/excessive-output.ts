@@ -6,8 +6,7 @@
  * was either the overlong line itself, or queued behind it.
  */
 
-import { clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
+import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -8,9 +8,15 @@
  * Resending comes from a retry loop, in which either the pause or the check for the acknowledgement is
  * broken.
  */
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isService, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  isService,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";

@@ -10,9 +10,14 @@
  * 4. Otherwise it is taken to be the last message that arrived.
  */
 
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 
 export interface FatalMessage {
   readonly message: SendEvent;

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { ExactRecord } from "@gossip-glomers/history";
+import { type ExactRecord, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkExceptions } from "../../test/checkers-with-findings.ts";
 import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";

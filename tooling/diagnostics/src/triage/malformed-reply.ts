@@ -8,8 +8,15 @@
  * The client has already rejected the reply. schema-violation.ts finds out why, and this file words that.
  */
 
-import { bodyField, type Run, typeOf } from "@gossip-glomers/checkers";
-import { type ExactJson, type Operation, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type ExactJson,
+  type Operation,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { findLastExchange, findReplier } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { buildCase } from "../finding/build-case.ts";

@@ -1,6 +1,6 @@
-import { checkCounter, checkEcho, checkSetFull, runOfEvents } from "@gossip-glomers/checkers";
+import { checkCounter, checkEcho, checkSetFull } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
 import { explainMissingReplies } from "./no-reply.ts";

@@ -8,9 +8,17 @@
  * they state what the trace shows, whatever the bug is. no-reply.ts decides their order.
  */
 
-import { type ClientRequest, type Run, typeOf } from "@gossip-glomers/checkers";
-import { isService, type LogEvent, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
-import { isBetweenNodes, Journal } from "../evidence/journal.ts";
+import {
+  type ClientRequest,
+  isBetweenNodes,
+  isService,
+  Journal,
+  type LogEvent,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";

@@ -13,9 +13,15 @@
  * over and over from then on becomes the headline (repeated-error.ts).
  */
 
-import { type ClientRequest, clientRequests, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  type ClientRequest,
+  clientRequests,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";

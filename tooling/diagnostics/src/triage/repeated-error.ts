@@ -13,8 +13,7 @@
  * If the node's replies cease when the error begins, no-reply.ts reports both in one finding.
  */
 
-import { groupBy, perRun, type Run } from "@gossip-glomers/checkers";
-import type { LogEvent, Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import { readStderr } from "../finding/stderr.ts";

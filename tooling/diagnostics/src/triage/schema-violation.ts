@@ -11,17 +11,15 @@
 import {
   bodyField,
   clientRequests,
-  type ExpectedReply,
-  perRun,
-  type Run,
-  typeOf,
-} from "@gossip-glomers/checkers";
-import {
   type ExactJson,
+  type ExpectedReply,
   isExactList,
   isExactRecord,
+  perRun,
+  type Run,
   type SendEvent,
   schemaView,
+  typeOf,
 } from "@gossip-glomers/history";
 import { type WorkloadName, workloadContracts } from "@gossip-glomers/protocol";
 import { REPLY_SHAPES, type ReplyShape } from "./reply-shapes.ts";

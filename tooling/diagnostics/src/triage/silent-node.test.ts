@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { explainMissingReplies } from "./no-reply.ts";

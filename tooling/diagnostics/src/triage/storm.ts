@@ -12,9 +12,16 @@
  * - An exchange never ends, however light it is (endless-exchange.ts).
  */
 
-import { bodyField, groupBy, perRun, type Run } from "@gossip-glomers/checkers";
-import { involvesClient, isClient, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  bodyField,
+  groupBy,
+  involvesClient,
+  isClient,
+  Journal,
+  perRun,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { fingerprintMessage, fingerprintPayload } from "../evidence/message-body.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { findCirculatingValue, findReplyChain, MIN_REPEATS, sampleFinalTraffic } from "./endless-exchange.ts";

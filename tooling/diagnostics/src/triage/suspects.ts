@@ -2,7 +2,7 @@
  * Decides whether a finding, the *suspect*, may have caused another, although the trace does not prove it.
  * The suspect then comes first in the report, and both stay. For proven causes, see consequences.ts.
  */
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { hasKind } from "../finding/kinds.ts";
 import { isMissingUpdate } from "./absences.ts";
 import { findDuplicateReplies, isContradictory } from "./duplicate-reply.ts";

@@ -6,7 +6,7 @@
  * over the severity of what follows from it: whatever made the run invalid is an error.
  */
 
-import type { Run } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/history";
 import { QUESTIONS } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { isExpectedAbsence, reportsNoSuccess } from "./absences.ts";

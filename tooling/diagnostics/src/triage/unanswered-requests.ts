@@ -10,21 +10,20 @@ import {
   bodyField,
   type ClientRequest,
   clientRequests,
-  groupBy,
-  perRun,
-  type Run,
-} from "@gossip-glomers/checkers";
-import {
   type Fault,
+  groupBy,
   involvesClient,
   isClient,
   isInForce,
+  Journal,
   listStops,
   type Nanoseconds,
+  perRun,
+  type Run,
   type SendEvent,
+  type TracePosition,
 } from "@gossip-glomers/history";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
-import { Journal, type TracePosition } from "../evidence/journal.ts";
 import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
 import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
 

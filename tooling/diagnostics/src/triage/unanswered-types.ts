@@ -8,10 +8,16 @@
  * answered, which shows that the nodes can reply at all.
  */
 
-import { type ClientRequest, clientRequests, perRun, type Run, typeOf } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
-import { isClient } from "@gossip-glomers/history";
-import { Journal } from "../evidence/journal.ts";
+import {
+  type ClientRequest,
+  clientRequests,
+  isClient,
+  Journal,
+  perRun,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { Evidence } from "./no-reply-evidence.ts";

@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { type Datum, keyword } from "@gossip-glomers/history";
+import { type Datum, keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
 import { verifyClaims } from "../../test/proofs/proofs.ts";

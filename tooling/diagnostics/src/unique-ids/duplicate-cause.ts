@@ -6,8 +6,7 @@
  *
  *     Around that id, n0 and n1 both gave out undefined-1, undefined-2.
  */
-import type { Run } from "@gossip-glomers/checkers";
-import { listCrashes } from "@gossip-glomers/history";
+import { listCrashes, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
 import type { Claim } from "../wording/claim.ts";
 import { type Operand, operand, phrase } from "../wording/phrase.ts";

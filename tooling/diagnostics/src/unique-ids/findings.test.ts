@@ -1,6 +1,5 @@
-import { runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
-import type { Datum } from "@gossip-glomers/history";
+import { type Datum, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkUniqueIds } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";

@@ -1,6 +1,6 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
-import { lazily, type Run, type UniqueIdsAnalysis, type Validity } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
+import { lazily, type Operation, type Run } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";

@@ -1,6 +1,13 @@
 /** Indexes the ids that nodes issued, by node and by value. */
-import { exchangeOf, groupBy, type Run } from "@gossip-glomers/checkers";
-import { type Datum, type Nanoseconds, type Operation, printEdn } from "@gossip-glomers/history";
+import {
+  type Datum,
+  exchangeOf,
+  groupBy,
+  type Nanoseconds,
+  type Operation,
+  printEdn,
+  type Run,
+} from "@gossip-glomers/history";
 
 export interface IssuedId {
   readonly node: string;

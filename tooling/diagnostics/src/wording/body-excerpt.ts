@@ -1,6 +1,5 @@
 /** The beginning of a message body, as a param of a phrase. A whole body may have megabytes. */
-import { typeOf } from "@gossip-glomers/checkers";
-import { isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import { isExactRecord, printExactJson, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 
 type Field = { readonly name: string; readonly json: string };

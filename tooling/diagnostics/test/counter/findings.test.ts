@@ -1,8 +1,7 @@
 /** The findings for counters in histories without a trace. */
 
-import { runOfHistory } from "@gossip-glomers/checkers";
 import { COUNTER_EDITS, historyOf, VALID_COUNTER } from "@gossip-glomers/checkers/testing";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkCounter } from "../checkers-with-findings.ts";
 import { RunBuilder, summarize } from "../run-builder.ts";

@@ -1,6 +1,5 @@
 /** The findings for Kafka histories without a trace. Most are a valid history with one reply changed. */
 
-import { runOfHistory } from "@gossip-glomers/checkers";
 import {
   EARLY_MAELSTROM_LOG,
   editedLog,
@@ -10,7 +9,7 @@ import {
   SWAPPED_OFFSETS,
   VALID_LOG,
 } from "@gossip-glomers/checkers/testing";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkKafka } from "../checkers-with-findings.ts";
 

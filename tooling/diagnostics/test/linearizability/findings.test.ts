@@ -1,8 +1,7 @@
 /** The findings for small histories of registers. */
 
-import { runOfHistory } from "@gossip-glomers/checkers";
 import { HOPELESS_SEARCH, historyOf, VALID_REGISTER } from "@gossip-glomers/checkers/testing";
-import { keyword } from "@gossip-glomers/history";
+import { keyword, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey } from "../checkers-with-findings.ts";
 

@@ -1,6 +1,6 @@
-import { checkLinearizableByKey, runOfEvents, runOfHistory } from "@gossip-glomers/checkers";
+import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { historyOf, Script, withError } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { judgeAndDiagnose } from "../checkers-with-findings.ts";
 

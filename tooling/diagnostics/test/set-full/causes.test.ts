@@ -1,6 +1,6 @@
 /** Nodes with one bug each: the findings must name the bug, and everything that they state must be true. */
-import { checkSetFull, runOfEvents } from "@gossip-glomers/checkers";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { checkSetFull } from "@gossip-glomers/checkers";
+import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../src/finding.ts";
 import type { PhraseId } from "../../src/wording/phrase.ts";

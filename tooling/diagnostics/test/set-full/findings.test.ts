@@ -1,6 +1,7 @@
 /** The findings for a history of a set that has no trace. */
-import { runOfHistory } from "@gossip-glomers/checkers";
+
 import { historyOf, SET_EDITS, VALID_SET } from "@gossip-glomers/checkers/testing";
+import { runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkSetFull } from "../checkers-with-findings.ts";
 import { RunBuilder, summarize } from "../run-builder.ts";

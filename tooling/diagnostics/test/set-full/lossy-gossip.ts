@@ -1,7 +1,6 @@
 /** Generates runs of nodes that send each value to each peer only once, in a message format that the test chooses. */
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import { randomFrom, Script } from "@gossip-glomers/checkers/testing";
-import type { SendEvent } from "@gossip-glomers/history";
+import { type Run, runOfEvents, type SendEvent } from "@gossip-glomers/history";
 
 /** What a sender may put into a message. */
 interface Gossip {

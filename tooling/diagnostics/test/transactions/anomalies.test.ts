@@ -1,6 +1,6 @@
 /** Every anomaly of transactions has a finding that names it. */
 
-import { type Checker, runOfHistory } from "@gossip-glomers/checkers";
+import type { Checker } from "@gossip-glomers/checkers";
 import {
   concurrent,
   fail,
@@ -11,7 +11,7 @@ import {
   serial,
   withRelatedPair,
 } from "@gossip-glomers/checkers/testing";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkListAppend, checkRwRegister, judgeAndDiagnose } from "../checkers-with-findings.ts";
 

@@ -1,8 +1,7 @@
 /** Anomalies get the names that Adya and Jepsen give them. */
 
-import { runOfHistory } from "@gossip-glomers/checkers";
 import { concurrent, fail, info, ok, serial } from "@gossip-glomers/checkers/testing";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Phenomenon } from "../../src/transactions/phenomena.ts";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";

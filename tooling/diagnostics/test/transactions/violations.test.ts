@@ -1,5 +1,5 @@
 /** Explanations of what only the complete checks find. */
-import { runOfHistory } from "@gossip-glomers/checkers";
+
 import {
   concurrent,
   generateSmallHistory,
@@ -8,6 +8,7 @@ import {
   toOperations,
   VIOLATIONS_THAT_ELLE_MISSES,
 } from "@gossip-glomers/checkers/testing";
+import { runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
 import { formatStory } from "../format-story.ts";

@@ -1,11 +1,12 @@
 /** Metrics for our own targets, which Maelstrom does not report. They are derived from history and trace. */
-import { checkRwRegister, type Run } from "@gossip-glomers/checkers";
+import { checkRwRegister } from "@gossip-glomers/checkers";
 import {
   type Datum,
   findPartitions,
   isExactRecord,
   type Nanoseconds,
   type Operation,
+  type Run,
 } from "@gossip-glomers/history";
 import { type DerivedMetricName, lookup } from "./metrics.ts";
 

@@ -2,9 +2,8 @@
  * Decides what a hard run proves. Its verdict alone does not tell: a correct node can get an unknown or even
  * an invalid one from a run that is too short.
  */
-import { bodyField, type Run } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { isClient } from "@gossip-glomers/history";
+import { bodyField, isClient, type Run } from "@gossip-glomers/history";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { lookup } from "./metrics.ts";
 

@@ -1,6 +1,5 @@
 /** Recognises a run that has the options of an official challenge, so that reports can show its limits. */
-import { getOrAdd } from "@gossip-glomers/checkers";
-import type { TraceHeader } from "@gossip-glomers/history";
+import { getOrAdd, type TraceHeader } from "@gossip-glomers/history";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
 import { DEFAULT_HOP_MS, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";

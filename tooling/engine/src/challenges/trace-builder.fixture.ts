@@ -1,6 +1,12 @@
 /** Builds traces for tests. All times are in seconds. */
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
-import { type Datum, keyword, type Operation, type TraceEvent } from "@gossip-glomers/history";
+import {
+  type Datum,
+  keyword,
+  type Operation,
+  type Run,
+  runOfEvents,
+  type TraceEvent,
+} from "@gossip-glomers/history";
 
 export class TraceBuilder {
   readonly #events: TraceEvent[] = [];

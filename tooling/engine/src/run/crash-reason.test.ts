@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";

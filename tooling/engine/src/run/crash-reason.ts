@@ -1,5 +1,5 @@
 /** Explains why a test could not be run to its end. */
-import { checkNodeFaults, type Run } from "@gossip-glomers/checkers";
+import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
   explainUnmatchedReplies,
   explainVerdict,
@@ -8,6 +8,7 @@ import {
   removeColours,
   render,
 } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnTypeScript } from "./typescript-advice.ts";
 

@@ -1,7 +1,7 @@
 /** Joins the two halves of judging a run, live or stored: checkers give the verdict, and diagnostics explain it. */
-import { type JudgeOptions, judge, type Run, type RunVerdict } from "@gossip-glomers/checkers";
+import { type JudgeOptions, judge, type RunVerdict } from "@gossip-glomers/checkers";
 import { diagnose, type Results } from "@gossip-glomers/diagnostics";
-import { hasNemesisActed, type Operation } from "@gossip-glomers/history";
+import { hasNemesisActed, type Operation, type Run } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
 import { isExcusedInScript } from "../script/excuses.ts";
 import type { Workload } from "../workloads/workload.ts";

@@ -1,7 +1,7 @@
 /** The outcome of a run: a verdict, or a crash that left nothing to judge. */
-import type { Run, Validity } from "@gossip-glomers/checkers";
+import type { Validity } from "@gossip-glomers/checkers";
 import type { Finding, MachineLoad } from "@gossip-glomers/diagnostics";
-import type { DatumRecord, Nanoseconds, TraceEvent, TraceHeader } from "@gossip-glomers/history";
+import type { DatumRecord, Nanoseconds, Run, TraceEvent, TraceHeader } from "@gossip-glomers/history";
 
 export type RunOutcome = JudgedOutcome | CrashedOutcome;
 

@@ -6,9 +6,9 @@
  * becomes an event, and the checkers see only the events. In virtual time, the same options and seed give the
  * same events, in Node and in a browser.
  */
-import { runOfEvents, type SearchMonitor } from "@gossip-glomers/checkers";
+import type { SearchMonitor } from "@gossip-glomers/checkers";
 import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
-import { type DatumRecord, keyword, type TraceEvent } from "@gossip-glomers/history";
+import { type DatumRecord, keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { milliseconds, runSimulation } from "@gossip-glomers/simulator";
 import { buildTestCommand } from "../options/command-line.ts";
 import { hasOperations } from "../options/read-options.ts";

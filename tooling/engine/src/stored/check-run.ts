@@ -6,14 +6,10 @@
 
 import {
   checkStats,
-  lazily,
   okLatenciesMs,
   otherVerdict,
   quantiles,
-  type Run,
   resultsDatum,
-  runOfEvents,
-  runOfHistory,
   type SearchMonitor,
   type Validity,
 } from "@gossip-glomers/checkers";
@@ -33,8 +29,12 @@ import {
   type DatumRecord,
   type Files,
   keyword,
+  lazily,
   operationError,
+  type Run,
   readStoredRun,
+  runOfEvents,
+  runOfHistory,
   type StoredRun,
   type TraceHeader,
 } from "@gossip-glomers/history";

@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { JournalEvent, Operation } from "@gossip-glomers/history";
+import { type JournalEvent, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import { reconstructTrace } from "./maelstrom-events.ts";
 

@@ -5,7 +5,6 @@
  * messages belong to an operation, or which were dropped. Both can be inferred.
  */
 
-import { runOfHistory } from "@gossip-glomers/checkers";
 import {
   findNodes,
   findPartitions,
@@ -13,6 +12,7 @@ import {
   type Nanoseconds,
   type Operation,
   type OperationEvent,
+  runOfHistory,
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";

@@ -1,5 +1,5 @@
-import { checkLinearizableByKey, runOfHistory } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { checkLinearizableByKey } from "@gossip-glomers/checkers";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { type Json, kv, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { createLinKvWorkload } from "./lin-kv.ts";

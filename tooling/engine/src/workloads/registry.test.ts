@@ -1,4 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";

@@ -1,4 +1,5 @@
-import { checkCounter, checkSetFull, runOfHistory } from "@gossip-glomers/checkers";
+import { checkCounter, checkSetFull } from "@gossip-glomers/checkers";
+import { runOfHistory } from "@gossip-glomers/history";
 import { broadcast, gSet, message, type Node, pnCounter, RpcError } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { findInvocations, findRequests, runWorkload } from "./run-workload.fixture.ts";

@@ -1,5 +1,5 @@
-import { checkListAppend, checkRwRegister, runOfHistory } from "@gossip-glomers/checkers";
-import { isVector, Keyword } from "@gossip-glomers/history";
+import { checkListAppend, checkRwRegister } from "@gossip-glomers/checkers";
+import { isVector, Keyword, runOfHistory } from "@gossip-glomers/history";
 import { type Node, RpcError, txnListAppend } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { findInvocations, findRequests, runWorkload } from "./run-workload.fixture.ts";

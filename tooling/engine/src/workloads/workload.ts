@@ -2,8 +2,8 @@
  * A workload is a value: the operations that clients perform, and the checker that judges them. Maelstrom's
  * ten (`maelstrom.ts`), the examples and a user's file (`define/`) all have this type.
  */
-import type { Checker, ReplyContract } from "@gossip-glomers/checkers";
-import type { Datum, Operation } from "@gossip-glomers/history";
+import type { Checker } from "@gossip-glomers/checkers";
+import type { Datum, Operation, ReplyContract } from "@gossip-glomers/history";
 import type { Workload as Clients } from "@gossip-glomers/simulator/workloads";
 import type { TestOptions } from "../options/read-options.ts";
 

@@ -1,6 +1,5 @@
 /** A run as the page shows it: the response, its parsed trace, and the workspace that it came from. */
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
-import { parseTrace } from "@gossip-glomers/history";
+import { parseTrace, type Run, runOfEvents } from "@gossip-glomers/history";
 import type { RunResponse } from "../worker/messages.ts";
 import { withPartition } from "../workspace/options.ts";
 import type { Workspace } from "../workspace/workspace.ts";

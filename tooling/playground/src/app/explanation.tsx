@@ -1,6 +1,7 @@
 /** The result of a run: the report package's page, or the reason why the run was stopped. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import { Page, type Selection } from "@gossip-glomers/report/page";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";

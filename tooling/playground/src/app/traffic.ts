@@ -1,6 +1,5 @@
 /** Counts a run's messages by link for the network diagram, and by time for the timeline. */
-import type { Run } from "@gossip-glomers/checkers";
-import { isService, type Nanoseconds } from "@gossip-glomers/history";
+import { isService, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { getLinkKey } from "../workspace/partition.ts";
 
 export interface Traffic {

@@ -1,6 +1,7 @@
 /** A step chart of a counter or a register. It shows where the nodes' reads diverge from what was written. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import type { Story, StoryCase } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import { computeTimeTicks, useWidth } from "@gossip-glomers/report/page";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";

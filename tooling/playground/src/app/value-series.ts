@@ -1,7 +1,6 @@
 /** Extracts the data of `value-chart.tsx`: a counter's or a register's acknowledged writes, and its reads. */
-import type { Run } from "@gossip-glomers/checkers";
 import type { Phrase, Story, StoryCase } from "@gossip-glomers/diagnostics";
-import { isVector, Keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
+import { isVector, Keyword, type Nanoseconds, type Operation, type Run } from "@gossip-glomers/history";
 
 export interface Point {
   readonly at: Nanoseconds;

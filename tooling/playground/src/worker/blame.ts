@@ -1,7 +1,6 @@
 /** Maps the steps of an explanation to source lines, and chooses the line to mark in the editor. */
-import type { Run } from "@gossip-glomers/checkers";
 import type { Finding, Story, StoryStep } from "@gossip-glomers/diagnostics";
-import { isExactRecord, printExactJson } from "@gossip-glomers/history";
+import { isExactRecord, printExactJson, type Run } from "@gossip-glomers/history";
 import type { LineTracker } from "./line-tracker.ts";
 import { type FinishedRun, getStepKey, type LineNote } from "./messages.ts";
 

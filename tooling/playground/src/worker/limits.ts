@@ -1,5 +1,5 @@
 /** Compares a run with the official limits of its challenge. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import { explainLatency, explainMessageCost, render } from "@gossip-glomers/diagnostics";
 import {
   formatMetric,
@@ -13,6 +13,7 @@ import {
   runAndJudge,
   splitShellWords,
 } from "@gossip-glomers/engine";
+import type { Run } from "@gossip-glomers/history";
 import { getOfficialLimits, LIMIT_WORDING } from "../lessons/limits.ts";
 import { getOption } from "../workspace/options.ts";
 import { loadServer } from "./load-module.ts";

@@ -1,8 +1,7 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
-import type { Run } from "@gossip-glomers/checkers";
 import { type Finding, type FindingKind, renderFinding, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import { deriveMetrics, judgeRun, type RunResult, selectWorkload } from "@gossip-glomers/engine";
-import { findPartitions, isClient, type Nanoseconds } from "@gossip-glomers/history";
+import { findPartitions, isClient, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import type { LimitExplanation } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
 import type { LimitResult } from "./messages.ts";

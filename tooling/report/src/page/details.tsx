@@ -1,7 +1,6 @@
 /** Panels with the details of one message or operation: its endpoints, its times, and its JSON. */
-import type { Run } from "@gossip-glomers/checkers";
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { SendEvent } from "@gossip-glomers/history";
+import type { Run, SendEvent } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
 import { formatSource } from "../format.ts";
 import { formatBody } from "./format.ts";

@@ -1,7 +1,6 @@
 /** Loads the large parts of a page, which are compressed and not needed for the first screen. */
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import type { StoryCase } from "@gossip-glomers/diagnostics";
-import { parseTrace } from "@gossip-glomers/history";
+import { parseTrace, type Run, runOfEvents } from "@gossip-glomers/history";
 import { readCompressedElement } from "../browser/compressed-element.ts";
 
 export interface LoadedTrace {

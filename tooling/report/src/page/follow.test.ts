@@ -1,5 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
-import type { ExactJson, SendEvent } from "@gossip-glomers/history";
+import { type ExactJson, runOfEvents, type SendEvent } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
 import { followValue, suggestQuery } from "./follow.ts";
 

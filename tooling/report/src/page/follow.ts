@@ -1,5 +1,4 @@
 /** Follows a value through a run: which messages carried it, and when each node received it. */
-import type { Run } from "@gossip-glomers/checkers";
 import type { ValueRoutes } from "@gossip-glomers/diagnostics";
 import {
   type ExactJson,
@@ -8,6 +7,7 @@ import {
   isExactList,
   isExactRecord,
   type Nanoseconds,
+  type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
 

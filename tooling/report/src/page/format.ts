@@ -1,5 +1,4 @@
 /** Formats time axes, message bodies and operations for the page. */
-import type { Run } from "@gossip-glomers/checkers";
 import {
   type ExactJson,
   type ExactRecord,
@@ -9,6 +8,7 @@ import {
   type Nanoseconds,
   printEdn,
   printExactJson,
+  type Run,
 } from "@gossip-glomers/history";
 import { ticks } from "d3-array";
 import { NS_PER_SECOND, truncate } from "../format.ts";

@@ -12,7 +12,7 @@
  * A *case* is one occurrence of a finding, such as one lost value. Without any finding there is no case, and
  * the headline falls back to the first row's.
  */
-import type { Run } from "@gossip-glomers/checkers";
+
 import {
   type Finding,
   type Propagation,
@@ -24,6 +24,7 @@ import {
   traceValueRoutes,
   type ValueRoutes,
 } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Headline, PageData } from "../page-data.ts";

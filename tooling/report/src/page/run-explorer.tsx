@@ -1,7 +1,6 @@
 /** The part of the page below the first screen: the timeline, messages, logs, metrics, commands and findings. */
-import type { Run } from "@gossip-glomers/checkers";
 import type { Propagation, ValueRoutes } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { NS_PER_MS } from "../format.ts";

@@ -1,6 +1,7 @@
 /** Computes which nodes have which values of a broadcast or set, according to their final reads. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import { findLastReads, type ValueRoutes } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 
 export interface Coverage {
   /** The nodes that answered at least one read. */

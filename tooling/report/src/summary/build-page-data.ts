@@ -1,5 +1,5 @@
 /** Builds the data of a run's page from the judged run. */
-import { latencies, quantiles, type Run } from "@gossip-glomers/checkers";
+import { latencies, quantiles } from "@gossip-glomers/checkers";
 import {
   type Challenge,
   gradeRun,
@@ -13,6 +13,7 @@ import {
   type DatumRecord,
   findPartitions,
   listCrashes,
+  type Run,
   summarizePartition,
   type TraceHeader,
 } from "@gossip-glomers/history";

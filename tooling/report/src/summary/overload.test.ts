@@ -1,7 +1,6 @@
-import { runOfHistory } from "@gossip-glomers/checkers";
 import { type FindingKind, phrase, plainStory, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
-import type { Operation } from "@gossip-glomers/history";
+import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
 import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.ts";

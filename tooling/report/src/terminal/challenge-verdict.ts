@@ -3,7 +3,7 @@
  * challenge, by sending too many messages or by being too slow.
  */
 
-import type { Run, Validity } from "@gossip-glomers/checkers";
+import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
@@ -18,6 +18,7 @@ import {
   readReportedMetrics,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
+import type { Run } from "@gossip-glomers/history";
 import { capitalize } from "../format.ts";
 import type { MeasuredRun } from "../summary/overload.ts";
 import { quoteSentence } from "./escape.ts";

@@ -1,5 +1,5 @@
 /** The result of a challenge, and its grade. */
-import type { Run, Validity } from "@gossip-glomers/checkers";
+import type { Validity } from "@gossip-glomers/checkers";
 import {
   type Challenge,
   DERIVED_METRIC_UNITS,
@@ -14,7 +14,7 @@ import {
   type Metrics,
   readReportedMetrics,
 } from "@gossip-glomers/engine";
-import type { DatumRecord } from "@gossip-glomers/history";
+import type { DatumRecord, Run } from "@gossip-glomers/history";
 import type { TestResult } from "@gossip-glomers/report/terminal";
 
 /**

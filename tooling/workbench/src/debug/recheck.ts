@@ -14,11 +14,10 @@
  *     has a finding of kind K   has a K in the replay     differ               the new mistake
  */
 
-import { type Run, runOfEvents } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { judgeRun, parseTestArguments } from "@gossip-glomers/engine";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { findFindingFor } from "./blame.ts";
 import type { MockPeers } from "./mock-peers.ts";
 import { recomputeOperations } from "./recompute-operations.ts";

@@ -1,4 +1,4 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
 import { type CompletedRun, runCase, type SharedRunConfig } from "../run/run-case.ts";
 import { withScript } from "../shrink/changes.ts";
 import { extractMessageFaults, extractScript } from "../shrink/extract-script.ts";

@@ -1,6 +1,5 @@
 /** Turns what happened in a run into a script that reproduces it. */
 
-import type { Run } from "@gossip-glomers/checkers";
 import type { TestOptions } from "@gossip-glomers/engine";
 import {
   type Fault,
@@ -9,6 +8,7 @@ import {
   listFaults,
   type Nanoseconds,
   type Operation,
+  type Run,
   summarizePartition,
 } from "@gossip-glomers/history";
 import { milliseconds, type Script, type ScriptedFault, seconds } from "@gossip-glomers/simulator";

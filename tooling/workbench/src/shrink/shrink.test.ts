@@ -1,6 +1,5 @@
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { parseTestArguments } from "@gossip-glomers/engine";
-import { keyword, type TraceEvent } from "@gossip-glomers/history";
+import { keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { withScript } from "./changes.ts";
 import { extractScript } from "./extract-script.ts";

@@ -5,8 +5,9 @@
  * each by delta debugging (simplify.ts). Runs in real time are not deterministic, and use real-time.ts
  * instead.
  */
-import type { Run } from "@gossip-glomers/checkers";
+
 import type { TestOptions } from "@gossip-glomers/engine";
+import type { Run } from "@gossip-glomers/history";
 import { Random } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
 import { getScript } from "./changes.ts";

@@ -10,9 +10,8 @@
  *     2.5s n0 write    3-7s cut n1     6s n2 write     6.1s n1 read
  *     2.6s n2 read     8-12s cut n0    11s n1 write    11.1s n0 read    and so on for n2
  */
-import type { Run } from "@gossip-glomers/checkers";
 import type { TestOptions } from "@gossip-glomers/engine";
-import { type Operation, printEdn } from "@gossip-glomers/history";
+import { type Operation, printEdn, type Run } from "@gossip-glomers/history";
 import { type Random, type ScriptedFault, type ScriptedOperation, seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
 import { getScript, withoutNode, withReliableNetwork, withScript } from "./changes.ts";

@@ -1,8 +1,14 @@
 /** Converts a run to the public types of api.ts, which use plain JSON and milliseconds. */
 
-import type { Run } from "@gossip-glomers/checkers";
 import { readReportedMetrics } from "@gossip-glomers/engine";
-import { type Datum, type DatumRecord, type Operation, roundedJson, wireJson } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type DatumRecord,
+  type Operation,
+  type Run,
+  roundedJson,
+  wireJson,
+} from "@gossip-glomers/history";
 import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "./api.ts";
 
 /** Results, operations and messages are converted lazily, since most tests do not read them. */

@@ -1,8 +1,8 @@
 /** `failure.json`: the summary of a failure that is kept in its run's folder, for `glomers failures`. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runOfEvents } from "@gossip-glomers/checkers";
 import type { Symptom } from "@gossip-glomers/diagnostics";
+import { runOfEvents } from "@gossip-glomers/history";
 import type { CompletedRun } from "../run/run-case.ts";
 import { formatRunSize, measureRun } from "../shrink/shrink.ts";
 import { failureCause } from "./cause.ts";

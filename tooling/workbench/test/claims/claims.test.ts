@@ -9,9 +9,8 @@
  * `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
  */
 
-import { runOfEvents } from "@gossip-glomers/checkers";
 import { judgeRun, selectWorkload, workloadNames } from "@gossip-glomers/engine/data";
-import type { TraceEvent } from "@gossip-glomers/history";
+import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import type { ValueDecoder } from "../../../diagnostics/test/proofs/raw-trace.ts";

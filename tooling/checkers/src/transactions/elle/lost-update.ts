@@ -5,9 +5,10 @@
  * If the version order is known, this is also a cycle of a ww and an rw edge. It needs a check of its own
  * because the order may be unknown: nothing orders two writes to a register that follow the same read.
  */
+
+import { getOrAdd } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";
 import { operationRecord } from "../../datum/operation-record.ts";
-import { getOrAdd } from "../../get-or-add.ts";
 import { isWrite, lastWrite, readsOfKey, type Transaction } from "../transaction.ts";
 import { RW } from "./graph/relation.ts";
 import { type AnomalyCase, cycleWitness, type DataEdge } from "./witness.ts";

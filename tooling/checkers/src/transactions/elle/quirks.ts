@@ -4,9 +4,8 @@
  * Elle's anomalies are sound, so for nearly every valid history its analysis can be skipped. The exceptions
  * are listed here. A test holds the list against random histories.
  */
-import { isVector } from "@gossip-glomers/history";
+import { getOrAdd, isVector } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";
-import { getOrAdd } from "../../get-or-add.ts";
 import type { ReadsFrom } from "../isolation/reads-from.ts";
 import { isWrite, type MicroOperation, readsOfKey, type Transaction } from "../transaction.ts";
 

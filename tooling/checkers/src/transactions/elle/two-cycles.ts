@@ -6,8 +6,8 @@
  * write which had completed before the read was invoked.
  */
 
+import { getOrAdd } from "@gossip-glomers/history";
 import type { CycleName } from "../../anomaly-names.ts";
-import { getOrAdd } from "../../get-or-add.ts";
 import { completedBefore, hasValue, type Transaction } from "../transaction.ts";
 import { type ExplainDependency, explainEdge } from "./cycle-records.ts";
 import { classifyCycle } from "./graph/cycle-kinds.ts";

@@ -1,10 +1,9 @@
 /**
  * The anomalies that Elle's analysis finds: Elle's record of each, and the operations that demonstrate it.
  */
-import { type Datum, type DatumRecord, EdnSymbol, keyword } from "@gossip-glomers/history";
+import { type Datum, type DatumRecord, EdnSymbol, getOrAdd, keyword } from "@gossip-glomers/history";
 import type { ElleAnomalyName } from "../../anomaly-names.ts";
 import { operationRecord } from "../../datum/operation-record.ts";
-import { getOrAdd } from "../../get-or-add.ts";
 import type { MicroOperation, Transaction } from "../transaction.ts";
 import { RW, WR, WW } from "./graph/relation.ts";
 

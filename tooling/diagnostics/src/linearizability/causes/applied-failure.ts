@@ -12,16 +12,8 @@
  * The evidence is an *attempt*: a request with the update that the node sent while it handled the client's,
  * and that got a reply without an error.
  */
-import {
-  bodyField,
-  formatValue,
-  isSameDatum,
-  type RegisterOp,
-  type Run,
-  searchLinearization,
-} from "@gossip-glomers/checkers";
-import { isClient, isKvService, type SendEvent } from "@gossip-glomers/history";
-import { Journal } from "../../evidence/journal.ts";
+import { formatValue, isSameDatum, type RegisterOp, searchLinearization } from "@gossip-glomers/checkers";
+import { bodyField, isClient, isKvService, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { containsError, fingerprintMessage } from "../../evidence/message-body.ts";
 import { buildCase } from "../../finding/build-case.ts";
 import type { FindingCase } from "../../finding/build-findings.ts";

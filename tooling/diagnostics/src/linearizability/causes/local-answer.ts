@@ -10,12 +10,18 @@
  * also says what became of that message.
  */
 
-import { formatValue, type Run } from "@gossip-glomers/checkers";
-import { isClient, type SendEvent } from "@gossip-glomers/history";
+import { formatValue } from "@gossip-glomers/checkers";
+import {
+  isBetweenNodes,
+  isClient,
+  Journal,
+  type Run,
+  type SendEvent,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { type LostWrite, locateLoss } from "../../causes/lost-write.ts";
 import { listRoundTripPeers } from "../../evidence/handler-activity.ts";
 import type { Handling } from "../../evidence/handling.ts";
-import { isBetweenNodes, Journal, type TracePosition } from "../../evidence/journal.ts";
 import { hasOpaqueText } from "../../evidence/message-body.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";

@@ -1,7 +1,6 @@
 /** Explains why a node reported a key as missing although it had held a value. */
-import type { Run } from "@gossip-glomers/checkers";
+import { isBetweenNodes, Journal, type Run } from "@gossip-glomers/history";
 import { listRoundTripPeers } from "../../evidence/handler-activity.ts";
-import { isBetweenNodes, Journal } from "../../evidence/journal.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";

@@ -5,12 +5,11 @@
  *     a read returns an old value     it read seq-kv or lww-kv, which returned that old value
  *     a read returns an old value     it did not ask the service, which had a newer one
  */
-import { isSameDatum, type Run } from "@gossip-glomers/checkers";
-import { type Datum, isExactRecord } from "@gossip-glomers/history";
+import { isSameDatum } from "@gossip-glomers/checkers";
+import { type Datum, isExactRecord, Journal, type Run } from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall, explainStaleServiceRead } from "../../causes/service-reads.ts";
 import { listHandlerCalls } from "../../evidence/handler-activity.ts";
 import type { Handling } from "../../evidence/handling.ts";
-import { Journal } from "../../evidence/journal.ts";
 import {
   isAppliedUpdate,
   listServiceCalls,

@@ -10,16 +10,19 @@
  *     {"type":"vote","term":1,"index":2}        true              false
  *     {"type":"copy","key":1,"value":4}         false             false
  */
-import { bodyField, isSameDatum, perRun, type Run } from "@gossip-glomers/checkers";
+import { isSameDatum } from "@gossip-glomers/checkers";
 import {
+  bodyField,
   type Datum,
   type ExactJson,
+  isBetweenNodes,
   isExactList,
   isExactRecord,
+  perRun,
+  type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { type FieldPath, FieldPaths } from "../../evidence/field-paths.ts";
-import { isBetweenNodes } from "../../evidence/journal.ts";
 import { namesKey, parseEmbeddedJson } from "../../evidence/service-calls.ts";
 import { listRegisterCalls } from "../operations.ts";
 

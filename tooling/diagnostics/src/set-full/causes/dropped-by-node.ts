@@ -16,8 +16,7 @@
  * 4. All reads are empty, or it returns only its own clients' values. These two exclude each other. They only
  *    add advice to a drop, so they come after 3, which denies that there was one.
  */
-import type { Nanoseconds } from "@gossip-glomers/history";
-import type { Delivery } from "../../evidence/journal.ts";
+import type { Delivery, Nanoseconds } from "@gossip-glomers/history";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";

@@ -10,9 +10,7 @@
  * be a carrier. This recogniser therefore needs only the reads, the clients' requests, and that some peer's
  * message reached the node.
  */
-import { typeOf } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
-import { isFromPeer } from "../../evidence/journal.ts";
+import { type Datum, isFromPeer, typeOf } from "@gossip-glomers/history";
 import { type Cause, cause } from "../../finding/cause.ts";
 import type { Claim } from "../../wording/claim.ts";
 import { phrase } from "../../wording/phrase.ts";

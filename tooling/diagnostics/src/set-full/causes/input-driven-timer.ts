@@ -9,13 +9,14 @@
  * One silence could have any cause. So the node must also never send without input in the whole run, and must
  * hold some values back, which shows that it batches.
  */
+
+import type { Journal } from "@gossip-glomers/history";
 import {
   findIdlePeriod,
   type IdlePeriod,
   MAX_REACTION_NS,
   sendsOnlyOnInput,
 } from "../../evidence/idle-periods.ts";
-import type { Journal } from "../../evidence/journal.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import type { WrittenValue } from "../../evidence/written-values.ts";
 import type { Step } from "../../story.ts";

@@ -9,8 +9,8 @@
  * the node should have kept or sent the value.
  */
 
+import type { TracePosition } from "@gossip-glomers/history";
 import { explainRestart } from "../../causes/restart.ts";
-import type { TracePosition } from "../../evidence/journal.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { CauseWithoutSite } from "./missing-value-cause.ts";

@@ -7,10 +7,14 @@
  *
  * Lost messages are normal, so the bug is that the sender stopped trying, unless it was killed first.
  */
-import { typeOf } from "@gossip-glomers/checkers";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import {
+  isBetweenNodes,
+  type Journal,
+  type Nanoseconds,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
-import { isBetweenNodes, type Journal } from "../../evidence/journal.ts";
 import type { Fate } from "../../evidence/write-fate.ts";
 import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";

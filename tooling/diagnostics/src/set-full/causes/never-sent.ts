@@ -12,10 +12,8 @@
  * 3. The nodes that had the value sent no values at all to the lacking ones.
  */
 
-import { bodyField, typeOf } from "@gossip-glomers/checkers";
-import { isExactList, isExactRecord } from "@gossip-glomers/history";
+import { bodyField, isBetweenNodes, isExactList, isExactRecord, typeOf } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
-import { isBetweenNodes } from "../../evidence/journal.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { findLoggedError } from "../../triage/stack-trace.ts";
 import type { Claim } from "../../wording/claim.ts";

@@ -7,8 +7,7 @@
  * The sender must have had a chance: it had the value, and afterwards sent values to that peer. Advice needs
  * a pattern that separates the values that it left out from those that it sent.
  */
-import { countBefore, getOrAdd, perRun } from "@gossip-glomers/checkers";
-import { isClient } from "@gossip-glomers/history";
+import { countBefore, getOrAdd, isClient, perRun } from "@gossip-glomers/history";
 import type { Receipt, Transmission, ValueFlow } from "../../evidence/value-flow.ts";
 import type { WrittenValue } from "../../evidence/written-values.ts";
 import { type Cause, cause } from "../../finding/cause.ts";

@@ -12,9 +12,9 @@
  * reply.
  */
 import type { Transaction } from "@gossip-glomers/checkers";
+import { Journal } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../../causes/restart.ts";
 import { findHandling, wereHandledConcurrently } from "../../evidence/handling.ts";
-import { Journal } from "../../evidence/journal.ts";
 import { listServiceCalls } from "../../evidence/service-calls.ts";
 import type { Cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";

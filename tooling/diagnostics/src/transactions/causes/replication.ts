@@ -8,13 +8,11 @@
  */
 
 import type { Transaction } from "@gossip-glomers/checkers";
-import { formatValue, type MicroOperation, type Run } from "@gossip-glomers/checkers";
-import type { SendEvent } from "@gossip-glomers/history";
-import { isClient } from "@gossip-glomers/history";
+import { formatValue, type MicroOperation } from "@gossip-glomers/checkers";
+import { isClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
 import { explainLoss, type LostWrite, locateLossOfValue } from "../../causes/lost-write.ts";
 import { findHandling, type Handling } from "../../evidence/handling.ts";
-import { Journal } from "../../evidence/journal.ts";
 import { type Receipt, ValueFlow } from "../../evidence/value-flow.ts";
 import { type Cause, cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";

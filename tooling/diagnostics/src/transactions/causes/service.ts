@@ -8,12 +8,18 @@
  * 3. The service returned an outdated value, as seq-kv and lww-kv may.
  * 4. The reader's node did not ask the service at all.
  */
-import { formatValue, type MicroOperation, type Run } from "@gossip-glomers/checkers";
-import { type Datum, type ExactJson, isExactList, isExactRecord } from "@gossip-glomers/history";
+import { formatValue, type MicroOperation } from "@gossip-glomers/checkers";
+import {
+  type Datum,
+  type ExactJson,
+  isExactList,
+  isExactRecord,
+  Journal,
+  type Run,
+} from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall, explainStaleServiceRead } from "../../causes/service-reads.ts";
 import { listHandlerCalls, listHandlerReads } from "../../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../../evidence/handling.ts";
-import { Journal } from "../../evidence/journal.ts";
 import {
   isAppliedUpdate,
   listServiceCalls,

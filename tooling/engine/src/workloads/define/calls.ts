@@ -1,6 +1,6 @@
 /** Turns the operations of a history into calls, which is how a workload's code sees them. */
-import { freezeDeeply, MalformedOperationError, pairCalls, readErrorName } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import { freezeDeeply, MalformedOperationError, readErrorName } from "@gossip-glomers/checkers";
+import { type Operation, pairCalls } from "@gossip-glomers/history";
 import type { Message, Messages } from "./definition.ts";
 import { decodeValue, type Payload, sketchValue } from "./operation-value.ts";
 

@@ -4,9 +4,8 @@ import {
   checkSpecification,
   type InvariantViolation,
   ModelError,
-  type Run,
 } from "@gossip-glomers/checkers";
-import type { Operation } from "@gossip-glomers/history";
+import type { Operation, Run } from "@gossip-glomers/history";
 import { type Call, findDeclaredError, readCalls } from "./calls.ts";
 import type { Definition, Messages, UncheckedFunction } from "./definition.ts";
 import { runDeterministically } from "./determinism.ts";

@@ -1,6 +1,5 @@
 /** The simulator's part of a defined workload: its generators, and a client that sends one request per operation. */
-import type { ReplyContract } from "@gossip-glomers/checkers";
-import { keyword, type Operation } from "@gossip-glomers/history";
+import { keyword, type Operation, type ReplyContract } from "@gossip-glomers/history";
 import { message as defineRpc, isRpcError, type Definition as Rpc } from "@gossip-glomers/protocol";
 import {
   type Workload as Clients,

@@ -1,5 +1,4 @@
-import { runOfHistory } from "@gossip-glomers/checkers";
-import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Datum, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import type { Json } from "../define/api.ts";
 import { type Handlers, runDefined } from "../define/run-defined.fixture.ts";

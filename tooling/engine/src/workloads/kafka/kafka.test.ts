@@ -1,5 +1,5 @@
-import { checkKafka, runOfHistory } from "@gossip-glomers/checkers";
-import { isVector, keyword, type Operation } from "@gossip-glomers/history";
+import { checkKafka } from "@gossip-glomers/checkers";
+import { isVector, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { findRequests, runWorkload, type WorkloadRun } from "../run-workload.fixture.ts";
 import { createKafkaWorkload } from "./kafka.ts";

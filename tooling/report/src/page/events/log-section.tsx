@@ -1,7 +1,6 @@
 /** The table of the lines that nodes wrote to stderr. */
-import type { Run } from "@gossip-glomers/checkers";
 import { formatTime } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { NodeLog } from "../../page-data.ts";

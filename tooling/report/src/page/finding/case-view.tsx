@@ -1,6 +1,7 @@
 /** Shows one case of a finding: its diagram, the details of the active step, and links to other cases. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";

@@ -1,7 +1,6 @@
 /** Flattens the findings into cases. A finding has one case per occurrence of its cause. */
-import type { Run } from "@gossip-glomers/checkers";
 import type { StoryStep, ValueRoutes } from "@gossip-glomers/diagnostics";
-import { type Datum, isVector, printEdn } from "@gossip-glomers/history";
+import { type Datum, isVector, printEdn, type Run } from "@gossip-glomers/history";
 import { joinWithAnd, pluralize } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
 import type { LoadedTrace } from "../embedded-trace.ts";

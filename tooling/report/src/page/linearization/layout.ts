@@ -5,8 +5,9 @@
  * Lines are evenly spaced, so the vertical axis is not to scale. But it keeps the order of all invocations and
  * completions, so two bars overlap exactly if their operations do.
  */
-import { countBefore } from "@gossip-glomers/checkers";
+
 import type { FaultRow, OperationRow } from "@gossip-glomers/diagnostics";
+import { countBefore } from "@gossip-glomers/history";
 import { clamp } from "../geometry.ts";
 
 export const LINE_HEIGHT_PX = 26;

@@ -1,6 +1,7 @@
 /** The timeline: all messages and operations of a run, to scale, with zooming and tooltips. */
-import type { Run } from "@gossip-glomers/checkers";
+
 import type { ValueRoutes } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import type { JSX, RefObject } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Partition } from "../../page-data.ts";

@@ -1,6 +1,12 @@
 /** Converts a run into what the timeline draws: lanes, the messages between them, and operations. */
-import type { Run } from "@gossip-glomers/checkers";
-import { involvesClient, isVector, Keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
+import {
+  involvesClient,
+  isVector,
+  Keyword,
+  type Nanoseconds,
+  type Operation,
+  type Run,
+} from "@gossip-glomers/history";
 import { bisector, max } from "d3-array";
 import type { Span } from "./span.ts";
 

@@ -3,7 +3,7 @@
  * vertices are in one component exactly if each can reach the other, so every cycle lies within one
  * component.
  */
-import { getOrAdd } from "../../../get-or-add.ts";
+import { getOrAdd } from "@gossip-glomers/history";
 import { type Graph, relationsOf, targetOf } from "./graph.ts";
 
 const UNVISITED = 0;

@@ -6,9 +6,8 @@
  * after it (Kingsbury and Alvaro 2020, section 4.2; MAELSTROM.md 15.3). A shorter read that is not a prefix
  * of the longest is an anomaly, which reads.ts reports.
  */
-import { type Datum, isVector, keyword } from "@gossip-glomers/history";
+import { type Datum, getOrAdd, isVector, keyword } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../../../datum/identity.ts";
-import { getOrAdd } from "../../../get-or-add.ts";
 import { isWrite, lastWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
 import { appendCompactly, createVersion, type Version } from "../key-versions.ts";
 import { UncheckableHistory } from "../uncheckable.ts";

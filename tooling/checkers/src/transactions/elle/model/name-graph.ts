@@ -1,5 +1,5 @@
 /** Small directed graphs over names, for the implications between anomalies and between models. */
-import { getOrAdd } from "../../../get-or-add.ts";
+import { getOrAdd } from "@gossip-glomers/history";
 
 export type NameGraph = ReadonlyMap<string, readonly string[]>;
 

@@ -8,9 +8,8 @@
  * Only external reads and writes count: a transaction's first access to a key if that is a read, and its last
  * write to a key (Kingsbury and Alvaro 2020, section 4.1.4).
  */
-import type { Datum, Operation } from "@gossip-glomers/history";
+import { type Datum, getOrAdd, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../../datum/identity.ts";
-import { getOrAdd } from "../../../get-or-add.ts";
 import { isWrite, lastWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
 import { appendCompactly, createVersion, type Version } from "../key-versions.ts";
 

@@ -1,7 +1,6 @@
 /** Elle's rw-register: transactions write unique values to registers, and read them (MAELSTROM.md 15.4). */
-import { keyword } from "@gossip-glomers/history";
+import { getOrAdd, keyword } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../../datum/identity.ts";
-import { getOrAdd } from "../../../get-or-add.ts";
 import type { Transaction } from "../../transaction.ts";
 import type { Workload } from "../analysis.ts";
 import { type ExplainDependency, explainEdge } from "../cycle-records.ts";

@@ -1,1 +1,0 @@
-export { countBefore } from "@gossip-glomers/history";

@@ -1,1 +1,0 @@
-export { getOrAdd, groupBy } from "@gossip-glomers/history";

@@ -1,1 +1,0 @@
-export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } from "@gossip-glomers/history";

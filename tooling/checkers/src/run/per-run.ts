@@ -1,1 +1,0 @@
-export { perRun } from "@gossip-glomers/history";

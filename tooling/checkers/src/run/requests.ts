@@ -1,1 +1,0 @@
-export { type ClientRequest, clientRequests } from "@gossip-glomers/history";

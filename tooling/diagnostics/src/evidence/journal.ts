@@ -1,7 +1,0 @@
-export {
-  type Delivery,
-  isBetweenNodes,
-  isFromPeer,
-  Journal,
-  type TracePosition,
-} from "@gossip-glomers/history";
