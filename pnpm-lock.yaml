@@ -561,9 +561,6 @@ importers:
       '@fontsource/jetbrains-mono':
         specifier: ^5.3.1
         version: 5.3.1
-      '@gossip-glomers/checkers':
-        specifier: workspace:*
-        version: link:../checkers
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../config
