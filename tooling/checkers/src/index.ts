@@ -46,6 +46,7 @@ export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
 export { checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
+export { readQuotedMessage } from "./node-faults/quoted-message.ts";
 export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";
 export type { AnyAnalysis, WorkloadAnalysis } from "./results/analysis.ts";
 export {

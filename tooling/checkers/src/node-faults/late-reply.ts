@@ -6,10 +6,10 @@ import {
   isExactRecord,
   type NodeFaultEvent,
   type Run,
-  readExactJson,
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { readQuotedMessage } from "./quoted-message.ts";
 
 /** If the fault is a late reply, returns the request that its `in_reply_to` names. */
 export function findLateRequest(run: Run, event: NodeFaultEvent): ClientRequest | undefined {
@@ -31,7 +31,7 @@ export function isLateReplyTo({ fault }: NodeFaultEvent, request: SendEvent): bo
  */
 export function findUnrequestedReplyType(run: Run, { node, at, fault }: NodeFaultEvent): string | null {
   if (fault.fault !== "late-reply") return null;
-  const message = readExactJson(fault.line);
+  const message = readQuotedMessage(fault.line);
   const body = isExactRecord(message) ? message.body : null;
   const type = isExactRecord(body) ? body.type : null;
   if (typeof type !== "string") return null;

@@ -5,7 +5,7 @@
  * message. So nothing needs to be inferred here, except the likely reason for such a line.
  */
 
-import { findInterleavedLine } from "@gossip-glomers/checkers";
+import { findInterleavedLine, readQuotedMessage } from "@gossip-glomers/checkers";
 import {
   bodyField,
   isClient,
@@ -13,7 +13,6 @@ import {
   Journal,
   type NodeFaultEvent,
   type Run,
-  readExactJson,
 } from "@gossip-glomers/history";
 import type { ClaimedCase } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
@@ -129,7 +128,7 @@ function startsLikeMessage(line: string): boolean {
 
 /** Whether the unknown address is the line's `src`, and not its `dest`. */
 function isSource(address: string, line: string): boolean {
-  const message = readExactJson(line);
+  const message = readQuotedMessage(line);
   return isExactRecord(message) && message.src === address && message.dest !== address;
 }
 

@@ -154,6 +154,14 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on.
     ]);
   });
 
+  test("a late reply is explained although the trace has only the beginning of its line", () => {
+    const script = new Script();
+    script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });
+    const line = '{"src":"n1","dest":"c4","body":{"echo":"aaa… (9000 characters more)';
+    script.fault(7_100, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
+    expect(check(script).findings[0]?.story.headline).toBe("n1 took 6.1 s to answer an echo.");
+  });
+
   test("a late reply without in_reply_to names the client", () => {
     const script = new Script();
     script.fault(7_100, "n1", { fault: "late-reply", line: "{}", client: "c4", request: null });

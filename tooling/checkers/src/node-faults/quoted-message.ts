@@ -1,0 +1,12 @@
+/** Reads the message that a node's fault quotes. */
+import { type ExactJson, readExactJson } from "@gossip-glomers/history";
+
+/** Returns null if the line is not valid JSON, as happens when a long one was truncated for the trace. */
+export function readQuotedMessage(line: string): ExactJson {
+  try {
+    return readExactJson(line);
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
