@@ -13,7 +13,8 @@ export const CRASH_PROOFS: ProofsOf<CrashClaims> = {
   "raised-at": ({ node, file, line }, raw) =>
     readStderr(raw, node).some((logged) =>
       [...logged.matchAll(/([^\s\\/("]+?)(?::|", line )(\d+)/g)].some(
-        ([, name, number]) => name === file && Number(number) === line,
+        ([, name, number]) =>
+          name === file.split("/").at(-1) && logged.includes(file) && Number(number) === line,
       ),
     ),
   "logged-error-repeatedly": ({ node, count, text }, raw) => {
