@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
+import { withDefaultLatency } from "../options/read-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { matchChallenges, withDefaultPreemption } from "./match-challenges.ts";
 
@@ -47,4 +48,13 @@ test.each([
 
 test("the header of a run without preemption does not mention it", () => {
   expect(parseHeader(OFFICIAL).options).not.toHaveProperty("preempt");
+});
+
+test("in the official run of 5b, a guest can read every message from lin-kv before a poll times out", () => {
+  const line = "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --module node";
+  const options = withDefaultLatency(parseTestArguments(line.split(" ")));
+  const sends = (options.rate * options.timeLimitSeconds) / 2;
+  expect(options.latencyMs).toBeGreaterThan(0);
+  expect(sends * 2 * options.latencyMs).toBeLessThan(5_000);
+  expect(matchChallenges(buildTraceHeader(options, 1)).map(({ id }) => id)).toEqual(["5b", "5c"]);
 });

@@ -2,7 +2,7 @@
 import { getOrAdd, type TraceHeader } from "@gossip-glomers/history";
 import { parseTestArguments } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
-import { DEFAULT_HOP_MS, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
+import { computeDefaultHopMs, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { CHALLENGES, type Challenge } from "./challenges.ts";
 
@@ -19,7 +19,8 @@ export function matchChallenges(header: TraceHeader): readonly Challenge[] {
   const defaults = parseHeader("-w echo").options;
   const options = { ...defaults, ...header.options };
   // In virtual time, the default hop stands for Maelstrom's latency of 0.
-  if (header.clock === "virtual" && options.latency === DEFAULT_HOP_MS) options.latency = 0;
+  const isDefaultHop = options.latency === computeDefaultHopMs(Number(options.rate));
+  if (header.clock === "virtual" && isDefaultHop) options.latency = 0;
   const runKey = toComparisonKey({ ...header, options });
   const isPreempted = (header.options[PREEMPT_OPTION] ?? 0) !== 0;
   return CHALLENGES.filter(({ args, limit }) => {

@@ -13,7 +13,7 @@ import { getLongFlag, OptionError, type OptionReader, readTable, type ValuesOf }
 import {
   callOptions,
   clusterOptions,
-  DEFAULT_HOP_MS,
+  computeDefaultHopMs,
   ignoredOptions,
   type ReadFile,
   runOptions,
@@ -128,7 +128,8 @@ export function hasOperations(script: Script | null): boolean {
 /** Fills in `--latency` for a guest, whose handlers take no time either. */
 export function withDefaultLatency(options: TestOptions): TestOptions {
   if (options.isLatencyFixed) return options;
-  return { ...options, latencyMs: DEFAULT_HOP_MS, latencyDistribution: "constant", isLatencyFixed: true };
+  const latencyMs = computeDefaultHopMs(options.rate);
+  return { ...options, latencyMs, latencyDistribution: "constant", isLatencyFixed: true };
 }
 
 /** Reads `--bin` and `--module`, exactly one of which must be given. */

@@ -50,6 +50,17 @@ const nodeName: Parse<string> = (text) => {
 /** In real time no message is instantaneous. Without this latency, the handlers of two guests never overlap. */
 export const DEFAULT_HOP_MS = 1;
 
+/** Above this rate, the default hop is shorter. */
+const MAX_RATE_OF_DEFAULT_HOP = 200;
+
+/**
+ * Returns a guest's default latency. At a high rate, handlers overlap with shorter hops, and there is more data.
+ * A final poll may fetch each of 10,000 messages from lin-kv. That is in time on Maelstrom, but not at 1 ms a hop.
+ */
+export function computeDefaultHopMs(rate: number): number {
+  return Number((DEFAULT_HOP_MS * Math.min(1, MAX_RATE_OF_DEFAULT_HOP / rate)).toPrecision(1));
+}
+
 /** Short enough not to trip a program's own timeouts, which are seldom below 100 ms. */
 export const DEFAULT_PREEMPT_MS = 20;
 /** A longer preemption could make a client time out by itself. */
@@ -137,8 +148,11 @@ export const runOptions = {
   latencyMs: option({
     flags: "--latency <ms>",
     fallback: "0",
-    parse: integerFrom(0),
-    description: `mean latency between nodes in milliseconds; if omitted, ${DEFAULT_HOP_MS} for a program in virtual time that follows no script`,
+    parse: numberThat(
+      (ms) => ms >= 0 && (Number.isSafeInteger(ms) || ms < 1),
+      "Must be a non-negative integer, or a fraction below 1",
+    ),
+    description: `mean latency between nodes in milliseconds; if omitted, at most ${DEFAULT_HOP_MS} for a program in virtual time that follows no script`,
   }),
   latencyDistribution: option({
     flags: "--latency-dist <d>",

@@ -36,7 +36,7 @@ export type LatencySampler = (message: Route) => number;
 export function createLatencySampler({ distribution, mean }: Latency, random: Random): LatencySampler {
   const samplers: { readonly [name in LatencyDistribution]: () => number } = {
     constant: () => mean,
-    uniform: () => random.integer(2 * mean),
+    uniform: () => random.integer(Math.ceil(2 * mean)),
     exponential: () => Math.floor(random.exponential(mean)),
   };
   // Maelstrom crashes on an exponential distribution with mean 0. We do not reproduce that.

@@ -245,7 +245,8 @@ export class SimulatedNetwork {
   /** Enqueues a message, unless its receiver went down or detached while the message was delayed. */
   #enqueue(message: Envelope, latencyMs: number): void {
     const mailbox = this.#mailboxes.get(message.dest);
-    if (mailbox !== undefined) mailbox.enqueue(message, this.#clock.now() + latencyMs * NS_PER_MS);
+    if (mailbox !== undefined)
+      mailbox.enqueue(message, this.#clock.now() + Math.round(latencyMs * NS_PER_MS));
     else if (this.#down.has(message.dest)) this.#drop(message, "down");
   }
 

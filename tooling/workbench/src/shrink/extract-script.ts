@@ -34,7 +34,7 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
     };
     if (run.drops.get(id)?.reason === "loss") return [{ ...window, verb: "lose" }];
     const first = run.deliveries.get(id) ?? end;
-    const delayMs = Math.round((first - at) / 1e6) - latencyMs;
+    const delayMs = Math.round((first - at) / 1e6 - latencyMs);
     const faults: ScriptedFault[] = [];
     if (run.repeats.has(id)) faults.push({ ...window, verb: "repeat" });
     if (delayMs > 0) faults.push({ ...window, verb: "delay", delayMs });
