@@ -49,20 +49,22 @@ export async function recordRun(config: RunConfig): Promise<Recording> {
     latencyMs,
     isRealTime: subject.kind === "bin",
   });
-  const signal = AbortSignal.any([stormLimit.signal, config.signal].filter((each) => each !== undefined));
+  // The playground sets no limit, so it also runs in browsers without `AbortSignal.any`.
+  const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
+  const limited = config.limitsStorms === true ? { ...config, signal: AbortSignal.any(signals) } : config;
   const write = (event: TraceEvent): void => {
     events.push(event);
     if (config.limitsStorms === true) stormLimit.write(event);
     config.trace?.write(event);
   };
-  const simulation = buildSimulationConfig({ ...config, signal }, { write });
+  const simulation = buildSimulationConfig(limited, { write });
   try {
     // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
     await runSimulation(simulation);
   } catch (error) {
     if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
-    if (!signal.aborted) {
+    if (limited.signal?.aborted !== true) {
       const run = runOfEvents(events);
       return {
         events,
