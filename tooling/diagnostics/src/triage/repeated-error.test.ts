@@ -21,7 +21,7 @@ function logRepeatedly(count: number, printTrace: PrintTrace): RunBuilder {
 test.each<[string, string, PrintTrace]>([
   ["KeyError: 0", "node.py:9", (attempt) => traceback(`KeyError: ${attempt}`)],
   ["TypeError: no peer", "node.js:4", () => ["TypeError: no peer", "    at gossip (/me/node.js:4:7)"]],
-  ["no peer", "main.rs:7", () => ["thread 'worker' panicked at src/main.rs:7:5:", "no peer"]],
+  ["no peer", "src/main.rs:7", () => ["thread 'worker' panicked at src/main.rs:7:5:", "no peer"]],
 ])("a valid run warns of a repeated %j at %s", (error, frame, printTrace) => {
   expect(summarize(logRepeatedly(12, printTrace).diagnose(checkSetFull))).toEqual([
     `warning repeated-error: n0 logged 12 errors like "${error}". The innermost frame in its own code is ${frame}.`,
