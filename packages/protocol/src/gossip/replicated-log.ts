@@ -83,6 +83,18 @@ const DEFAULT_BATCH_DELAY_IN_ROUNDS = 1 / 8;
 /** A timer may fire slightly early. Within this fraction of a round, the round counts as started. */
 const TIMER_TOLERANCE_IN_ROUNDS = 0.05;
 
+/**
+ * How long a starting node waits for silent peers before it appends. No estimate can help here, since a node
+ * that has never had a reply cannot tell a slow link from a cut one. In a partition, clients wait this long.
+ */
+const RECOVERY_TIME_LIMIT_MS = 1_000;
+
+/**
+ * The same with `fullMesh`, whose users wait for `countAcks`. That never counts an entry from before the end
+ * of recovery, so giving up early would gain nothing. The limit leaves time for a reply to the client.
+ */
+const FULL_MESH_RECOVERY_TIME_LIMIT_MS = 3_000;
+
 export class ReplicatedLog<T extends Json> {
   readonly #gossip = message<Gossip<T>>("gossip");
   readonly #node: Node;
@@ -155,7 +167,8 @@ export class ReplicatedLog<T extends Json> {
 
   async #startOnce(): Promise<void> {
     this.#scheduleNextRound();
-    await this.#watermark?.recover(this.#peers);
+    const timeLimitMs = this.#options.fullMesh ? FULL_MESH_RECOVERY_TIME_LIMIT_MS : RECOVERY_TIME_LIMIT_MS;
+    await this.#watermark?.recover(this.#peers, timeLimitMs);
   }
 
   #receive(senderId: string, gossip: Gossip<T>): void {

@@ -47,12 +47,12 @@ test("a restarted node recovers its entries and appends above the watermark", as
   expect(node("n1").values).toHaveLength(6_001);
 });
 
-test("a node that cannot reach a peer during recovery names it in a warning, and starts anyway", async () => {
+test("a node that cannot reach a peer during recovery names it in a warning, and starts after 1 s", async () => {
   const { node, advance, restart, isolate } = await startCluster();
   await restart("n1");
   isolate("n2");
   const started = node("n1").log.start();
-  await advance(5_000);
+  await advance(1_000);
   await started;
   const warnings = node("n1").testNode.logged.filter(({ level }) => level === "warn");
   expect(warnings.map(({ line }) => line)).toEqual([expect.stringContaining("Could not catch up with n2.")]);
@@ -71,8 +71,9 @@ test.each([500, 1_000, 2_000])(
   },
 );
 
-test("a restarted node does not reuse an offset, although its first request times out", async () => {
-  const { node, advance, restart } = await createLogCluster(2, { intervalMs: 100, useOffsets: true }, 1_000);
+test("with fullMesh, a restarted node does not reuse an offset although its first request times out", async () => {
+  const options = { intervalMs: 100, useOffsets: true, fullMesh: true };
+  const { node, advance, restart } = await createLogCluster(2, options, 1_000);
   void node("n1").log.start();
   await advance(3_000);
   const oldOffset = node("n1").log.append(1);

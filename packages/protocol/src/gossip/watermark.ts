@@ -34,13 +34,6 @@ interface CatchUpRequest {
 }
 
 /**
- * How long a starting node waits for silent peers. No estimate can help here, since a node that has never had
- * a reply cannot tell a slow link from a cut one. The limit is the patience of the client whose request
- * started the log, which is 5 s, less some time to serve it.
- */
-const RECOVERY_TIME_LIMIT_MS = 3_000;
-
-/**
  * A request for a delta stays open this long, although it is repeated sooner. A late reply is as good as any.
  */
 const LATE_REPLY_WINDOW_MS = 30_000;
@@ -69,13 +62,13 @@ export class Watermark<T extends Json> {
   /**
    * Learns from all peers which timestamps this node used or skipped before it restarted, if it did.
    *
-   * At its time limit it resolves anyway, and keeps asking silent peers in the background. A first start
+   * After `timeLimitMs` it resolves anyway, and keeps asking silent peers in the background. A first start
    * looks the same as a restart, so waiting for them would make a new cluster unavailable during a partition.
    */
-  async recover(peers: readonly Peer[]): Promise<void> {
+  async recover(peers: readonly Peer[], timeLimitMs: number): Promise<void> {
     const silentPeers = new Set(peers);
     await new Promise<void>((resolve) => {
-      const timeLimit = this.#node.after(RECOVERY_TIME_LIMIT_MS, resolve);
+      const timeLimit = this.#node.after(timeLimitMs, resolve);
       const finish = (): void => {
         timeLimit.cancel();
         resolve();
