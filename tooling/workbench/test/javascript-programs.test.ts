@@ -379,6 +379,30 @@ describe("commands", () => {
     expect(await sweep("3")).toBe(alone);
   });
 
+  it.each([
+    [
+      "calls a helper of any name",
+      'if (m.body.type === "init") ack(m);\nelse ack(m, { echo: m.body.echo });',
+    ],
+    [
+      "is in a table",
+      "const handlers = { init: () => ({}),\necho: ({ echo }) => ({ echo }) };\nack(m, handlers[m.body.type](m.body));",
+    ],
+    [
+      "is a case that returns",
+      'const fields = ({ type, echo }) => { switch (type) {\ncase "echo": return { echo }; } };\nack(m, fields(m.body));',
+    ],
+  ])("a reply has the line of a handler that %s", async (_, handlers) => {
+    const directory = writeFiles({
+      "a.mjs": `process.stdin.on("data", (line) => { const m = JSON.parse(line); ${handlers} });
+        function ack({ src, dest, body }, fields) {
+          console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + "_ok", in_reply_to: body.msg_id, ...fields } }));
+        }`,
+    });
+    const { events } = await runEcho(directory, "a.mjs");
+    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({ source: { line: 2 } });
+  });
+
   it("a program that uses our library names the handler behind a reply", async () => {
     const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
     const { code, out, events } = await runEcho(createDirectory(), bin);

@@ -3,6 +3,8 @@
  *
  * The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`,
  * or through a library. And a reply that a handler returns is written when the handler's frame is gone.
+ *
+ * A helper may have any name. It gives itself away by serving several types of message, beginning with `init_ok`.
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { CompiledModule } from "./program.ts";
@@ -23,6 +25,9 @@ const HANDLER_PATTERNS = [
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
 ];
 
+/** A `case "read":` counts only if it calls no handler of that name. */
+const CASE_LABEL = /\bcase\s*["'`]([\w-]+)["'`]\s*:/g;
+
 interface Frame {
   readonly module: CompiledModule;
   readonly site: NodeJS.CallSite;
@@ -30,6 +35,26 @@ interface Frame {
 
 /** Maps a name to the one place that matches it, or to null if there are several. */
 type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
+
+/** The calls through which one process has sent messages. A run must not depend on earlier runs of its program. */
+export class CallHistory {
+  /** The one type of message that each call has served, or null if there were several. */
+  readonly #types = new Map<string, string | null>();
+
+  /** Notes that these calls serve a type, and returns those that have served another one. */
+  selectShared(frames: readonly Frame[], type: string): ReadonlySet<Frame> {
+    const shared = new Set<Frame>();
+    for (const frame of frames) {
+      if (frame.module.isDependency) continue;
+      const call = `${frame.module.path}:${frame.site.getPosition()}`;
+      const served = this.#types.get(call);
+      const isShared = served !== undefined && served !== type;
+      this.#types.set(call, isShared ? null : type);
+      if (isShared) shared.add(frame);
+    }
+    return shared;
+  }
+}
 
 export class SourceLocator {
   readonly #modulesByPath: ReadonlyMap<string, CompiledModule>;
@@ -40,23 +65,26 @@ export class SourceLocator {
     this.#modulesByPath = new Map(modules.map((module) => [module.path, module]));
     const ownModules = modules.filter(({ isDependency, format }) => !isDependency && format !== "json");
     this.#typeProperties = indexMatches(ownModules, [TYPE_PROPERTY]);
-    this.#handlers = indexMatches(ownModules, HANDLER_PATTERNS);
+    this.#handlers = new Map([
+      ...indexMatches(ownModules, [CASE_LABEL]),
+      ...indexMatches(ownModules, HANDLER_PATTERNS),
+    ]);
   }
 
   /**
    * Returns the line that is sending a message now.
    * @param type - the type in the message's body, if it is known
    */
-  locateSender(type: string | null): SourceLocation | undefined {
+  locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
     const frames = this.#captureFrames();
     const writer = frames[0]?.module;
-    const caller = findCaller(frames);
+    const caller = findCaller(frames, type === null ? undefined : history.selectShared(frames, type));
     if (caller !== undefined && caller.module !== writer) return toLocation(caller);
     const literal = type === null ? undefined : this.#typeProperties.get(type);
     if (literal && (caller === undefined || literal.file !== writer?.userPath)) return literal;
     const handler = type?.endsWith("_ok") ? this.#handlers.get(type.slice(0, -"_ok".length)) : undefined;
     if (handler && (caller === undefined || handler.file !== writer?.userPath)) return handler;
-    const ownFrame = caller ?? frames.findLast(({ module }) => !module.isDependency);
+    const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ module }) => !module.isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
 
@@ -90,13 +118,18 @@ export class SourceLocator {
   }
 }
 
-/** Returns the first of the author's frames beyond the libraries and forwarders at the top of the stack. */
-function findCaller(frames: readonly Frame[]): Frame | undefined {
+/** Returns the first of the author's frames beyond the libraries, forwarders and shared calls on top of the stack. */
+function findCaller(frames: readonly Frame[], shared?: ReadonlySet<Frame>): Frame | undefined {
   let caller: Frame | undefined;
   for (const frame of frames) {
     const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
     if (frame.module.isDependency || FORWARDER_NAME.test(name)) {
       if (!frame.module.isDependency) caller = undefined;
+      continue;
+    }
+    if (shared?.has(frame) === true) {
+      // Beneath a handler, this is the dispatcher.
+      if (caller !== undefined) break;
       continue;
     }
     caller ??= frame;

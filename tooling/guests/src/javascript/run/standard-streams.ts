@@ -3,7 +3,7 @@ import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { ProcessSystem } from "./process-system.ts";
-import type { SourceLocator } from "./source-locator.ts";
+import { CallHistory, type SourceLocator } from "./source-locator.ts";
 
 /** A program may serialize messages that it never writes. Beyond this many, their lines are forgotten. */
 const MAX_SERIALIZED_MESSAGES = 10_000;
@@ -14,6 +14,7 @@ export class StandardStreams {
   readonly stderr: Writable;
   readonly #system: ProcessSystem;
   readonly #locator: SourceLocator;
+  readonly #calls = new CallHistory();
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
   /** The senders of the messages that were serialized and not yet written, by their text. */
   readonly #senders = new Map<string, SourceLocation | undefined>();
@@ -82,13 +83,13 @@ export class StandardStreams {
     // An incoming message is serialized only to be logged.
     if (value.dest === this.#system.node && "src" in value && value.src !== value.dest) return;
     const type: unknown = Object(value.body).type;
-    this.#senders.set(text, this.#locator.locateSender(typeof type === "string" ? type : null));
+    this.#senders.set(text, this.#locator.locateSender(typeof type === "string" ? type : null, this.#calls));
   }
 
   #takeSender(line: string): SourceLocation | undefined {
     const sender = this.#senders.get(line);
     if (this.#senders.delete(line) || line === "") return sender;
-    return this.#locator.locateSender(null);
+    return this.#locator.locateSender(null, this.#calls);
   }
 
   #createOutput(descriptor: 1 | 2): Writable {
