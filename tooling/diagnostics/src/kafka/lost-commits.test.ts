@@ -42,6 +42,7 @@ describe("warns of a node", () => {
       messages: [0, 1, 2, 3],
     });
     expect(finding?.story.headline).toBe('n0 forgot that offset 7 of key "k" was committed.');
+    expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 lists no offset for key k");
   });
 
   test("that lists a lower offset than was ever committed", () => {

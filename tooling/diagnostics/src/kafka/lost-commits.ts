@@ -20,6 +20,7 @@ import {
   listAcknowledged,
   listsLessThan,
 } from "./exchanges.ts";
+import { wrongListingStep } from "./listing-step.ts";
 
 interface LostCommit {
   readonly commit: AcknowledgedExchange;
@@ -62,10 +63,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   return buildCase({
     headline: { kind: "commit-forgotten", node, key, offset: commit.offset ?? 0, messages },
     advice: phrase("advice-consumer-rereads"),
-    steps: [
-      ...context.map((message) => messageStep(run, message)),
-      messageStep(run, reply, { isWrong: true, isGuilty: true }),
-    ],
+    steps: [...context.map((message) => messageStep(run, message)), wrongListingStep(run, listing)],
     at: reply.at,
     node,
     operations: [],

@@ -24,6 +24,7 @@ import {
   isAcknowledged,
   listsLessThan,
 } from "./exchanges.ts";
+import { wrongListingStep } from "./listing-step.ts";
 
 interface StaleListing {
   readonly listing: AcknowledgedExchange;
@@ -93,10 +94,7 @@ function buildStaleListingCase(run: Run, { listing, commit }: StaleListing): Fin
       phrase(commit.node === node ? "advice-later-commit-replaces" : "advice-share-commits"),
       phrase("advice-maelstrom-does-not-notice"),
     ],
-    steps: [
-      ...context.map((message) => messageStep(run, message)),
-      messageStep(run, reply, { isWrong: true, isGuilty: true }),
-    ],
+    steps: [...context.map((message) => messageStep(run, message)), wrongListingStep(run, listing)],
     at: reply.at,
     node,
     operations: [],

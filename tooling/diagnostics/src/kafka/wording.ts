@@ -70,8 +70,8 @@ export const KAFKA_WORDING = {
   "label-record-at-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
     `value ${formatRecord(p, renderer)} at offset ${p.offset}`,
 
-  "step-lists-offset": (p: { node: string; key: string; offset: number }): string =>
-    `${p.node} lists offset ${p.offset} for key ${p.key}`,
+  "step-lists-offset": (p: { node: string; key: string; offset: number | null }): string =>
+    `${p.node} lists ${p.offset === null ? "no offset" : `offset ${p.offset}`} for key ${p.key}`,
 
   // The step of a poll's reply, and the phrases for its content
   "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
