@@ -21,6 +21,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { countResentInVain, type Request } from "./retransmissions.ts";
 
 export interface ConversationRow {
   /** Empty for messages without a type. */
@@ -39,10 +40,13 @@ export interface ConversationRow {
   readonly answered: number;
   /** The number of error replies for each `code`, as JSON. */
   readonly refused: ReadonlyMap<string, number>;
+  /** The further copies of those requests between nodes that arrived again and again, and never got a reply. */
+  readonly resentInVain: number;
 }
 
-/** What happened to every message of a row, or to none. */
-export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
+/** What happened to every message of a row or to every copy of a request, or to none. */
+export type Regularity =
+  "always-lost" | "always-repeated" | "always-refused" | "never-answered" | "resent-in-vain";
 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
   refused: Map<string, number>;
@@ -52,12 +56,24 @@ type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[fiel
 export const countConversation: (run: Run) => readonly ConversationRow[] = perRun((run) => {
   const rows = new Map<string, Counts>();
   const findReply = createReplyFinder(run);
+  const requestsByRow = new Map<Counts, Request[]>();
   for (const message of run.messages.values()) {
     const type = typeOf(message);
     const from = nameParty(message.src);
     const to = nameParty(message.dest);
     const row = getOrAdd(rows, `${from} ${to} ${type}`, (): Counts => {
-      return { type, from, to, sent: 0, lost: 0, repeated: 0, awaited: 0, answered: 0, refused: new Map() };
+      return {
+        type,
+        from,
+        to,
+        sent: 0,
+        lost: 0,
+        repeated: 0,
+        awaited: 0,
+        answered: 0,
+        refused: new Map(),
+        resentInVain: 0,
+      };
     });
     row.sent += 1;
     const fate = findFate(run, message);
@@ -65,9 +81,14 @@ export const countConversation: (run: Run) => readonly ConversationRow[] = perRu
     if (fate.kind !== "delivered") continue;
     if (fate.repeatedAt !== null) row.repeated += 1;
     if (bodyField(message, "in_reply_to") !== undefined) continue;
-    if (asksForReply(message)) row.awaited += 1;
-    countReply(row, findReply(message));
+    const reply = findReply(message);
+    countReply(row, reply);
+    if (!asksForReply(message)) continue;
+    row.awaited += 1;
+    if (from !== "node" || to !== "node") continue;
+    getOrAdd(requestsByRow, row, (): Request[] => []).push({ message, isAnswered: reply !== undefined });
   }
+  for (const [row, requests] of requestsByRow) row.resentInVain = countResentInVain(requests);
   return [...rows.values()];
 });
 
@@ -80,6 +101,7 @@ export function listRegularities(row: ConversationRow): readonly Regularity[] {
   if (awaited > 0 && answered === 0) {
     regularities.push(countRefusals(row) >= awaited ? "always-refused" : "never-answered");
   }
+  if (row.resentInVain > 0) regularities.push("resent-in-vain");
   return regularities;
 }
 

@@ -23,8 +23,20 @@ test("shows only the rows in which something always or never happens", () => {
   ]);
 });
 
-test("shows nothing for a run without findings that is valid", () => {
-  expect(render(true)).toBe("");
+test("a valid run shows its rows too, except for messages that may expect no reply", () => {
+  expect(render(true)).toContain("all: 1 with code 22");
+  expect(render(true)).not.toContain("gossip");
+});
+
+test("a valid run shows requests that are resent and never answered", () => {
+  const trace = new TraceBuilder();
+  for (const [id, value] of [7, 8, 7].entries())
+    trace.message(id, "n0", "n1", { type: "share", msg_id: id, value });
+  const lines = renderConversation({ run: trace.run(), valid: true, findings: [] }, createStyle(false));
+  expect(lines.slice(1)).toEqual([
+    "  type   route        sent  answered  resent in vain",
+    "  share  node → node  3     none      1",
+  ]);
 });
 
 test("a message's type cannot add a line or a control sequence", () => {

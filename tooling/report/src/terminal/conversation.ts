@@ -1,5 +1,5 @@
 /** Renders the rows of a run's conversation in which something always or never happens. */
-import { countConversation, listRegularities } from "@gossip-glomers/diagnostics";
+import { countConversation, listRegularities, type Regularity } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import {
   CONVERSATION_HEADINGS,
@@ -13,13 +13,15 @@ import { alignColumns } from "./text.ts";
 /** A node can invent a type for each message. */
 const MAX_ROWS = 6;
 
-/** Returns the lines of one paragraph. A run in which nothing is wrong gets none, and pays for no counting. */
+/** Returns the lines of one paragraph, or none. */
 export function renderConversation(
   { run, valid, findings }: Pick<JudgedRun, "run" | "valid" | "findings">,
   { palette }: Style,
 ): readonly string[] {
-  if (valid === true && findings.length === 0) return [];
-  const rows = countConversation(run).filter((row) => listRegularities(row).length > 0);
+  const isFlawless = valid === true && findings.length === 0;
+  // Correct gossip may have a msg_id and expect no reply. That is worth a row only if something is wrong.
+  const isNotable = (regularity: Regularity): boolean => !isFlawless || regularity !== "never-answered";
+  const rows = countConversation(run).filter((row) => listRegularities(row).some(isNotable));
   if (rows.length === 0) return [];
   const shown = rows.toSorted((a, b) => b.sent - a.sent).slice(0, MAX_ROWS);
   const cells = shown.map(listConversationCells);
