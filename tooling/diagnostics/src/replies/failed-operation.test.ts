@@ -65,6 +65,11 @@ test("blames no call that returned, or that may belong to another request", () =
   expect(explainTimeout(another)).toBe(none);
 });
 
+test("does not take a lost heartbeat for a call", () => {
+  const beat = (script: Script) => script.drop(301, script.lost(300, "n1", "n0", { type: "heartbeat" }));
+  expect(explainTimeout(beat)).toBe("n1 gave no answer.");
+});
+
 test("reports a node that was down", () => {
   const exits = (script: Script) => {
     script.fault(5, "n1", { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] });

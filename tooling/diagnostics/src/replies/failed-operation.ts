@@ -141,13 +141,14 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
 }
 
 /**
- * Finds the first call that a node made for a request and that had not returned by `until`. A call certainly
- * belongs to the request only if the node sent it before it received anything else.
+ * Finds the first call that a node made for a request and that had not returned by `until`. A call belongs to the
+ * request only if the node sent it before it received anything else. It must have a `msg_id`: a node that is cut
+ * off receives nothing, so each of its heartbeats would pass for a call.
  */
 export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
   const call = listReactions(run, request)
     .filter(({ at, dest }) => at <= until && dest !== request.dest)
-    .find((message) => isUnansweredAt(run, message, until));
+    .find((message) => bodyField(message, "msg_id") !== undefined && isUnansweredAt(run, message, until));
   return call === undefined ? null : describeUnansweredCall(run, call);
 }
 
@@ -186,10 +187,7 @@ function describeUnansweredCall(run: Run, call: SendEvent): UnansweredCall {
 }
 
 function isUnansweredAt(run: Run, message: SendEvent, time: Nanoseconds): boolean {
-  if (!run.deliveries.has(message.id)) return true;
   const journal = Journal.of(run);
   const reply = journal.replyTo(message);
-  // A message without a msg_id expects no reply.
-  if (reply === undefined) return bodyField(message, "msg_id") !== undefined;
-  return journal.timeAt(journal.arrivalPosition(reply)) > time;
+  return reply === undefined || journal.timeAt(journal.arrivalPosition(reply)) > time;
 }

@@ -24,6 +24,7 @@ import {
   type TracePosition,
 } from "@gossip-glomers/history";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
+import { listReactions } from "../evidence/handler-activity.ts";
 import { findUnansweredCall, MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
 import { findUnmatchedReplies } from "../replies/unmatched-replies.ts";
 
@@ -84,7 +85,8 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
   const wasRpcLost = rpc !== null && rpc.claims[0].outcome !== "no-reply";
-  if (wasRpcLost) return true;
+  // A call without a msg_id cannot be told from a heartbeat, so it is never named, but it excuses the node.
+  if (wasRpcLost || listReactions(run, request).some(({ id }) => run.drops.has(id))) return true;
 
   const loss = listLosses(run)
     .filter(({ at }) => at >= request.at)
