@@ -39,6 +39,18 @@ test("a value that bounces at the pace of the latency is a storm", () => {
   );
 });
 
+test("a storm does not hide that no final read succeeded, which is why the run has no verdict", () => {
+  const run = startBroadcast();
+  const messages = Array.from({ length: 10 }, (_, value) => value);
+  run.reply(run.call("n0", { type: "read" }), { type: "read_ok", messages }, { type: "ok", value: messages });
+  bounce(run, { rounds: 20 });
+  const read = run.call("n0", { type: "read" });
+  bounce(run, { rounds: 60 }).timeOut(read);
+  const findings = run.diagnose(checkSetFull);
+  expect(findings[0]?.kind).toBe("flood");
+  expect(findings.map(({ kind }) => kind)).toContain("no-final-read");
+});
+
 test("a circulating value is a storm although it passes some links only rarely", () => {
   const run = bounce(startBroadcast(), { rounds: 20 }).wait(10);
   run.send("n2", "n0", GOSSIP);

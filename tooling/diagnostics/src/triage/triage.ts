@@ -9,10 +9,10 @@
 import type { Run } from "@gossip-glomers/history";
 import { QUESTIONS } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
-import { isExpectedAbsence, reportsNoSuccess } from "./absences.ts";
+import { isExpectedAbsence, isNothingChecked, reportsNoSuccess } from "./absences.ts";
 import { followsFrom } from "./consequences.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
-import { questionAnsweredBy } from "./questions.ts";
+import { isStormFinding, questionAnsweredBy } from "./questions.ts";
 import { mayFollowFrom } from "./suspects.ts";
 
 /** An error that a client did not expect is still more basic than an anomaly. */
@@ -86,9 +86,13 @@ function putSuspectsFirst(run: Run, ordered: readonly Finding[]): readonly Findi
 function dropConsequences(run: Run, ordered: readonly Finding[]): readonly Finding[] {
   const kept = new Set(ordered);
   const errors = new Set(ordered.filter(({ severity }) => severity === "error"));
-  for (const effect of ordered.toReversed()) {
+  // "Nothing checked" is the reason for an unknown verdict, so only a cause that stays may replace it.
+  for (const effect of moveToEnd(ordered.toReversed(), isNothingChecked)) {
     const others = [...kept].filter((finding) => finding !== effect);
     const cause = others.find((finding) => followsFrom(run, { effect, cause: finding }));
+    // A storm that is only a warning does not say why the run has no verdict.
+    const isMereStorm = cause !== undefined && isStormFinding(cause) && !errors.has(cause);
+    if (isMereStorm && isNothingChecked(effect) && !errors.has(effect)) continue;
     if (cause !== undefined) kept.delete(effect);
     if (!errors.has(effect)) continue;
     // The finding that replaces or leads an error becomes an error itself.
