@@ -1,6 +1,6 @@
 /** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
 
-export { namesPreemption } from "./concurrency/preemption.ts";
+export { mayNeedPreemption } from "./concurrency/preemption.ts";
 export {
   type ConversationRow,
   countConversation,
@@ -31,6 +31,7 @@ export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
+export { listFailedSetupSteps } from "./steps/setup-steps.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export {

@@ -12,7 +12,7 @@
  * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
  * `type` because TypeScript does not accept an `interface` where JSON is expected.
  */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, Visit } from "@gossip-glomers/history";
 import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
@@ -97,6 +97,8 @@ export type StoryStep = {
   readonly message?: number;
   /** The line that sent the message, if the trace has it. */
   readonly source?: { readonly file: string; readonly line: number };
+  /** The line at which a goroutine stands in this step, or at which the node crashes. */
+  readonly visit?: Visit;
   /**
    * The nodes to which this step *gives* the value that the story follows. A diagram draws them as having the
    * value from the step's arrival on.

@@ -5,6 +5,7 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { traceLine } from "@gossip-glomers/history";
 import { beforeAll, describe, expect, test } from "vitest";
+import { addPreemption } from "../../diagnostics/src/concurrency/preemption.ts";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
@@ -62,8 +63,6 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ["map-in-body", "data-race", ["locked-map-write", "publish"]],
     ["reused-batch", "data-race", ["overwriting-append", "marshal-batch"]],
     ["printed-map", "data-race", ["printed-map-write", "print-map"]],
-    ["check-then-act-in-helpers", "duplicate-id", ["check-call", "helper-unlock", "act-call", "helper-lock"]],
-    ["check-then-act", "duplicate-id", ["gap-unlock", "gap-lock"]],
     ["leaked-mutex", "deadlock", ["leaked-lock"]],
     ["lock-order", "deadlock", ["first-of-even", "second-of-even", "first-of-odd", "second-of-odd"]],
     ["locked-twice", "deadlock", ["outer-lock", "table-read-lock"]],
@@ -77,6 +76,17 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       for (const mark of marks) expect(findings[0]?.story.quotes?.join("\n")).toContain(`${locate(mark)}: `);
     },
   );
+
+  test.each([
+    ["check-then-act-in-helpers", ["check-call", "helper-unlock", "act-call", "helper-lock"]],
+    ["check-then-act", ["gap-unlock", "gap-lock"]],
+  ])("with the bug %s gives out an id twice, and its preemption has the lines", async (variant, marks) => {
+    const { valid, findings, run: failed, events } = await run(variant, BUSY);
+    expect([valid, ...findings.map(({ kind }) => kind)]).toEqual([false, "duplicate-id"]);
+    const explained = findings.map((finding) => addPreemption(failed, finding));
+    expect(verifyFindings(explained, events, () => []).problems).toEqual([]);
+    for (const mark of marks) expect(explained[0]?.story.quotes?.join("\n")).toContain(`${locate(mark)}: `);
+  });
 
   test.each([
     ["no-receiver", "to send on a channel", "send"],
@@ -147,7 +157,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     const recorded = await run(variant, BUSY, recorder);
     const plain = await run(variant, BUSY);
     expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
-    expect(recorder.select(new Set([2, 3, 4]), 0)).not.toEqual([]);
+    expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] }, 0)).not.toEqual([]);
   });
 
   test("is preempted at the same lines for the same seed", async () => {

@@ -140,6 +140,7 @@ export {
   type LineRole,
   type RunCode,
   type SourceFile,
+  type Visit,
 } from "./trace/execution.ts";
 export { parseConcurrencyFault, parsePreemption, parseTrace, parseTraceLine } from "./trace/read.ts";
 export { traceHeaderLine, traceLine } from "./trace/write.ts";

@@ -96,6 +96,49 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
   });
 
+  test("shows the pass of a loop that panics", async () => {
+    const out = await testFromAbove("overrun");
+    expect(out).toMatch(/index := offset \+ passes \/\/ index = 50 \S+ squares\[index\] = /);
+    expect(out).not.toContain("index = 0");
+  });
+
+  test("shows how a goroutine that handles no message got from its Lock to its deadlock", async () => {
+    const out = await testFromAbove("background-deadlock");
+    expect(out).toMatch(/n0 runs at 0.3 s \S+ mu.Lock\(\) .* continue .*n0 runs at 0.6 s \S+ mu.Lock\(\)/);
+  });
+
+  /** Returns the report, and that of `check` on the stored run. */
+  async function testAndCheck(module: string, variant: string, options: string): Promise<readonly string[]> {
+    const { path } = createDirectory();
+    const args = [...`--module ${module} --node-count 1 --seed 1 ${options}`.split(" "), "--store", path];
+    const tested = await glomers(FIXTURES, "test", ...args, "--", variant);
+    const checked = await glomers(FIXTURES, "check", join(path, "latest"));
+    return [tested, checked].map(({ out, err }) => (out + err).replace(/\s+/g, " "));
+  }
+
+  const BUSY = "-w unique-ids --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
+
+  test("shows both lines of a data race among those that ran", async () => {
+    for (const report of await testAndCheck("go-races", "unlocked-read", BUSY)) {
+      const listing = report.slice(report.indexOf("What the code did:"));
+      expect(listing).toContain("// at: locked-append");
+      expect(listing).toContain("// at: unlocked-len");
+    }
+  });
+
+  test("shows what its handler did if it cannot be set up", async () => {
+    for (const report of await testAndCheck("go-node", "no-reply", "-w broadcast")) {
+      expect(report).toMatch(/handles message \d+ from c\d+: topology .* return ▲ The handler ends here/);
+    }
+  });
+
+  test("names a preemption once the run has passed without it", async () => {
+    for (const report of await testAndCheck("go-races", "check-then-act", BUSY)) {
+      expect(report).toContain("The same run passes without preemption (--preempt 0).");
+      expect(report).toContain("It released s.mu at");
+    }
+  });
+
   test(
     "is reported with the author's line after a panic, and its trace has no absolute path",
     async () => {

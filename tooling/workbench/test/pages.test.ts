@@ -14,12 +14,14 @@ import {
   workloadNames,
 } from "@gossip-glomers/engine";
 import { checkRun, NO_OVERRIDES, readJudgedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
+import type { Execution } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
 import { readTitle } from "@gossip-glomers/report/html";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { unreplicatedNodes } from "../../engine/test/unreplicated-nodes.ts";
+import { writeCodeFile } from "../src/code/code-file.ts";
 import { retryingBroadcast, sendOnceBroadcast } from "../src/demo/servers.ts";
 import { renderRunPage, writePage } from "../src/page/write-page.ts";
 
@@ -241,6 +243,53 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.goto("about:blank");
     await open(link);
     expect(await follow.inputValue()).toBe("2");
+  });
+
+  it("shows the execution of the handler whose message is clicked, with the source as text", async () => {
+    const options = parseTestArguments([
+      "-w",
+      "unique-ids",
+      "--time-limit",
+      "1",
+      "--rate",
+      "10",
+      "--module",
+      "any",
+    ]);
+    const environment = inVirtualTime(unreplicatedNodes["unique-ids"]);
+    const ending = await runAndJudge({ options, seed: 3, environment });
+    if (ending.kind === "crashed") throw new Error(ending.reason);
+    const steps = ending.judged.findings[0]?.story.steps ?? [];
+    const requests = steps.filter(({ role }) => role === "request");
+    const executions = requests.map(({ node = "", at, message = null }, index): Execution => {
+      const values = [{ name: "id", text: `value ${index}` }];
+      const line = {
+        file: "main.go",
+        line: 1,
+        role: "normal",
+        values,
+        messages: [],
+        facts: [],
+        visits: [],
+      } as const;
+      return { node, at, message, lines: [line], omittedLineCount: 0, hasEnded: true, crashedAt: null };
+    });
+    const run = mkdtempSync(join(folder, "code-"));
+    writeCodeFile(run, { sources: [{ file: "main.go", text: 'id := "<img src=x>"' }], executions });
+    await open(writePage(run, ending.judged) ?? "");
+
+    expect(requests.length).toBeGreaterThan(1);
+    for (const [index, request] of requests.entries()) {
+      await page.locator(".story li").nth(steps.indexOf(request)).click();
+      const execution = page.getByRole("region", { name: `handles message ${request.message} from` });
+      expect(await execution.locator("td").allTextContents()).toEqual([
+        "main.go:1",
+        'id := "<img src=x>"',
+        `id = value ${index}`,
+      ]);
+      expect(await page.locator(".execution").count()).toBe(1);
+    }
+    expect(await findViolations()).toEqual([]);
   });
 
   it("moves through the steps with the arrow keys", async () => {

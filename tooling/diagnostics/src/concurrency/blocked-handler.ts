@@ -78,13 +78,18 @@ export function explainBlockedHandler(
   const claims: Claim[] = [{ kind: "waited-until-end", node, time: age }];
   const steps = [
     messageStep(run, request),
-    markAsCause(createGoroutineStep(node, end - age, phrase("step-handler-waits", waitParams))),
+    markAsCause(createGoroutineStep(node, end - age, wait, phrase("step-handler-waits", waitParams))),
   ];
   const lines = [wait.source];
   if (holder !== null) {
     claims.push(describeHolder(node, holder));
     steps.push(
-      createGoroutineStep(node, end - holder.lock.age, phrase("step-locks", describeLockCall(holder.lock))),
+      createGoroutineStep(
+        node,
+        end - holder.lock.age,
+        holder.lock,
+        phrase("step-locks", describeLockCall(holder.lock)),
+      ),
     );
     lines.push(holder.lock.source);
     if (holder.wait !== null) lines.push(holder.wait.source);

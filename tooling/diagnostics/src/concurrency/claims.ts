@@ -80,8 +80,8 @@ function formatGapCallers({ unlockCallerLine, lockCallerLine }: GapCallerParams)
 
 export const CONCURRENCY_CLAIMS = {
   "data-race": (p: RaceParams): string => formatRace(p),
-  "raced-during-preemption": (p: { node: string; preemptedLine: string }): string =>
-    `In ${p.node}, one goroutine was preempted at ${p.preemptedLine}, and no lock kept the other out.`,
+  "accessed-at-once": (p: { node: string }): string =>
+    `In ${p.node}, two goroutines were there at the same time: no lock kept them apart.`,
   "race-logged": (p: { earlier: LoggedAccess; later: LoggedAccess }): string =>
     `Data race between ${formatLoggedAccess(p.earlier)} and ${formatLoggedAccess(p.later)}.`,
   "race-logged-by": (p: { node: string }): string => `Go's race detector reported it in ${p.node}'s log.`,

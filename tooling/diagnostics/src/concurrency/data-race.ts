@@ -1,6 +1,8 @@
 /**
  * Explains a data race that the hooks in a Go program have observed: one goroutine was preempted at the `first`
  * access, and another one made the `second` during the pause.
+ *
+ * The preemption is a step of the story, but not its cause. It only exposed that nothing orders the accesses.
  */
 
 import type { DataRace, MemoryAccess, Nanoseconds, Run } from "@gossip-glomers/history";
@@ -8,7 +10,7 @@ import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { createGoroutineStep, listHandledMessageSteps, markAsCause } from "./handler-steps.ts";
-import { listPreemptions } from "./interleaving.ts";
+import { listPreemptions, type NodePreemption } from "./interleaving.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 import type { AccessParams } from "./wording.ts";
 
@@ -23,7 +25,8 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   const write = findWrite(race);
   const other = write === first ? second : first;
   const lines = { writeLine: formatLine(write.source), otherLine: formatLine(other.source) };
-  const preemptedAt = findStartOfPause(run, node, at);
+  const pause = findPause(run, node, at);
+  const preempted = { source: first.source, resumesAt: pause.end };
   return buildCase({
     headline: {
       kind: "data-race",
@@ -31,13 +34,23 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
       otherKind: other.kind,
       ...lines,
     },
-    claims: [{ kind: "raced-during-preemption", node, preemptedLine: formatLine(first.source) }],
+    claims: [{ kind: "accessed-at-once", node }],
     advice: adviseOnRace(race),
     steps: [
       ...listHandledMessageSteps(run, [first.message, second.message]),
-      createGoroutineStep(node, preemptedAt, phrase("step-preempted-at-access", describeAccess(first))),
+      createGoroutineStep(
+        node,
+        pause.start,
+        preempted,
+        phrase("step-preempted-at-access", describeAccess(first)),
+      ),
       markAsCause(
-        createGoroutineStep(node, at, phrase("step-other-goroutine-accesses", describeAccess(second))),
+        createGoroutineStep(
+          node,
+          at,
+          second,
+          phrase("step-other-goroutine-accesses", describeAccess(second)),
+        ),
       ),
     ],
     details: quoteLines([write.source, other.source]),
@@ -48,11 +61,11 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
 }
 
 /** Falls back to `during`, because the trace lacks a preemption that was still going on when the node ended. */
-function findStartOfPause(run: Run, node: string, during: Nanoseconds): Nanoseconds {
+function findPause(run: Run, node: string, during: Nanoseconds): Pick<NodePreemption, "start" | "end"> {
   const pause = listPreemptions(run).findLast(
     (preemption) => preemption.node === node && preemption.start <= during && during <= preemption.end,
   );
-  return pause?.start ?? during;
+  return pause ?? { start: during, end: during };
 }
 
 function describeAccess({ kind, expression, source, reader }: MemoryAccess): AccessParams {

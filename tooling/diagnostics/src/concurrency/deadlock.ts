@@ -110,7 +110,7 @@ function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
   const holders = waits.filter(({ isQueued }) => !isQueued).map(({ blocker }) => blocker);
   return holders.map((holder) => {
     const id = cause === "leak" ? "step-locks-and-ends" : "step-locks";
-    const step = createGoroutineStep(node, at - holder.age, phrase(id, describeLockCall(holder)));
+    const step = createGoroutineStep(node, at - holder.age, holder, phrase(id, describeLockCall(holder)));
     return cause === "leak" ? markAsCause(step) : step;
   });
 }
@@ -121,6 +121,7 @@ function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
     const step = createGoroutineStep(
       node,
       at - waiter.age,
+      waiter,
       phrase("step-awaits-mutex", describeLockCall(waiter)),
     );
     const closesCycle = cause === "cycle" && index === 0;

@@ -1,7 +1,18 @@
 import { checkUniqueIds } from "@gossip-glomers/checkers";
-import type { DataRace, GoroutineWait, LockCall, Preemption, SourceLine } from "@gossip-glomers/history";
+import {
+  type DataRace,
+  type GoroutineWait,
+  type LockCall,
+  type Preemption,
+  runOfEvents,
+  type SourceLine,
+} from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
+import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
 import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
+import { findOverlongStories } from "../../test/story-limits.ts";
+import { applyExperiments, type Trial } from "../experiments/experiments.ts";
+import type { Finding } from "../finding.ts";
 
 const NS_PER_MS = 1e6;
 
@@ -54,6 +65,7 @@ describe("a data race", () => {
       "Data race on s.next: main.go:10 writes it while main.go:20 reads it.",
     );
     expect(finding?.story.quotes).toEqual(["main.go:10: code of 10", "main.go:20: code of 20"]);
+    expect(finding?.story.because).not.toContain("preempted");
   });
 
   test.each([false, true])(
@@ -287,6 +299,13 @@ describe("a blocked handler", () => {
 });
 
 describe("a preemption", () => {
+  function diagnoseAfter(withoutPreemption: Trial | null, run: RunBuilder): readonly Finding[] {
+    const experiments = { withoutFaults: null, needed: [], unofficial: [], withoutPreemption };
+    const findings = applyExperiments(runOfEvents(run.events), run.diagnose(checkUniqueIds), experiments);
+    expect([...verifyClaimsOf(findings, run.events), ...findOverlongStories(findings)]).toEqual([]);
+    return findings;
+  }
+
   /** The second request overtakes the first, and gets the id 1. */
   function interleave(gap: Preemption["gap"], firstId: number): RunBuilder {
     const run = startRun();
@@ -309,13 +328,15 @@ describe("a preemption", () => {
   }
 
   test("is shown with an anomaly between the two handlers", () => {
-    const [finding] = interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 1).diagnose(
-      checkUniqueIds,
+    const [finding] = diagnoseAfter(
+      "passed",
+      interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 1),
     );
     expect(finding?.story.because).toContain(
       "A handler in n0 was preempted at main.go:12 for 3 ms, and another ran meanwhile.",
     );
     expect(finding?.story.quotes).toEqual([
+      "The same run passes without preemption (--preempt 0).",
       "It released s.mu at main.go:11 and retook it at main.go:12. Another goroutine held it in between.",
       "Does it act on what it read before unlocking? Then hold the lock throughout.",
       "main.go:11: code of 11",
@@ -339,8 +360,8 @@ describe("a preemption", () => {
         unlockCaller: line(40),
         lockCaller: line(actLine),
       };
-      const [finding] = interleave(gap, 1).diagnose(checkUniqueIds);
-      expect(finding?.story.quotes?.slice(0, 5)).toEqual([
+      const [finding] = diagnoseAfter("passed", interleave(gap, 1));
+      expect(finding?.story.quotes?.slice(1, 6)).toEqual([
         "It released s.mu at main.go:20 and retook it at main.go:12. Another goroutine held it in between.",
         sentence,
         "Does it act on what it read before unlocking? Then hold the lock throughout.",
@@ -350,8 +371,17 @@ describe("a preemption", () => {
     },
   );
 
+  test.each([null, "failed", "undecided"] as const)("is not named if the run without it is %s", (trial) => {
+    const [finding] = diagnoseAfter(
+      trial,
+      interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 1),
+    );
+    expect(finding?.kind).toBe("duplicate-id");
+    expect(JSON.stringify(finding?.story)).not.toContain("preempt");
+  });
+
   test("is not shown with an anomaly that involves only one of them", () => {
-    const [finding] = interleave(null, 0).diagnose(checkUniqueIds);
+    const [finding] = diagnoseAfter("passed", interleave(null, 0));
     expect(finding?.kind).toBe("duplicate-id");
     expect(JSON.stringify(finding?.story)).not.toContain("preempted");
   });
@@ -369,7 +399,7 @@ describe("a preemption", () => {
       const overtakenBy = [overtaker.request];
       const preemption = { age: duration, duration, source: line(12), message: null, overtakenBy, gap };
       run.events.push({ kind: "preempt", at: unrelated.invocation.time + NS_PER_MS, node: "n1", preemption });
-      const [finding] = run.diagnose(checkUniqueIds);
+      const [finding] = diagnoseAfter("passed", run);
       const advice = finding?.story.phrases.because.filter(({ id }) => id.startsWith("advice-"));
       return { text: [finding?.story.because, ...(finding?.story.quotes ?? [])].join("\n"), advice };
     }

@@ -1,16 +1,31 @@
 /** The steps of a story that take place inside a node, and the messages that led to them. */
 
-import type { LockCall, Nanoseconds, Run } from "@gossip-glomers/history";
+import type { LockCall, Nanoseconds, Run, SourceLocation } from "@gossip-glomers/history";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
 import type { LockParams } from "./wording.ts";
 
+/** Where a goroutine stands. A `LockCall`, a `MemoryAccess` and a `GoroutineWait` all have this shape. */
+interface Position {
+  readonly source: SourceLocation;
+  readonly goroutine?: number;
+  /** The end of a preemption. The goroutine executes the line only then. */
+  readonly resumesAt?: Nanoseconds;
+}
+
 /** No message shows what a goroutine does, so the step is drawn like a silence. */
-export function createGoroutineStep(node: string, at: Nanoseconds, phrase: Phrase): Step {
+export function createGoroutineStep(
+  node: string,
+  time: Nanoseconds,
+  { source: { file, line }, goroutine, resumesAt }: Position,
+  phrase: Phrase,
+): Step {
   // A wait can begin while the nodes are set up, before the trace's time 0.
-  return { role: "silence", phrase, at: Math.max(0, at), node };
+  const at = Math.max(0, time);
+  const visit = { file, line, node, by: resumesAt ?? at, ...(goroutine !== undefined && { goroutine }) };
+  return { role: "silence", phrase, at, node, visit };
 }
 
 /** Marks the step in which the bug takes effect. */

@@ -10,6 +10,7 @@ import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
 import type { Story, StoryStep } from "../story.ts";
+import { questionAnsweredBy } from "../triage/questions.ts";
 import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -23,28 +24,18 @@ import {
 } from "./interleaving.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
-/** What each finding was before it got a preemption. It is no field, because findings are plain data. */
-const originals = new WeakMap<Story, Finding>();
+/** Whether an experiment is worthwhile. A crash, a data race or a storm is a cause already. */
+export function mayNeedPreemption(run: Run, finding: Finding): boolean {
+  return questionAnsweredBy(finding) === null && findInterleaving(run, finding.story) !== undefined;
+}
 
-/** Returns the finding itself if it is only a warning, or if no preemption is relevant to it. */
+/** Call this only if the run passes without preemption. Goroutines are preempted in correct programs, too. */
 export function addPreemption(run: Run, finding: Finding): Finding {
-  if (finding.severity !== "error") return finding;
   const interleaving = findInterleaving(run, finding.story);
   if (interleaving === undefined) return finding;
-  const extended = suggestsCheckThenAct(run, interleaving, finding.story)
+  return suggestsCheckThenAct(run, interleaving, finding.story)
     ? appendInterleaving(withdrawDiagnosis(finding), interleaving, [phrase("advice-one-critical-section")])
     : appendInterleaving(finding, interleaving, []);
-  originals.set(extended.story, finding);
-  return extended;
-}
-
-export function namesPreemption({ story }: Finding): boolean {
-  return originals.has(story);
-}
-
-/** Undoes `addPreemption`, once an experiment has shown that the failure does not need it. */
-export function removePreemption(finding: Finding): Finding {
-  return originals.get(finding.story) ?? finding;
 }
 
 /**
@@ -71,7 +62,7 @@ function appendInterleaving(
   const sentences = claims.map(claimToPhrase);
   const details = [...sentences, ...advice, ...quoteLines(listRelevantLines(preemption))];
 
-  // A sweep prints only `because` for each seed, so the first sentence goes there if it fits. The rest is quoted.
+  // The first sentence joins the cause if it fits. The rest is quoted.
   const original = story.phrases.because;
   const extended = fitWordLimit(original, sentences.slice(0, 1));
   const because = extended.length > original.length ? extended : original;
@@ -127,9 +118,14 @@ function describeGap(gap: LockGap, messages: readonly number[]): readonly Claim[
 /** Leaves the steps as they are if the story has no room for another. */
 function insertPreemptionStep(steps: readonly StoryStep[], preemption: NodePreemption): readonly StoryStep[] {
   if (steps.length >= MAX_STEPS) return steps;
-  const { node, start, source, duration, message } = preemption;
+  const { node, start, end, source, duration, message } = preemption;
   const id = message === null ? "step-goroutine-preempted" : "step-handler-preempted";
-  const step = createGoroutineStep(node, start, phrase(id, { line: formatLine(source), time: duration }));
+  const step = createGoroutineStep(
+    node,
+    start,
+    { source, resumesAt: end },
+    phrase(id, { line: formatLine(source), time: duration }),
+  );
   // The hooks round times down, and the step must follow a request of the same instant.
   const index = steps.findLastIndex(({ at }) => Math.floor(at) <= step.at) + 1;
   return steps.toSpliced(index, 0, { ...step, sentence: render(step.phrase) });

@@ -6,7 +6,7 @@
  * passes. The workbench makes those runs, and only after a failure.
  */
 import type { ImpairmentEffect, InjectedKind, Run } from "@gossip-glomers/history";
-import { removePreemption } from "../concurrency/preemption.ts";
+import { addPreemption } from "../concurrency/preemption.ts";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -26,31 +26,35 @@ export type Experiments = {
   readonly needed: readonly FaultName[];
   /** Those of the needed kinds that no official challenge has, if the workload is that of a challenge. */
   readonly unofficial: readonly FaultName[];
-  /** Null if the story names no preemption. */
+  /** Null if no preemption has interleaved the requests of the story. */
   readonly withoutPreemption: Trial | null;
 };
 
-/** The experiments are about the first finding. The others are returned as they are. */
+/** The first finding gets the results. The others change only if they blame a fault that the failure does not need. */
 export function applyExperiments(
   run: Run,
   findings: readonly Finding[],
   { withoutFaults, needed, unofficial, withoutPreemption }: Experiments,
 ): readonly Finding[] {
   let [finding] = findings;
+  let others = findings.slice(1);
   if (finding?.severity !== "error") return findings;
-  if (withoutPreemption === "passed") finding = addQuotes(finding, [phrase("passes-without-preemption")]);
-  else if (withoutPreemption !== null) finding = removePreemption(finding);
+  if (withoutPreemption === "passed") {
+    finding = addQuotes(addPreemption(run, finding), [phrase("passes-without-preemption")]);
+  }
 
   if (withoutFaults === "passed") {
     const note = unofficial.length === 0 ? [] : [phrase("faults-unofficial", { faults: unofficial })];
     finding = addQuotes(finding, [phrase("passes-without-faults", { faults: needed }), ...note]);
   } else if (withoutFaults !== null) {
     const result = phrase(withoutFaults === "failed" ? "fails-without-faults" : "undecided-without-faults");
-    finding = blamesFault(run, finding.story)
-      ? leadCauseWith(withdrawDiagnosis(finding), result)
-      : addQuotes(finding, [result]);
+    const withdraw = (blaming: Finding) => leadCauseWith(withdrawDiagnosis(blaming), result);
+    finding = blamesFault(run, finding.story) ? withdraw(finding) : addQuotes(finding, [result]);
+    others = others.map((other) =>
+      other.severity === "error" && blamesFault(run, other.story) ? withdraw(other) : other,
+    );
   }
-  return [finding, ...findings.slice(1)];
+  return [finding, ...others];
 }
 
 function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {

@@ -13,7 +13,6 @@ import {
   type Validity,
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword, lazily, type Run } from "@gossip-glomers/history";
-import { addPreemption } from "../concurrency/preemption.ts";
 import { explainLoggedRaces } from "../concurrency/race-detector.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -24,7 +23,6 @@ import { explainRejectedTypes } from "../stats/rejected-type.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { needsEndOfRun } from "../triage/absences.ts";
 import { explainStorm } from "../triage/explain-storm.ts";
-import { questionAnsweredBy } from "../triage/questions.ts";
 import { explainRepeatedErrors } from "../triage/repeated-error.ts";
 import { triage } from "../triage/triage.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -76,11 +74,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     findings.push(...explainDisagreement(run, verdict.disagreement, options.maelstromCompat));
   }
   const proven = options.isCutShort ? findings.filter((finding) => !needsEndOfRun(finding)) : findings;
-  return triage(run, proven).map((finding) => {
-    // A crash, a storm or another answer to one of triage's questions is a cause already.
-    const needsCause = questionAnsweredBy(finding) === null;
-    return needsCause ? addPreemption(run, finding) : finding;
-  });
+  return triage(run, proven);
 }
 
 /** The fields are in the order of results.edn: Maelstrom's parts, the findings, and the validity. */

@@ -66,7 +66,15 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     adviseOnGoPanic(error) ?? phrase("advice-exit-means-no-verdict"),
   );
   const { claims, advice } = whySent ?? circumstances;
-  const exitStep: Step = { role: "killed", phrase: phrase("step-exits", { node }), at, node, isGuilty: true };
+  const frame = error?.frame ?? null;
+  const exitStep: Step = {
+    role: "killed",
+    phrase: phrase("step-exits", { node }),
+    at,
+    node,
+    ...(frame !== null && { visit: { file: frame.file, line: frame.line, node, by: at } }),
+    isGuilty: true,
+  };
   return {
     headline:
       unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),

@@ -97,8 +97,7 @@ export const CONCURRENCY_PROOFS: ProofsOf<typeof CONCURRENCY_CLAIMS> = {
           other.kind === claim.otherKind &&
           isAt(other, claim.otherLine),
       ),
-  "raced-during-preemption": ({ node, preemptedLine }, raw) =>
-    listFaults(raw, "data-race", node).some(({ first }) => isAt(first, preemptedLine)),
+  "accessed-at-once": ({ node }, raw) => listFaults(raw, "data-race", node).length > 0,
   "race-logged": ({ earlier, later }, raw) =>
     raw.nodes
       .flatMap((node) => listRaceReports(raw, node))

@@ -21,6 +21,8 @@ interface CrashedOutcome extends RecordedRun {
   readonly reason: string;
   /** Whether a node provably caused the crash, so that a busy machine cannot have. */
   readonly isNodesFault?: boolean;
+  /** Whether a node could not be set up. Such a run has ended by itself, so it is safe to repeat. */
+  readonly hasSetupFailed?: boolean;
 }
 
 /** A judged run, with everything that reports and tests need. */

@@ -9,7 +9,7 @@
 import type { SearchMonitor } from "@gossip-glomers/checkers";
 import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import { type DatumRecord, keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
-import { milliseconds, runSimulation } from "@gossip-glomers/simulator";
+import { milliseconds, runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { buildTestCommand } from "../options/command-line.ts";
 import { hasOperations } from "../options/read-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
@@ -21,11 +21,17 @@ import { detectSharedState } from "./shared-state.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
 import { StormLimit } from "./storm-limit.ts";
 
+interface Crash {
+  readonly reason: string;
+  readonly isNodesFault: boolean;
+  readonly hasSetupFailed?: boolean;
+}
+
 /** What a simulation leaves behind. It can be judged in another thread. */
 export interface Recording {
   readonly events: readonly TraceEvent[];
   /** Why the run could not be completed. Null if it was, or if it was interrupted. */
-  readonly crash: { readonly reason: string; readonly isNodesFault: boolean } | null;
+  readonly crash: Crash | null;
   /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
   readonly stopReason: string | null;
 }
@@ -68,7 +74,11 @@ export async function recordRun(config: RunConfig): Promise<Recording> {
       const run = runOfEvents(events);
       return {
         events,
-        crash: { reason: explainCrash(error, run), isNodesFault: !mayBeSlowStart(error, run) },
+        crash: {
+          reason: explainCrash(error, run),
+          isNodesFault: !mayBeSlowStart(error, run),
+          hasSetupFailed: error instanceof SetupError,
+        },
         stopReason: null,
       };
     }
@@ -81,7 +91,7 @@ export async function judgeRecording(
   { events, crash, stopReason }: Recording,
 ): Promise<RunOutcome> {
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
-  if (crash !== null) return createCrashedOutcome(events, crash.reason, crash.isNodesFault);
+  if (crash !== null) return createCrashedOutcome(events, crash.reason, crash);
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
   const judged = judgeEvents(config, events, monitor);
@@ -130,13 +140,13 @@ function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
 export function createCrashedOutcome(
   events: readonly TraceEvent[],
   reason: string,
-  isNodesFault = false,
+  cause: Omit<Crash, "reason"> = { isNodesFault: false },
 ): RunOutcome {
   return {
     kind: "crashed",
     events,
     reason,
-    isNodesFault,
+    ...cause,
     results: { error: reason, "valid?": keyword("unknown") },
   };
 }

@@ -20,6 +20,7 @@ const isLine = objectWith({
   values: listOf(objectWith({ name: isText, text: isText })),
   messages: listOf(isNumber),
   facts: listOf(isFact),
+  visits: listOf(objectWith({ file: isText, line: isNumber, node: isText, by: isNumber })),
 });
 
 const isExecution = objectWith({

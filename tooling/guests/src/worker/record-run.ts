@@ -1,10 +1,12 @@
 /** Repeats a failed run with a recorder, and makes sure that it is the same run. */
 import { createHash } from "node:crypto";
-import { type Nanoseconds, type TraceEvent, traceLine } from "@gossip-glomers/history";
+import { type Nanoseconds, type TraceEvent, traceLine, type Visit } from "@gossip-glomers/history";
 
 export interface RecordingRequest {
   /** The ids of the messages whose handlers and senders are wanted. */
   readonly messages: ReadonlySet<number>;
+  /** The executions of these lines are wanted, too. */
+  readonly visits: readonly Visit[];
   /** The second run ends after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */

@@ -130,7 +130,7 @@ async function simulate(
 }
 
 async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
-  const { messages, until, digest } = request;
+  const { until, digest } = request;
   const recorder = new Recorder();
   const end = new AbortController();
   const write = (event: TraceEvent): void => {
@@ -139,7 +139,7 @@ async function record(config: SimulationConfig, request: RecordingRequest): Prom
   };
   const signal = AbortSignal.any([end.signal, controller.signal]);
   const { events } = await simulate({ ...config, signal, trace: { write } }, recorder);
-  return digestRun(events, until) === digest ? recorder.select(messages, events.at(-1)?.at ?? until) : [];
+  return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];
 }
 
 function endRun({ options, seed, crash, files, stopReason }: SimulatedRun): RunEnd {

@@ -24,7 +24,7 @@ export type Execution = {
   /** Null for work that a timer began. */
   readonly message: number | null;
   readonly lines: readonly ExecutedLine[];
-  /** A line is listed only for its first few visits. This counts the others. */
+  /** A line is listed only for its first few visits and its last one. This counts the others. */
   readonly omittedLineCount: number;
   /** Whether all of its goroutines had returned when the recording ended. */
   readonly hasEnded: boolean;
@@ -43,6 +43,15 @@ export type ExecutedLine = SourceLocation & {
   /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */
   readonly messages: readonly number[];
   readonly facts: readonly LineFact[];
+  /** The visits by which the story's steps name this execution of the line. */
+  readonly visits: readonly Visit[];
+};
+
+/** Names one execution of a line: the latest that the node, or that goroutine of it, had begun by a time. */
+export type Visit = SourceLocation & {
+  readonly node: string;
+  readonly by: Nanoseconds;
+  readonly goroutine?: number;
 };
 
 /** A count is that of all nodes, up to the time `until` at which the recording ended. */

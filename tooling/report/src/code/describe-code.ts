@@ -50,8 +50,10 @@ function summarizeBody({ body }: SendEvent): string {
 
 export function describeFact(fact: LineFact): string {
   switch (fact.kind) {
-    case "call-always-fails":
-      return `This call failed all ${groupDigits(fact.count)} times in the first ${formatSeconds(fact.until)}.`;
+    case "call-always-fails": {
+      const period = fact.until === 0 ? "during the setup" : `in the first ${formatSeconds(fact.until)}`;
+      return `This call failed all ${groupDigits(fact.count)} times ${period}.`;
+    }
     case "assertion-fails":
       return `${fact.name} is ${fact.actual.replaceAll("interface {}", "any")}, not ${fact.expected}.`;
     case "not-decoded":

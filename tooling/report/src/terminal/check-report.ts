@@ -9,12 +9,14 @@ import {
   type ExactJson,
   type ExactRecord,
   printEdn,
+  type RunCode,
   wireJson,
 } from "@gossip-glomers/history";
 import { pluralize, truncate } from "../format.ts";
 import { explainOverload } from "../summary/overload.ts";
 import { describeOperations } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
+import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { formatValidity, leadsWithError, renderEvidence, renderOverload, renderVerdict } from "./findings.ts";
@@ -38,6 +40,8 @@ export interface CheckReportOptions {
   readonly columns?: number;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand: string | null;
+  /** The code that was stored with the run. */
+  readonly code?: RunCode | null;
 }
 
 /** Renders the verdict, the findings, and how our results compare with the stored ones. */
@@ -62,9 +66,15 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     fields.push(renderField("Debug", options.debugCommand));
   }
 
+  const { code = null } = options;
+  const listing =
+    checked.crashed && checked.run.operationEvents.size === 0
+      ? renderSetupCode(code, checked.run, style)
+      : renderCode(findings[0]?.story, code, checked.run, style);
+
   return joinParagraphs([
     [...overload, renderVerdict(valid, summary, findings, style)],
-    ...renderEvidence(findings, style, checked.isTimed).map((paragraph) => [paragraph]),
+    ...renderEvidence(findings, style, checked.isTimed, listing).map((paragraph) => [paragraph]),
     renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),

@@ -1,5 +1,5 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
-import type { Story } from "@gossip-glomers/diagnostics";
+import { listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
 import { describeExecution, describeFact, listLineNotes, quoteSource } from "../code/describe-code.ts";
 import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
@@ -20,8 +20,18 @@ const MIN_CODE_COLUMNS = 60;
 /** Returns one paragraph, or none. */
 export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
   if (story === undefined || code === null) return [];
-  const excerpts = selectExcerpts(story.steps, code.executions, run);
-  if (excerpts.length === 0) return renderSendingLines(story, code, style);
+  const listing = renderExecutedLines(story.steps, code, run, style);
+  return listing.length > 0 ? listing : renderSendingLines(story, code, style);
+}
+
+/** Like `renderCode`, for a run whose nodes could not be set up. */
+export function renderSetupCode(code: RunCode | null, run: Run, style: Style): string[] {
+  return code === null ? [] : renderExecutedLines(listFailedSetupSteps(run), code, run, style);
+}
+
+function renderExecutedLines(steps: readonly StoryStep[], code: RunCode, run: Run, style: Style): string[] {
+  const excerpts = selectExcerpts(steps, code.executions, run);
+  if (excerpts.length === 0) return [];
   const places = excerpts.flatMap(({ lines }) => lines.map((line) => clean(formatSource(line))));
   const placeWidth = Math.max(...places.map(({ length }) => length));
   const blocks = excerpts.flatMap((excerpt) => renderExcerpt(excerpt, { code, run, style, placeWidth }));

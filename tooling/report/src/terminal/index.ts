@@ -17,14 +17,14 @@ export {
   renderCheck,
   renderCheckTable,
 } from "./check-report.ts";
-export { renderCode } from "./code.ts";
+export { renderCode, renderSetupCode } from "./code.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, quoteLine } from "./escape.ts";
 export { renderEvidence } from "./findings.ts";
 export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts";
 export { type RowResult, renderResultsSummary } from "./row-result.ts";
 export {
-  renderCrash,
+  renderCrashedRun,
   renderRunDetails,
   renderRunLocation,
   renderRunReport,

@@ -7,14 +7,14 @@
  */
 
 import { render } from "@gossip-glomers/diagnostics";
-import type { MachineLoad, RunResult } from "@gossip-glomers/engine";
+import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
-import type { RunCode, TraceHeader } from "@gossip-glomers/history";
+import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
 import { formatSeconds, pluralize } from "../format.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
 import { renderChallengeVerdict } from "./challenge-verdict.ts";
-import { renderCode } from "./code.ts";
+import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
@@ -93,19 +93,24 @@ export function renderRunVerdict(
   return [...overload, renderVerdict(valid, summarizeRun(judged), findings, style)].join("\n");
 }
 
+interface CrashReportOptions extends Pick<RunReportOptions, "store" | "columns" | "againLabel" | "code"> {
+  readonly again: string;
+  readonly machineLoad: MachineLoad | null;
+}
+
+type Crash = Pick<Extract<RunOutcome, { kind: "crashed" }>, "reason" | "events" | "isNodesFault">;
+
 /** Renders the report of a run that crashed before it could be judged. */
-export function renderCrash(
-  reason: string,
-  store: string,
-  again: string,
-  machineLoad: MachineLoad | null = null,
-  againLabel?: string,
+export function renderCrashedRun(
+  { reason, events, isNodesFault }: Crash,
+  { store, again, againLabel, machineLoad, code = null, columns }: CrashReportOptions,
 ): string {
   const paragraphs = [
     `The test crashed: ${escapeControls(reason)}`,
+    ...(code === null ? [] : renderSetupCode(code, runOfEvents(events), createStyle(false, columns))),
     renderRunLocation(store, again, againLabel),
   ];
-  const overload = explainSlowStart(machineLoad);
+  const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
   if (overload.length > 0) paragraphs.unshift(render(overload));
   return paragraphs.join("\n\n");
 }

@@ -5,7 +5,7 @@ import {
   DEFAULT_COLUMNS,
   escapeControls,
   explainMissedLimits,
-  renderCrash,
+  renderCrashedRun,
   renderRunDetails,
   wrapText,
 } from "@gossip-glomers/report/terminal";
@@ -43,15 +43,14 @@ function renderFailedRun(
   { grade, folder, store, colours, isOwnProgram }: Failure,
 ): string {
   const againLabel = isOwnProgram ? "This run" : undefined;
+  const code = readCodeFile(folder);
   if (outcome.kind === "crashed") {
-    return renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad, againLabel);
+    return renderCrashedRun(outcome, { store, again, againLabel, machineLoad, code });
   }
   const { judged } = outcome;
   const page = writePage(folder, judged);
   const debugCommand = debugCommandFor(store, judged);
-  const paragraphs = [
-    renderRunDetails(judged, { store, colours, page, debugCommand, againLabel, code: readCodeFile(folder) }),
-  ];
+  const paragraphs = [renderRunDetails(judged, { store, colours, page, debugCommand, againLabel, code })];
   // Missed limits matter only once the run is valid.
   if (judged.valid === true && !judged.nodeExited) {
     const missedMetrics = new Set(grade.missed.map(({ measure }) => measure));

@@ -2,8 +2,8 @@
  * Stores the code behind a run's findings: the source of its program and, for a failure in Go, the lines that the
  * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
  */
-import { isStormFinding, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { RunResult } from "@gossip-glomers/engine";
+import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
 import { digestRun, type GuestPool } from "@gossip-glomers/guests/node";
 import {
   type Execution,
@@ -11,6 +11,7 @@ import {
   isNode,
   Journal,
   type Run,
+  runOfEvents,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { listStepMessages } from "@gossip-glomers/report";
@@ -24,39 +25,59 @@ const GRACE = seconds(1);
 
 const IGNORE_REPORTS = { onEvent() {}, onNote() {} };
 
+/** The steps that the code is to explain. */
+interface Failure {
+  readonly run: Run;
+  readonly steps: readonly StoryStep[];
+  readonly isWorthRepeating: boolean;
+}
+
 export async function saveCode(
-  run: CompletedRun,
+  completed: CompletedRun,
   folder: string,
   { subject, signal }: Pick<SharedRunConfig, "subject" | "signal">,
 ): Promise<void> {
-  if (subject.kind !== "guest" || run.outcome.kind === "crashed") return;
+  if (subject.kind !== "guest") return;
+  const failure = findFailure(completed.outcome);
+  if (failure === null) return;
   const { pool } = subject;
-  const { judged } = run.outcome;
-  if (judged.findings.length === 0) return;
-  const hasFailed = judged.valid !== true || judged.nodeExited;
-  // A storm is slow to repeat.
-  const isSlow = judged.interrupted !== null || judged.findings.some(isStormFinding);
-  const isRecorded = pool.language === "go" && hasFailed && !isSlow;
-  const executions = isRecorded ? await recordStory(run, judged, pool, signal) : [];
-  const namedFiles = listNamedFiles(judged.run, executions);
+  const isRecorded = pool.language === "go" && failure.isWorthRepeating;
+  const executions = isRecorded ? await recordStory(completed, failure, pool, signal) : [];
+  const namedFiles = listNamedFiles(failure, executions);
   const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
   writeCodeFile(folder, { sources, executions });
 }
 
+function findFailure(outcome: RunOutcome): Failure | null {
+  if (outcome.kind === "crashed") {
+    // Any other crash is a guest that exceeded a limit, and would do so again.
+    if (outcome.hasSetupFailed !== true) return null;
+    const run = runOfEvents(outcome.events);
+    return { run, steps: listFailedSetupSteps(run), isWorthRepeating: true };
+  }
+  const { judged } = outcome;
+  const [first] = judged.findings;
+  if (first === undefined) return null;
+  const hasFailed = judged.valid !== true || judged.nodeExited;
+  // A storm is slow to repeat.
+  const isSlow = judged.interrupted !== null || judged.findings.some(isStormFinding);
+  return { run: judged.run, steps: first.story.steps, isWorthRepeating: hasFailed && !isSlow };
+}
+
 async function recordStory(
   { options, seed }: TestCase,
-  { findings, run }: RunResult,
+  { run, steps }: Failure,
   pool: GuestPool,
   signal: AbortSignal | undefined,
 ): Promise<readonly Execution[]> {
-  const steps: readonly StoryStep[] = findings[0]?.story.steps ?? [];
   if (steps.length === 0) return [];
   const until = Math.max(...steps.map(({ at, arrives }) => arrives ?? at)) + GRACE;
   const messages = new Set([
     ...steps.flatMap((step) => listStepMessages(step, run)),
     ...listIgnoredRequests(run),
   ]);
-  const request = { messages, until, digest: digestRun(run.events, until) };
+  const visits = steps.flatMap(({ visit }) => visit ?? []);
+  const request = { messages, visits, until, digest: digestRun(run.events, until) };
   const job: RecordJob = { kind: "record", options, seed, request };
   const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
   return (summary?.executions ?? []).map((execution) => markMissingReply(execution, run));
@@ -83,7 +104,7 @@ function isRequest({ body }: SendEvent): boolean {
 /** Only the first run can tell that no reply ever came, because the second ends early. */
 function markMissingReply(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
-  if (request === undefined || !execution.hasEnded || execution.omittedLineCount > 0) return execution;
+  if (request === undefined || !execution.hasEnded) return execution;
   if (!isRequest(request) || Journal.of(run).replyTo(request) !== undefined) return execution;
   const last = execution.lines.findLast(({ role }) => role !== "plumbing");
   const lines = execution.lines.map((line) =>
@@ -93,10 +114,13 @@ function markMissingReply(execution: Execution, run: Run): Execution {
 }
 
 /** A page may be shared, so it gets only the files that it can show. */
-function listNamedFiles(run: Run, executions: readonly Execution[]): ReadonlySet<string> {
+function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
   for (const { source } of run.messages.values()) {
     if (source !== undefined) files.add(source.file);
+  }
+  for (const { visit } of steps) {
+    if (visit !== undefined) files.add(visit.file);
   }
   return files;
 }

@@ -23,6 +23,7 @@ import {
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForVerdict } from "../cli/exit-code.ts";
+import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
 import { searchProgress } from "../run/search-progress.ts";
@@ -133,7 +134,8 @@ export async function checkCommand(
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
     } else if (isSingleRun) {
       const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
-      output.print(renderCheck({ name, run }, { colours, columns, debugCommand }));
+      const code = readCodeFile(run.directory);
+      output.print(renderCheck({ name, run }, { colours, columns, debugCommand, code }));
     } else {
       tableRows.push(buildCheckRow({ name, run }, colours));
     }

@@ -2,11 +2,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { RunOutcome } from "@gossip-glomers/engine";
+import { runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
   listRunFindings,
   type ResultVerdict,
   renderCode,
+  renderSetupCode,
   type TestResult,
 } from "@gossip-glomers/report/terminal";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
@@ -38,9 +40,12 @@ export function describeRun(
 }
 
 function listCodeLines(outcome: RunOutcome, folder: string): readonly string[] {
-  if (outcome.kind === "crashed") return [];
-  const { findings, run } = outcome.judged;
-  const paragraphs = renderCode(findings[0]?.story, readCodeFile(folder), run, createStyle(false));
+  const code = readCodeFile(folder);
+  const style = createStyle(false);
+  const paragraphs =
+    outcome.kind === "crashed"
+      ? renderSetupCode(code, runOfEvents(outcome.events), style)
+      : renderCode(outcome.judged.findings[0]?.story, code, outcome.judged.run, style);
   return paragraphs.flatMap((paragraph) => paragraph.split("\n"));
 }
 

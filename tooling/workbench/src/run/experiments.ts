@@ -6,7 +6,7 @@ import {
   applyExperiments,
   type Experiments,
   type FaultName,
-  namesPreemption,
+  mayNeedPreemption,
   type Trial,
 } from "@gossip-glomers/diagnostics";
 import type { TestOptions } from "@gossip-glomers/engine";
@@ -26,7 +26,7 @@ export async function withExperiments(
   const { judged } = outcome;
   if (judged.valid !== false || judged.findings[0]?.severity !== "error") return run;
   const faults = listFaultNames(options);
-  const hasPreemption = namesPreemption(judged.findings[0]);
+  const hasPreemption = mayNeedPreemption(judged.run, judged.findings[0]);
   if (faults.length === 0 && !hasPreemption) return run;
 
   // The hooks of the original run stay behind: they would store or print the events of these runs as its own.

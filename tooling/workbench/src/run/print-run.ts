@@ -1,6 +1,6 @@
 /** Prints the report of a stored run, and writes its HTML page. */
 
-import { renderCrash, renderRunReport } from "@gossip-glomers/report/terminal";
+import { renderCrashedRun, renderRunReport } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
 import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
@@ -15,14 +15,14 @@ export function printRun(
   timeNote: string | null = null,
 ): void {
   const store = displayPath(folder, directory);
+  const code = readCodeFile(folder);
+  const { colours, columns } = output;
   if (outcome.kind === "crashed") {
-    output.printError(renderCrash(outcome.reason, store, again, outcome.isNodesFault ? null : machineLoad));
+    output.printError(renderCrashedRun(outcome, { store, again, machineLoad, code, columns }));
     return;
   }
   const page = writePage(folder, outcome.judged);
   const debugCommand = debugCommandFor(store, outcome.judged);
-  const code = readCodeFile(folder);
-  const { colours, columns } = output;
   output.print(
     renderRunReport(outcome.judged, { store, colours, columns, page, debugCommand, code, timeNote }),
   );

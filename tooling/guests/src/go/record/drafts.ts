@@ -6,6 +6,7 @@ import type {
   LineRole,
   Nanoseconds,
   SourceLocation,
+  Visit,
 } from "@gossip-glomers/history";
 import type { OwnFrame } from "../run/source-lines.ts";
 import { compareDecoding } from "./dropped-keys.ts";
@@ -17,11 +18,14 @@ export interface DraftLine extends SourceLocation {
   /** The last line of a statement that has several. */
   readonly lastLine: number;
   readonly goroutine: number;
+  /** On the simulator's clock, like all times of a draft. The trace's time begins after the setup. */
+  readonly at: Nanoseconds;
   readonly role: LineRole;
   readonly values: ExecutedLine["values"][number][];
   readonly messages: number[];
   /** The facts about a call or an assertion hold only if it never succeeds, which `Tallies` knows in the end. */
   readonly facts: LineFact[];
+  readonly visits: Visit[];
   hasFailedCall?: boolean;
   decoding?: { readonly shape: string; readonly input: string };
 }
@@ -34,7 +38,9 @@ export interface Draft {
   readonly isSetup: boolean;
   readonly lines: DraftLine[];
   /** How often each line has run, by `toLineKey`. */
-  readonly visits: Map<string, number>;
+  readonly counts: Map<string, number>;
+  /** The latest visit of each goroutine to each line that has run too often to be listed in full. */
+  readonly latestSurplus: Map<string, DraftLine>;
   omittedLineCount: number;
   crashedAt: Nanoseconds | null;
   /** The goroutines that have run for it, and have neither ended nor gone back to reading. */
@@ -43,6 +49,10 @@ export interface Draft {
 
 export function toLineKey({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
+}
+
+export function covers({ file, line, lastLine }: DraftLine, location: SourceLocation): boolean {
+  return file === location.file && line <= location.line && location.line <= lastLine;
 }
 
 interface Tally {
@@ -96,7 +106,7 @@ export function finishDraft(draft: Draft, known: RunKnowledge, until: Nanosecond
     !draft.lines.some(({ goroutine, messages }) => goroutine === MAIN_GOROUTINE && messages.length > 0);
 
   const lines = draft.lines.map((draftLine, index): ExecutedLine => {
-    const { file, line, goroutine, values, messages } = draftLine;
+    const { file, line, goroutine, values, messages, visits } = draftLine;
     const facts = listConstantFacts(draftLine, known, until);
     facts.push(...draftLine.facts.filter(({ kind }) => kind === "not-encoded"));
     for (const name of decodings[index]?.droppedKeys ?? []) {
@@ -104,7 +114,7 @@ export function finishDraft(draft: Draft, known: RunKnowledge, until: Nanosecond
       if (!decodings.some((other) => other?.decodedKeys.has(name))) facts.push({ kind: "not-decoded", name });
     }
     const isPlumbing = (isMainOnlyReading && goroutine === MAIN_GOROUTINE) || isInHelper(draftLine, known);
-    return { file, line, role: isPlumbing ? "plumbing" : draftLine.role, values, messages, facts };
+    return { file, line, role: isPlumbing ? "plumbing" : draftLine.role, values, messages, facts, visits };
   });
   return {
     node,
@@ -131,6 +141,7 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
       values: [...previous.values, ...line.values],
       messages: [...previous.messages, ...line.messages],
       facts: [...previous.facts, ...line.facts],
+      visits: [...previous.visits, ...line.visits],
     };
   }
   return merged;

@@ -13,9 +13,16 @@ import {
   type SourceLocation,
 } from "@gossip-glomers/history";
 import type { GoProcess } from "../run/go-guest.ts";
-import { type Draft, type DraftLine, MAIN_GOROUTINE, type RunKnowledge, toLineKey } from "./drafts.ts";
+import {
+  covers,
+  type Draft,
+  type DraftLine,
+  MAIN_GOROUTINE,
+  type RunKnowledge,
+  toLineKey,
+} from "./drafts.ts";
 
-/** An execution lists no more visits of one line than this, except those that send a message. */
+/** An execution lists no more visits of one line than this, except the last and those that send a message. */
 const MAX_VISITS_PER_LINE = 30;
 
 /** The goroutines that these messages start usually live as long as the node. */
@@ -135,16 +142,28 @@ export class ProcessRecorder {
   #addLine(location: SourceLocation, [lastLine, roleName]: readonly string[]): void {
     const draft = this.#enterDraft();
     const key = toLineKey(location);
-    const visits = (draft.visits.get(key) ?? 0) + 1;
-    draft.visits.set(key, visits);
+    const count = (draft.counts.get(key) ?? 0) + 1;
+    draft.counts.set(key, count);
     const role = LINE_ROLES.find((name) => name === roleName) ?? "normal";
-    if (visits > MAX_VISITS_PER_LINE) draft.omittedLineCount += 1;
-    else this.#appendLine(draft, location, Number(lastLine), role);
+    const line = this.#appendLine(draft, location, Number(lastLine), role);
+    if (count > MAX_VISITS_PER_LINE) replaceSurplusVisit(draft, line);
   }
 
   #appendLine(draft: Draft, { file, line }: SourceLocation, lastLine: number, role: LineRole): DraftLine {
     const goroutine = this.#current;
-    const appended = { file, line, lastLine, goroutine, role, values: [], messages: [], facts: [] };
+    const at = this.#process.system.now();
+    const appended = {
+      file,
+      line,
+      lastLine,
+      goroutine,
+      at,
+      role,
+      values: [],
+      messages: [],
+      facts: [],
+      visits: [],
+    };
     draft.lines.push(appended);
     return appended;
   }
@@ -198,7 +217,8 @@ export class ProcessRecorder {
       message: message?.id ?? null,
       isSetup: !this.#hasRead || SETUP_TYPES.includes(readField(message, "type")),
       lines: [],
-      visits: new Map(),
+      counts: new Map(),
+      latestSurplus: new Map(),
       omittedLineCount: 0,
       crashedAt: null,
       running: new Set(),
@@ -209,18 +229,20 @@ export class ProcessRecorder {
 
   /** Returns the current goroutine's latest statement, or its latest one at a location. */
   #findLine(location?: SourceLocation): DraftLine | undefined {
-    const draft = this.latestDraft;
-    // A visit that is not listed must not add its values to an earlier one.
-    if (location !== undefined && (draft?.visits.get(toLineKey(location)) ?? 0) > MAX_VISITS_PER_LINE)
-      return undefined;
-    return draft?.lines.findLast(
+    return this.latestDraft?.lines.findLast(
       (line) => line.goroutine === this.#current && (location === undefined || covers(line, location)),
     );
   }
 }
 
-function covers({ file, line, lastLine }: DraftLine, location: SourceLocation): boolean {
-  return file === location.file && line <= location.line && location.line <= lastLine;
+/** A long loop keeps its latest pass, because that is the one in which it panics, blocks or returns. */
+function replaceSurplusVisit(draft: Draft, line: DraftLine): void {
+  const key = `${line.goroutine} ${toLineKey(line)}`;
+  const previous = draft.latestSurplus.get(key);
+  draft.latestSurplus.set(key, line);
+  if (previous === undefined || previous.messages.length > 0) return;
+  draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
+  draft.omittedLineCount += 1;
 }
 
 function readField(message: SendEvent | undefined, name: string): unknown {

@@ -57,6 +57,7 @@ export function CaseView(props: Props): JSX.Element {
   // The indexes may still refer to a previous case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
   const activeStep = steps[activeIndex];
+  const activeLine = activeStep?.source ?? activeStep?.visit;
   // An execution is long, so it follows clicks and not the pointer.
   const selectedStep = steps[Math.min(selectedIndex, steps.length - 1)];
   // A finding's quotes and its linearization belong to its first case.
@@ -84,8 +85,8 @@ export function CaseView(props: Props): JSX.Element {
           {/* Screen readers announce the details while the reader moves through steps, not on a new case. */}
           <div class="beside" aria-live={activeIndex === keyIndex ? "off" : "polite"}>
             <StepDetails step={activeStep} run={run} />
-            {data.code !== undefined && activeStep.source !== undefined && (
-              <SourceView code={data.code} source={activeStep.source} />
+            {data.code !== undefined && activeLine !== undefined && (
+              <SourceView code={data.code} source={activeLine} />
             )}
           </div>
         </div>
