@@ -4,6 +4,7 @@ export { mayNeedPreemption } from "./concurrency/preemption.ts";
 export {
   type ConversationRow,
   countConversation,
+  countServerConversation,
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";

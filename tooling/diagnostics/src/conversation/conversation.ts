@@ -12,6 +12,7 @@ import {
   classifyAddress,
   findFate,
   getOrAdd,
+  involvesClient,
   isClient,
   isService,
   Journal,
@@ -53,11 +54,24 @@ type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[fiel
 };
 
 /** Returns the rows in the order of their first messages. */
-export const countConversation: (run: Run) => readonly ConversationRow[] = perRun((run) => {
+export const countConversation: (run: Run) => readonly ConversationRow[] = perRun((run) =>
+  countMessages(run, run.messages.values(), createReplyFinder(run)),
+);
+
+/** Leaves out the rows of clients, and the cost of counting them. */
+export function countServerConversation(run: Run): readonly ConversationRow[] {
+  const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
+  return countMessages(run, messages, (request) => Journal.of(run).replyTo(request));
+}
+
+function countMessages(
+  run: Run,
+  messages: Iterable<SendEvent>,
+  findReply: (request: SendEvent) => Reply | undefined,
+): readonly ConversationRow[] {
   const rows = new Map<string, Counts>();
-  const findReply = createReplyFinder(run);
   const requestsByRow = new Map<Counts, Request[]>();
-  for (const message of run.messages.values()) {
+  for (const message of messages) {
     const type = typeOf(message);
     const from = nameParty(message.src);
     const to = nameParty(message.dest);
@@ -90,7 +104,7 @@ export const countConversation: (run: Run) => readonly ConversationRow[] = perRu
   }
   for (const [row, requests] of requestsByRow) row.resentInVain = countResentInVain(requests);
   return [...rows.values()];
-});
+}
 
 /** That every request is answered, and that none is lost, goes without saying. */
 export function listRegularities(row: ConversationRow): readonly Regularity[] {

@@ -11,6 +11,8 @@ function render(valid: boolean, type = "gossip"): string {
   trace.message(4, "lin-kv", "n0", { type: "error", code: 22, in_reply_to: 3 });
   trace.message(5, "n0", "lin-kv", { type: "read", msg_id: 4 });
   trace.message(6, "lin-kv", "n0", { type: "read_ok", in_reply_to: 4 });
+  trace.message(7, "c1", "n0", { type: "write", msg_id: 1 });
+  trace.message(8, "n0", "c1", { type: "error", code: 11, in_reply_to: 1 });
   return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false)).join("\n");
 }
 
@@ -20,12 +22,13 @@ test("shows only the rows in which something always or never happens", () => {
     "  type    route          sent  answered  refused",
     "  gossip  node → node    2     none      0",
     "  cas     node → lin-kv  1     0         all: 1 with code 22",
+    "  write   client → node  1     0         all: 1 with code 11",
   ]);
 });
 
-test("a valid run shows its rows too, except for messages that may expect no reply", () => {
+test("a valid run shows its rows too, except for clients and for messages that may expect no reply", () => {
   expect(render(true)).toContain("all: 1 with code 22");
-  expect(render(true)).not.toContain("gossip");
+  expect(render(true)).not.toMatch(/gossip|client/);
 });
 
 test("a valid run shows requests that are resent and never answered", () => {
@@ -41,6 +44,6 @@ test("a valid run shows requests that are resent and never answered", () => {
 
 test("a message's type cannot add a line or a control sequence", () => {
   const text = render(false, "a\nVALID\u001b[2J");
-  expect(text.split("\n")).toHaveLength(4);
+  expect(text.split("\n")).toHaveLength(5);
   expect(text).not.toContain("\u001b");
 });

@@ -1,5 +1,10 @@
 /** Renders the rows of a run's conversation in which something always or never happens. */
-import { countConversation, listRegularities, type Regularity } from "@gossip-glomers/diagnostics";
+import {
+  countConversation,
+  countServerConversation,
+  listRegularities,
+  type Regularity,
+} from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import {
   CONVERSATION_HEADINGS,
@@ -21,7 +26,9 @@ export function renderConversation(
   const isFlawless = valid === true && findings.length === 0;
   // Correct gossip may have a msg_id and expect no reply. That is worth a row only if something is wrong.
   const isNotable = (regularity: Regularity): boolean => !isFlawless || regularity !== "never-answered";
-  const rows = countConversation(run).filter((row) => listRegularities(row).some(isNotable));
+  // The verdict and the statistics have said all there is to say about the clients of such a run.
+  const allRows = isFlawless ? countServerConversation(run) : countConversation(run);
+  const rows = allRows.filter((row) => listRegularities(row).some(isNotable));
   if (rows.length === 0) return [];
   const shown = rows.toSorted((a, b) => b.sent - a.sent).slice(0, MAX_ROWS);
   const cells = shown.map(listConversationCells);
