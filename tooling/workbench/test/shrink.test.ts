@@ -1,5 +1,6 @@
 /** `glomers shrink`, and the shrinking at the end of a sweep. */
 import { execFile } from "node:child_process";
+import { cpSync, symlinkSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
@@ -27,6 +28,9 @@ function createScratch(): string {
 
 const variant = (name: string): string => fixture(`../variants/${name}.mjs`);
 
+/** The budget is real time, and a busy machine would use up the default one before the run is small. */
+const AMPLE_BUDGET = ["--budget", "3600"];
+
 /** Reads the shrunk run's numbers of nodes, operations, faults and messages from the report. */
 function parseSize(out: string): readonly number[] {
   const size = /in \d+ runs: (\d+) nodes?, (\d+) operations?, (\d+) faults?, (\d+) messages?\.$/m.exec(out);
@@ -51,7 +55,7 @@ describe("shrinking", () => {
     ["unique-ids", "unique-ids", "block-race", [2, 2, 0, 10]],
   ])("gets a failure of %s (%s, bug %s) within its size bounds", async (workload, module, bug, bound) => {
     const path = createScratch();
-    const words = ["-w", workload, "--module", variant(module), "--max-failures", "1"];
+    const words = ["-w", workload, "--module", variant(module), "--max-failures", "1", ...AMPLE_BUDGET];
     const { code, out } = await glomers(path, "sweep", ...words, "--", "--bug", bug);
     expect(code).toBe(exitCode.invalid);
     const size = parseSize(out);
@@ -93,6 +97,17 @@ describe("shrinking", () => {
     const { code, out, err } = await glomers(path, "shrink", "store/latest");
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     expect(out).toContain("This test fails until the bug is fixed");
+  });
+
+  it("accepts a run of an older release, which recorded its command and not its options", async () => {
+    const path = createScratch();
+    cpSync(fixture("older-release-run"), join(path, "run"), { recursive: true });
+    // The command names variants/broadcast.mjs, and selects its bug after `--`.
+    symlinkSync(fixture("../variants"), join(path, "variants"));
+    const { code, out, err } = await glomers(path, "shrink", "run", ...AMPLE_BUDGET);
+    expect([code, err]).toEqual([exitCode.invalid, ""]);
+    expect(parseSize(out).slice(0, 3)).toEqual([2, 3, 1]);
+    expect(out).toMatch(/^Again .* -- --bug tells-once$/m);
   });
 
   it("leaves a valid run alone, and rejects a missing run", async () => {
