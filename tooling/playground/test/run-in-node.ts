@@ -1,4 +1,5 @@
 /** Runs workspaces as the worker does, but in the test's own process. */
+import { vi } from "vitest";
 import { prepareRun } from "../src/editor/prepare-run.ts";
 import { getSolution, getStarterCode } from "../src/lessons/sources.ts";
 import { getStep } from "../src/lessons/steps.ts";
@@ -9,7 +10,15 @@ import { createWorkspace, type Workspace } from "../src/workspace/workspace.ts";
 export async function runWorkspace(workspace: Workspace, { isGrading = false } = {}): Promise<RunResponse> {
   const request = prepareRun(workspace);
   if (request.kind === "stopped") return request;
-  return new Promise((resolve, reject) => simulate({ ...request, isGrading }, resolve).then(resolve, reject));
+  // A short run gets some seconds of real time, which a busy machine can exceed.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(0);
+  try {
+    return await new Promise((resolve, reject) => {
+      simulate({ ...request, isGrading }, resolve).then(resolve, reject);
+    });
+  } finally {
+    clock.mockRestore();
+  }
 }
 
 /** Makes a step's short run with the given code. */

@@ -100,7 +100,7 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
   const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
   const code = getSolution(step).replace("await node.rpc(", "node.send(");
-  // The page ends a short run after 15 s of real time, which the step's own could exceed on a busy machine.
+  // One second is enough, and takes a third of the time.
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
   await page.locator(".grade", { hasText: "A partition cuts n0 off" }).waitFor();

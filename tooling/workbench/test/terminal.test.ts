@@ -37,7 +37,7 @@ it("updates its progress line in place in a terminal", async () => {
 
 it("writes neither progress nor escape codes to a pipe during a short run, even in CI", async () => {
   const env = { CI: "true", NO_COLOR: undefined, FORCE_COLOR: undefined };
-  const { out } = await glomersInChild(env, directory.path, ...echoTest);
+  const { out } = await glomersInChild(env, directory.path, ...echoTest, "--time-limit", "1");
   expect(out).toMatch(/^VALID/);
   expect(out).not.toContain("\u001b");
 });

@@ -1,5 +1,5 @@
 /** Finds the places in a node's code where a request's fields are named, from the syntax tree alone. */
-import { syntaxTree } from "@codemirror/language";
+import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
@@ -16,7 +16,9 @@ const FUNCTION_NODES = ["Property", "ArrowFunction", "FunctionExpression"];
  *     node.rpc(other, kafka.send, { | })             the content of a message
  */
 export function findRequestAt(state: EditorState, position: number): RequestName | null {
-  const innermost = syntaxTree(state).resolveInner(position, -1);
+  // The editor parses in slices of a few milliseconds, which on a busy machine may end before the position.
+  const tree = ensureSyntaxTree(state, position, Number.POSITIVE_INFINITY) ?? syntaxTree(state);
+  const innermost = tree.resolveInner(position, -1);
   const parent = innermost.parent;
   if (parent?.name === "MemberExpression" && innermost.name !== "VariableName") {
     return findRequestOfVariable(state, parent.firstChild);
