@@ -31,11 +31,12 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
 };
 
 export default defineConfig({
-  // The command line, the guests' worker threads and the entry points `simulate` and `workload` share chunks.
+  // The command line, its threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
     "guest-worker": "src/run/guest-worker.ts",
     "process-thread": "src/run/process-thread.ts",
+    "watchdog-thread": "src/run/watchdog-thread.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),

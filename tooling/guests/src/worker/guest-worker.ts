@@ -1,11 +1,12 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
 import { Worker } from "node:worker_threads";
 import { WorkloadError } from "@gossip-glomers/engine";
+import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { SourceFile, TraceEvent } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
-import { describeStop, type GuestLimits, getRunSeconds, type StopCause } from "./limits.ts";
-import { SAMPLE_INTERVAL_MS, Watchdog } from "./watchdog.ts";
+import { type GuestLimits, getRunSeconds } from "./limits.ts";
+import { SAMPLE_INTERVAL_MS, ThreadTimer } from "./thread-timer.ts";
 import {
   decodeEvent,
   decodeTestCase,
@@ -115,7 +116,7 @@ export class GuestWorker {
         return { ...resultOrCause, run: run === null ? null : decodeTestCase(run) };
       }
       // A limit was exceeded. The node whose step began last is named in the report.
-      const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)] ?? "a node";
+      const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)];
       // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
       const reason = describeStop(resultOrCause, node, frames);
@@ -144,7 +145,12 @@ export class GuestWorker {
     job: TestCase,
     signal: AbortSignal | undefined,
   ): Promise<JobResult<Summary> | StopCause> {
-    const watchdog = new Watchdog(this.#limits, getRunSeconds(this.#limits, job.options));
+    const watchdog = new Watchdog({
+      ...this.#limits,
+      runSeconds: getRunSeconds(this.#limits, job.options),
+      workloadSeconds: this.#limits.stepSeconds,
+    });
+    const threadTimer = new ThreadTimer();
     return new Promise((resolve, reject) => {
       const stopListening = (): void => {
         clearInterval(watchdogTimer);
@@ -169,6 +175,7 @@ export class GuestWorker {
       // A busy worker sends no messages, so its progress is sampled from shared memory.
       const watchdogTimer = setInterval(() => {
         const cause = watchdog.check({
+          usedMs: threadTimer.measure(Atomics.load(this.#status, SLOT.threadId)),
           step: Atomics.load(this.#status, SLOT.step),
           run: Atomics.load(this.#status, SLOT.run),
           workloadCall: Atomics.load(this.#status, SLOT.workloadCall),
@@ -211,6 +218,13 @@ export class GuestWorker {
       disconnect();
     }
   }
+}
+
+/** @param frames - the node's stack, innermost first; empty if that is unknown */
+function describeStop(cause: StopCause, node: string | undefined, frames: readonly string[]): string {
+  const [problem, advice] = explainStop(cause, node);
+  const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
+  return [problem, ...stack, advice].join("\n");
 }
 
 function describeReason(reason: unknown): string {

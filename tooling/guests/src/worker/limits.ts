@@ -1,4 +1,4 @@
-/** The limits on real time and memory under which guests run, and the messages for exceeding them. */
+/** The limits on time and memory under which guests run. */
 
 import type { TestOptions } from "@gossip-glomers/engine";
 import { OptionError } from "@gossip-glomers/engine/data";
@@ -44,50 +44,4 @@ function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number
 /** The real time that a whole run may take. It ends a run whose steps are each just short enough. */
 export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
   return STEP_LIMITS_PER_RUN * stepSeconds + REAL_SECONDS_PER_VIRTUAL_SECOND * timeLimitSeconds;
-}
-
-/** Why a worker thread was ended in the middle of a run. */
-export type StopCause =
-  | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
-  | { readonly kind: "memory"; readonly megabytes: number }
-  | { readonly kind: "interrupted" };
-
-/**
- * @param node - the node that ran last
- * @param frames - its stack, innermost first; empty if that is unknown
- */
-export function describeStop(cause: StopCause, node: string, frames: readonly string[]): string {
-  const [problem, advice] = explainCause(cause, node);
-  const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
-  return [problem, ...stack, advice].join("\n");
-}
-
-function explainCause(cause: StopCause, node: string): readonly [problem: string, advice: string] {
-  const loopAdvice = "Look for an endless loop, or for one that polls instead of waiting.";
-  switch (cause.kind) {
-    case "step":
-      return [
-        `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
-        `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
-          "If it only needs longer, set GLOMERS_STEP_SECONDS.",
-      ];
-    case "run":
-      return [
-        `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
-        "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
-      ];
-    case "workload":
-      return [
-        `A function of the workload ran for ${cause.seconds} s of real time without returning`,
-        "Look for an endless loop in its file. If it only needs longer, set GLOMERS_STEP_SECONDS.",
-      ];
-    case "memory":
-      return [
-        `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
-        "Look for a collection that grows without bound, or for endless recursion. " +
-          "If they only need more, set GLOMERS_MEMORY_MB.",
-      ];
-    case "interrupted":
-      return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];
-  }
 }

@@ -19,6 +19,7 @@ import { asGuests } from "../host/environment.ts";
 import type { GuestHost } from "../host/guest-host.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
 import { digestRun, type RecordingRequest } from "./record-run.ts";
+import { getThreadId } from "./thread-timer.ts";
 import {
   decodeTestCase,
   encodeEvent,
@@ -164,6 +165,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
   perform: PerformJob<Job, Note, Summary>,
 ): void {
   const { directory, status }: WorkerData = workerData;
+  Atomics.store(status, SLOT.threadId, getThreadId());
   publishRunningCall(status.subarray(SLOT.workloadCall));
   Reflect.set(globalThis, LAST_WORDS_FUNCTION, sendLastWords);
   // The limit that V8 enforces covers only the heap.

@@ -31,6 +31,8 @@ export const SLOT = {
   externalMegabytes: 3,
   /** The id of the running call to a function of the workload, or 0. */
   workloadCall: 4,
+  /** The operating system's id of the worker's thread, or 0 if it is unknown. */
+  threadId: 5,
 } as const;
 
 /** The name of a global function in the worker, which the main thread calls before it ends the worker. */

@@ -30,8 +30,8 @@ import {
 } from "./messages.ts";
 import type { CodeObserver } from "./observe-node.ts";
 import { evaluateRules } from "./rules.ts";
+import { RunGuard } from "./run-guard.ts";
 import { SOURCE_FILE, setStackTraceLimit } from "./stack.ts";
-import { Watchdog } from "./watchdog.ts";
 import { chooseWording } from "./wording.ts";
 
 /** Every case of a finding is explained before the page gets any. A hundred take as long as the run itself. */
@@ -43,7 +43,7 @@ interface Trackers {
 }
 
 /**
- * @param onStop receives the response if the watchdog stops the run. The learner's code may keep running after
+ * @param onStop receives the response if the guard stops the run. The learner's code may keep running after
  * that, so the caller must not wait for the returned promise, and should terminate the worker.
  * @param onProgress is called once per simulated second
  */
@@ -54,8 +54,8 @@ export async function simulate(
 ): Promise<RunResponse> {
   setStackTraceLimit();
   const trackers = { lines: new LineTracker(request.code), errors: new ErrorTracker() };
-  const watchdog = new Watchdog(request, trackers.lines, trackers.errors, onStop);
-  const setUpNode = loadServer(request.code, createObserver(trackers, watchdog));
+  const guard = new RunGuard(request, trackers.lines, trackers.errors, onStop);
+  const setUpNode = loadServer(request.code, createObserver(trackers, guard));
 
   // The engine reports a node that fails to start only as text, so the error itself is kept here.
   const startupErrors: unknown[] = [];
@@ -75,7 +75,7 @@ export async function simulate(
       onProgress(seconds);
     }
     if (event.kind === "send") trackers.lines.recordSend(event);
-    watchdog.countEvent(event);
+    guard.countEvent(event);
   };
 
   let outcome: RunOutcome;
@@ -88,6 +88,7 @@ export async function simulate(
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
       trace: { write: onEvent },
+      signal: guard.signal,
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
     });
   } catch (error) {
@@ -109,18 +110,18 @@ function isStackFrame(text: string): boolean {
   return /^\s*at /.test(text);
 }
 
-function createObserver({ lines, errors }: Trackers, watchdog: Watchdog): CodeObserver {
+function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObserver {
   return {
     onLine(node, line) {
-      watchdog.countCall(line);
+      guard.countCall(line);
       lines.recordLine(node, line);
       errors.recordCall(line);
     },
-    onLoopIteration: (line) => watchdog.countLoopIteration(line),
+    onLoopIteration: (line) => guard.countLoopIteration(line),
     onCaughtError(error) {
       if (!isProgrammingError(error)) return;
       errors.recordCaught(error);
-      watchdog.countCaughtError();
+      guard.countCaughtError();
     },
     onUncaughtError: (error) => errors.recordUncaught(error),
     onHandler: (type, line) => lines.recordHandler(type, line),

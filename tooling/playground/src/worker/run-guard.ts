@@ -3,6 +3,7 @@
  * or before its trace exhausts the memory.
  */
 import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
+import { explainStop, StallDetector } from "@gossip-glomers/engine/watchdog";
 import {
   bodyField,
   involvesClient,
@@ -34,21 +35,23 @@ const EVENTS_PER_TIMEOUT_CHECK = 1000;
 
 const NANOSECONDS_PER_SECOND = 1e9;
 
-export class Watchdog {
+export class RunGuard {
   readonly #request: SimulateRequest;
   readonly #lines: LineTracker;
   readonly #errors: ErrorTracker;
   readonly #onStop: (stopped: StoppedRun) => void;
   readonly #startedAtMs = performance.now();
   readonly #events: TraceEvent[] = [];
+  readonly #stopped = new AbortController();
   #notSupportedCount = 0;
 
-  // These count since the last trace event. An event shows that the code is making progress.
-  #stepCount = 0;
-  #caughtErrorCount = 0;
+  // A trace event shows that the code is making progress, so these count since the last one.
+  readonly #steps = new StallDetector(MAX_STEPS_BETWEEN_EVENTS);
+  readonly #caughtErrors = new StallDetector(MAX_CAUGHT_ERRORS_BETWEEN_EVENTS);
+  #hasLooped = false;
   readonly #iterationsByLine: Uint32Array;
 
-  /** @param onStop is called before the watchdog throws, because the learner's code may catch the exception */
+  /** @param onStop is called before the guard throws, because the learner's code may catch the exception */
   constructor(
     request: SimulateRequest,
     lines: LineTracker,
@@ -62,38 +65,37 @@ export class Watchdog {
     this.#iterationsByLine = new Uint32Array(request.code.split("\n").length + 1);
   }
 
+  /** Ends the simulation once the code has been stopped. */
+  get signal(): AbortSignal {
+    return this.#stopped.signal;
+  }
+
   countLoopIteration(line: number): void {
     const iterations = (this.#iterationsByLine[line] ?? 0) + 1;
     this.#iterationsByLine[line] = iterations;
-    this.#stepCount += 1;
-    if (this.#stepCount < MAX_STEPS_BETWEEN_EVENTS) return;
-    const times = iterations.toLocaleString("en", { notation: "compact", compactDisplay: "long" });
-    const because = `Line ${line} ran about ${times} times without a pause. End the loop, or await a timer inside it.`;
-    this.#stop(createStoppedRun("This loop does not seem to end.", because, line));
+    this.#hasLooped = true;
+    if (!this.#steps.observe(this.#events.length, 1)) return;
+    const [headline, because] = explainStop({ kind: "loop", line, iterations });
+    this.#stop(createStoppedRun(headline, because, line));
   }
 
   /** Calls count, too, because asynchronous recursion is endless without overflowing the stack. */
   countCall(line: number): void {
-    this.#stepCount += 1;
-    if (this.#stepCount < MAX_STEPS_BETWEEN_EVENTS) return;
-    const because =
-      `The code took ${MAX_STEPS_BETWEEN_EVENTS / 1e6} million steps without a pause, so the run was stopped ` +
-      `in line ${line}. End the loop or the recursion, or await a timer inside it.`;
-    this.#stop(createStoppedRun("This code does not seem to end.", because, line));
+    if (!this.#steps.observe(this.#events.length, 1)) return;
+    const [headline, because] = explainStop({ kind: "calls", line, steps: MAX_STEPS_BETWEEN_EVENTS });
+    this.#stop(createStoppedRun(headline, because, line));
   }
 
   countCaughtError(): void {
-    this.#caughtErrorCount += 1;
-    if (this.#caughtErrorCount >= MAX_CAUGHT_ERRORS_BETWEEN_EVENTS) this.#stopIfCodeFailed();
+    if (this.#caughtErrors.observe(this.#events.length, 1)) this.#stopIfCodeFailed();
   }
 
   countEvent(event: TraceEvent): void {
+    // The code may have caught the exception. Explaining the same trace at each further event would take long.
+    this.signal.throwIfAborted();
     this.#events.push(event);
-    this.#caughtErrorCount = 0;
-    if (this.#stepCount > 0) {
-      this.#stepCount = 0;
-      this.#iterationsByLine.fill(0);
-    }
+    if (this.#hasLooped) this.#iterationsByLine.fill(0);
+    this.#hasLooped = false;
     if (event.kind === "send" && !involvesClient(event) && bodyField(event, "code") === NOT_SUPPORTED) {
       this.#notSupportedCount += 1;
       if (this.#notSupportedCount >= MAX_NOT_SUPPORTED_REPLIES) this.#stopForMissingHandler(event);
@@ -150,6 +152,7 @@ export class Watchdog {
 
   #stop(stopped: StoppedRun): never {
     this.#onStop(stopped);
-    throw new Error(stopped.headline);
+    this.#stopped.abort(new Error(stopped.headline));
+    throw this.signal.reason;
   }
 }

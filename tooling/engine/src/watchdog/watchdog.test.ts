@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
-import { readGuestLimits } from "./limits.ts";
-import { SAMPLE_INTERVAL_MS, type Sample, Watchdog } from "./watchdog.ts";
+import { type Sample, Watchdog } from "./watchdog.ts";
+
+const SAMPLE_INTERVAL_MS = 50;
 
 const IDLE: Sample = {
+  usedMs: SAMPLE_INTERVAL_MS,
   step: 1,
   run: 1,
   workloadCall: 0,
@@ -13,7 +15,7 @@ const IDLE: Sample = {
 
 /** Feeds a minute of samples to a watchdog, and returns when and why it first objects. */
 function watch(getSample: (index: number) => Partial<Sample>) {
-  const watchdog = new Watchdog({ stepSeconds: 2, memoryMegabytes: 500 }, 30);
+  const watchdog = new Watchdog({ stepSeconds: 2, workloadSeconds: 2, runSeconds: 30, memoryMegabytes: 500 });
   for (let index = 0; index * SAMPLE_INTERVAL_MS < 60_000; index += 1) {
     const cause = watchdog.check({ ...IDLE, ...getSample(index) });
     if (cause !== null) return [cause.kind, index * SAMPLE_INTERVAL_MS];
@@ -46,7 +48,7 @@ test("an interruption does not wait for the limit of a stuck step", () => {
   expect(watch(() => ({ isAborted: true }))).toEqual(["interrupted", 500]);
 });
 
-test("a limit that is no sufficient number is rejected by name", () => {
-  expect(() => readGuestLimits({ GLOMERS_MEMORY_MB: "2G" })).toThrow(/GLOMERS_MEMORY_MB must be a number/);
-  expect(() => readGuestLimits({ GLOMERS_STEP_SECONDS: "0" })).toThrow(/at least 0.1/);
+test("only the time that a thread has used counts against it", () => {
+  expect(watch(() => ({ usedMs: SAMPLE_INTERVAL_MS / 10 }))).toEqual(["step", 20_000]);
+  expect(watch(() => ({ usedMs: 0, workloadCall: 7 }))).toBeNull();
 });

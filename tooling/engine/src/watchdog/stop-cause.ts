@@ -1,0 +1,61 @@
+/** The reasons for which a user's code counts as stuck, and their wording. */
+
+export type StopCause =
+  | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
+  | { readonly kind: "memory"; readonly megabytes: number }
+  | { readonly kind: "interrupted" }
+  /** A stuck step of the main thread, which only the user can end. */
+  | { readonly kind: "blocked"; readonly seconds: number; readonly seed: number; readonly pid: number }
+  /** Instrumented code counts its own loop iterations and calls, and knows their lines. */
+  | { readonly kind: "loop"; readonly line: number; readonly iterations: number }
+  | { readonly kind: "calls"; readonly line: number; readonly steps: number };
+
+/** @param node - the node that ran last, if that is known */
+export function explainStop(cause: StopCause, node = "a node"): readonly [problem: string, advice: string] {
+  const loopAdvice = "Look for an endless loop, or for one that polls instead of waiting.";
+  switch (cause.kind) {
+    case "step":
+      return [
+        `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
+        `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
+          "If it only needs longer, set GLOMERS_STEP_SECONDS.",
+      ];
+    case "run":
+      return [
+        `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
+        "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
+      ];
+    case "workload":
+      return [
+        `A function of the workload ran for ${cause.seconds} s of real time without returning`,
+        "Look for an endless loop in its file. If it only needs longer, set GLOMERS_STEP_SECONDS.",
+      ];
+    case "memory":
+      return [
+        `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
+        "Look for a collection that grows without bound, or for endless recursion. " +
+          "If they only need more, set GLOMERS_MEMORY_MB.",
+      ];
+    case "interrupted":
+      return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];
+    case "blocked":
+      return [
+        `no progress for ${cause.seconds} s, with seed ${cause.seed}.`,
+        "Unless a long history is being checked, a node is probably stuck in an endless loop. " +
+          `Ctrl-C does not work in this state. To stop the process, run: kill -9 ${cause.pid}`,
+      ];
+    case "loop": {
+      const times = cause.iterations.toLocaleString("en", { notation: "compact", compactDisplay: "long" });
+      return [
+        "This loop does not seem to end.",
+        `Line ${cause.line} ran about ${times} times without a pause. End the loop, or await a timer inside it.`,
+      ];
+    }
+    case "calls":
+      return [
+        "This code does not seem to end.",
+        `The code took ${cause.steps / 1e6} million steps without a pause, so the run was stopped ` +
+          `in line ${cause.line}. End the loop or the recursion, or await a timer inside it.`,
+      ];
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Measures the time that another thread of this process uses, for a watchdog. Time in which the thread waits
+ * for a CPU does not count, or a busy machine would make a correct node look stuck. Time in which it is
+ * blocked does, because it may be blocked forever.
+ *
+ * Only Linux shows this, in /proc. Elsewhere, every sample counts as one interval. That still ignores a
+ * suspended process or a sleeping laptop.
+ */
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { basename } from "node:path";
+
+export const SAMPLE_INTERVAL_MS = 50;
+
+/** The unit of CPU time in /proc, USER_HZ. */
+const MS_PER_TICK = 10;
+
+/** The indexes of the fields after the thread's name, in proc_pid_stat(5). */
+const STAT_FIELD = { state: 0, userTicks: 11, systemTicks: 12 } as const;
+
+interface ThreadStatus {
+  /** It waits for an event, and not for a CPU or the disk. */
+  readonly isAsleep: boolean;
+  readonly cpuMs: number;
+}
+
+/** Returns the operating system's id of the calling thread, or 0 if it is unknown. */
+export function getThreadId(): number {
+  try {
+    return Number(basename(readlinkSync("/proc/thread-self")));
+  } catch {
+    return 0;
+  }
+}
+
+export class ThreadTimer {
+  readonly #threadsFolder: string;
+  readonly #ownId = getThreadId();
+  #threadCpuMs: number | null = null;
+  #processCpuMs = readProcessCpuMs();
+
+  constructor(threadsFolder = "/proc/self/task") {
+    this.#threadsFolder = threadsFolder;
+  }
+
+  /** Returns the milliseconds that the thread has used since the previous call, which was one interval ago. */
+  measure(threadId: number): number {
+    const thread = readThread(this.#threadsFolder, threadId);
+    if (thread === null) return SAMPLE_INTERVAL_MS;
+    const processCpuMs = readProcessCpuMs();
+    const usedByThreadMs = thread.cpuMs - (this.#threadCpuMs ?? thread.cpuMs);
+    const usedByProcessMs = processCpuMs - this.#processCpuMs;
+    this.#threadCpuMs = thread.cpuMs;
+    this.#processCpuMs = processCpuMs;
+
+    if (!thread.isAsleep) return usedByThreadMs;
+    // The thread may be waiting for one that works for it: the garbage collector's, or a JavaScript node's own.
+    return this.#isAnotherThreadAwake() ? Math.min(usedByProcessMs, SAMPLE_INTERVAL_MS) : SAMPLE_INTERVAL_MS;
+  }
+
+  #isAnotherThreadAwake(): boolean {
+    const threadIds = readdirSync(this.#threadsFolder).map(Number);
+    return threadIds.some(
+      (id) => id !== this.#ownId && readThread(this.#threadsFolder, id)?.isAsleep === false,
+    );
+  }
+}
+
+function readProcessCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+/** Returns null if the thread is unknown or has ended. */
+function readThread(folder: string, threadId: number): ThreadStatus | null {
+  let stat: string;
+  try {
+    stat = readFileSync(`${folder}/${threadId}/stat`, "utf8");
+  } catch {
+    return null;
+  }
+  // The name is in parentheses, and may contain any character.
+  const fields = stat.slice(stat.lastIndexOf(") ") + 2).split(" ");
+  const ticks = Number(fields[STAT_FIELD.userTicks]) + Number(fields[STAT_FIELD.systemTicks]);
+  return { isAsleep: fields[STAT_FIELD.state] === "S", cpuMs: ticks * MS_PER_TICK };
+}

@@ -1,0 +1,25 @@
+/** The data that the main thread shares with its watchdog's thread. Its messages are `WatchdogLimits`. */
+
+export interface WatchdogData {
+  /** Shared memory, indexed by `SLOT`. */
+  readonly status: Int32Array;
+  /** The seed of the current run, as its only element. It may exceed 32 bits. */
+  readonly seed: Float64Array;
+  readonly threadId: number;
+  /** Null unless the process must end with its parent. */
+  readonly parentPid: number | null;
+}
+
+export const SLOT = {
+  /** A timer advances this while the event loop is free. */
+  heartbeat: 0,
+  /** 1 during a run, and otherwise 0. */
+  run: 1,
+  /** The id of the running call to a function of the workload, or 0. */
+  workloadCall: 2,
+} as const;
+
+/** The inspector can only evaluate text, so it calls a global function. */
+export const INTERRUPT_FUNCTION = "glomersStopWorkload";
+
+export const STDERR_FD = 2;

@@ -1,0 +1,50 @@
+/** The entry point of the thread that watches the main thread. `watchdog.ts` starts it. */
+import { writeSync } from "node:fs";
+import { createRequire } from "node:module";
+import { parentPort, workerData } from "node:worker_threads";
+import { explainStop, Watchdog, type WatchdogLimits } from "@gossip-glomers/engine/watchdog";
+import { SAMPLE_INTERVAL_MS, ThreadTimer } from "@gossip-glomers/guests/thread-timer";
+import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
+
+const { status, seed, threadId, parentPid }: WatchdogData = workerData;
+const threadTimer = new ThreadTimer();
+let watchdog = new Watchdog({});
+/** A stall is acted on once, although every sample shows it until it ends. */
+let wasStuck = false;
+
+function sample(): void {
+  const workloadCall = Atomics.load(status, SLOT.workloadCall);
+  const cause = watchdog.check({
+    usedMs: threadTimer.measure(threadId),
+    step: Atomics.load(status, SLOT.heartbeat),
+    // No node is to blame for a stall within a workload's function.
+    run: workloadCall === 0 ? Atomics.load(status, SLOT.run) : 0,
+    workloadCall,
+  });
+  const isNew = !wasStuck;
+  wasStuck = cause !== null;
+  if (cause?.kind === "workload" && isNew) interruptWorkload();
+  if (cause?.kind !== "step") return;
+  if (parentPid !== null && process.ppid !== parentPid) process.kill(process.pid, "SIGKILL");
+  if (isNew) reportBlockedThread(cause.seconds);
+}
+
+/** Writes straight to the descriptor, because `console.error` goes through the blocked main thread. */
+function reportBlockedThread(seconds: number): void {
+  const [problem, advice] = explainStop({ kind: "blocked", seconds, seed: seed[0] ?? 0, pid: process.pid });
+  writeSync(STDERR_FD, `glomers: ${problem} ${advice}\n`);
+}
+
+function interruptWorkload(): void {
+  // Node can be built without an inspector, and the event loop must be watched all the same.
+  const { Session }: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
+  const session = new Session();
+  session.connectToMainThread();
+  session.post("Runtime.evaluate", { expression: `${INTERRUPT_FUNCTION}()` });
+  session.disconnect();
+}
+
+parentPort?.on("message", (limits: WatchdogLimits) => {
+  watchdog = new Watchdog(limits);
+});
+setInterval(sample, SAMPLE_INTERVAL_MS);
