@@ -65,7 +65,8 @@ test("a read after sync reflects all earlier writes", async () => {
       fc.array(fc.integer({ min: 0, max: 70 }), { minLength: 1, maxLength: 4 }),
       async (seed, lostStates, rounds) => {
         const { node, settle } = await setUp({ seed, lostStates });
-        const [writer, reader] = [seqKv(node("n0").node), seqKv(node("n1").node)];
+        const writer = seqKv(node("n0").node);
+        const reader = seqKv(node("n1").node);
         let written = 0;
         for (const writes of rounds) {
           for (let i = 0; i < writes; i += 1) await settle(writer.write("k", ++written));

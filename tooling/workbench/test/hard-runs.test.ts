@@ -1,4 +1,4 @@
-/** What a pass of `glomers challenges` means, and the latency of a program in virtual time. */
+/** The meaning of a pass of `glomers challenges`, and the latency of a program in virtual time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHALLENGES, listHardRuns, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";

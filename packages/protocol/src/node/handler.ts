@@ -13,7 +13,7 @@ export interface RequestContext {
 }
 
 /**
- * What a one-line handler returns by accident: `set.add(x)`, `map.set(k, v)`, `list.push(x)` or
+ * The accidental results of a one-line handler: `set.add(x)`, `map.set(k, v)`, `list.push(x)` or
  * `set.delete(x)`. Other objects are left out, so that a field which the reply must not have is still a
  * compile error.
  */

@@ -41,7 +41,7 @@ export interface Convergence {
   readonly duplicates: readonly UnexpectedValue[];
 }
 
-/** What the history shows about one element. A script may add it several times. */
+/** The adds and reads of one element. A script may add it several times. */
 interface Element {
   /** The first add that did not fail, or else the last that did. */
   add: Call;

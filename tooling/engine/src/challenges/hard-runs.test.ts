@@ -6,7 +6,7 @@ import { listHardRuns } from "./hard-runs.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
 
-/** What chance decides in an official run, too: when requests come, and which keys and delays they meet. */
+/** These options set only the odds: when requests come, and which keys and delays they meet. */
 const FREE_OPTIONS = [
   "rate",
   "time-limit",

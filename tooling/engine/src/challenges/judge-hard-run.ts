@@ -22,7 +22,7 @@ export function judgeHardRun(outcome: RunOutcome): HardRunVerdict {
   if (outcome.kind === "crashed") return "failed";
   const { judged } = outcome;
   if (judged.nodeExited || hasMalformedReply(judged.findings)) return "failed";
-  // Of the runs that the user has not interrupted, only those with a storm end early.
+  // A run that the user has not interrupted ends early only if it has a storm.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
   if (judged.header.options["seq-kv"] === "stalest" && (hasStorm || pollsSeqKv(judged))) {

@@ -1,4 +1,4 @@
-/** What became of a message, and which faults had a part in that. */
+/** The fate of a message, and the faults that had a part in it. */
 import type { Nanoseconds } from "../operation.ts";
 import type { DropReason, SendEvent } from "../trace/events.ts";
 import { involvesClient } from "./address.ts";

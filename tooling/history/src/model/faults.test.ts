@@ -94,7 +94,9 @@ test("a message is put down only to the fault that touched it", () => {
     dest: "n0",
     body: {},
   });
-  const [dropped, repeated, untouched] = [send(0, 22), send(1, 32), send(2, 35)] as const;
+  const dropped = send(0, 22);
+  const repeated = send(1, 32);
+  const untouched = send(2, 35);
   const run = runOfEvents([
     ...act(0, "start-impairment", {}, {}),
     ...act(10, "pause", nodes("n2")),

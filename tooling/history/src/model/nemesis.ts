@@ -18,7 +18,7 @@ export type LinkFault = readonly [src: string, dest: string, delayMs: number, co
 
 export type ImpairmentEffect = "loss" | "duplicate" | "reorder" | "slow";
 
-/** What one operation of the nemesis has started. */
+/** A fault that one operation of the nemesis has started. */
 export type Injection =
   /** Blocked links. Partitions and one-way cuts start and heal independently. */
   | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }

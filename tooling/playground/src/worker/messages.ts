@@ -65,7 +65,7 @@ export interface FinishedRun {
   /** The source line of each step of an explanation, by `getStepKey`. */
   readonly stepLines: Readonly<Record<string, number>>;
   readonly limits: readonly LimitResult[];
-  /** What the run proves if it is a hard one. Only grading runs have it. */
+  /** The run's verdict as a hard run. Only grading runs have it. */
   readonly hardRunVerdict?: HardRunVerdict;
   /** The first uncaught error. If the run failed, this may also be a likely slip, such as a misspelt field. */
   readonly error: LineNote | null;

@@ -20,7 +20,7 @@ const WAITS_FOR_SEQ_KV =
 
 interface Failure {
   readonly grade: Grade;
-  /** What a hard run did that the official run seldom does. */
+  /** The difference of a hard run from the official one. */
   readonly difference: string | null;
   readonly folder: string;
   /** The run's folder, for display. */

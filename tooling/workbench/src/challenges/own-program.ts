@@ -1,4 +1,4 @@
-/** What `challenges` does for the user's own program: builds it first, and in the end says what to do next. */
+/** Builds the user's own program before `challenges` runs it, and in the end says what to do next. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
