@@ -22,6 +22,7 @@ describe("a script", () => {
       "5-12s pause n0",
       "6-7s delay n0->n1 300ms",
       "7s repeat n2",
+      "7-8s repeat n0->n1 1500ms",
       "7.1-7.2s kill n0 n1 after send",
       "7.2s kill n0 before send vote_ok 2",
       "7.3-7.4s power-loss n2",

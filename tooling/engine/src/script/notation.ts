@@ -12,6 +12,7 @@
  *     3-4s     lose n0->n1           messages from n0 to n1 are dropped
  *     0-9s     delay n0->n1 300ms    they are delayed, so that others can overtake them
  *     1-2s     repeat n0             messages to and from n0 are duplicated
+ *     1-2s     repeat n0->n1 3s      each copy arrives 3 s after its original
  *     0.5s     n0 broadcast 7        an operation on n0; a script with operations replaces the generator
  *     0.5s     n0/2 read             an operation by the second client of n0
  *
@@ -123,8 +124,10 @@ function parseFaultArguments(
   verb: FaultVerb,
   nodes: readonly string[],
 ): Omit<ScriptedFault, "from" | "to" | "verb"> {
-  if (verb === "delay") {
-    const delayMs = parseDelayMs(words.at(-1) ?? "");
+  const lastWord = words.at(-1) ?? "";
+  const endsWithDelay = DELAY.test(lastWord) && !nodes.includes(lastWord);
+  if (verb === "delay" || (verb === "repeat" && endsWithDelay)) {
+    const delayMs = parseDelayMs(lastWord);
     return { targets: parseTargets(words.slice(0, -1), verb, nodes), delayMs };
   }
   const firstOther = words.findIndex((word) => !nodes.includes(word));

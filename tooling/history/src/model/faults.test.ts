@@ -34,6 +34,17 @@ test("each node's fault ends when that node recovers", () => {
   expect(faults).toEqual(["kill n0 11-21", "kill n1 11-Infinity"]);
 });
 
+test("links that stall one by one are released together", () => {
+  const first = [["n0", "n1", 500, 1]];
+  const second = [["n1", "n0", 500, 1]];
+  const faults = describeFaults(
+    act(10, "stall-links", first, first),
+    act(20, "stall-links", second, second),
+    act(30, "release-links", keyword("links-released")),
+  );
+  expect(faults).toEqual(["straggle 10-31", "straggle 20-31"]);
+});
+
 test("a kill ends a pause", () => {
   const faults = describeFaults(act(10, "pause", nodes("n0")), act(20, "kill", nodes("n0")));
   expect(faults).toEqual(["pause n0 11-21", "kill n0 21-Infinity"]);

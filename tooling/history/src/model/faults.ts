@@ -12,7 +12,6 @@ import type { ClockSkew, Crash } from "./machine-faults.ts";
 import {
   type Grudge,
   type ImpairmentEffect,
-  type InjectedKind,
   type Injection,
   type LinkFault,
   listNemesisEffects,
@@ -118,11 +117,14 @@ function listInjectedFaults(run: Run): readonly Fault[] {
     const act = { operation, invokedAt, at, isScripted };
     if (effect.phase === "stop") {
       const kind = effect.kind === "power-loss" ? "kill" : effect.kind;
-      for (const node of effect.nodes ?? [undefined]) close(toKey(kind, node), at, act);
+      for (const [key, fault] of open) {
+        const isTarget = !("node" in fault) || effect.nodes?.includes(fault.node) === true;
+        if (fault.kind === kind && isTarget) close(key, at, act);
+      }
       continue;
     }
     for (let targeted of splitByTarget(effect.injection)) {
-      const key = toKey(targeted.kind, "node" in targeted ? targeted.node : undefined);
+      const key = toKey(targeted);
       const current = open.get(key);
       if (current?.kind === "clock") {
         close(key, at, null);
@@ -132,7 +134,7 @@ function listInjectedFaults(run: Run): readonly Fault[] {
         targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
         close(key, at, null);
       }
-      if (targeted.kind === "kill") close(toKey("pause", targeted.node), at, null);
+      if (targeted.kind === "kill") close(toKey({ kind: "pause", node: targeted.node }), at, null);
       const fault = { ...targeted, from: at, to: Number.POSITIVE_INFINITY, startedBy: act, endedBy: null };
       faults.push(fault);
       open.set(key, fault);
@@ -142,8 +144,9 @@ function listInjectedFaults(run: Run): readonly Fault[] {
 }
 
 /** At most one fault with the same key is in force at a time. */
-function toKey(kind: Fault["kind"] | InjectedKind, node: string | undefined): string {
-  return node === undefined ? kind : `${kind} ${node}`;
+function toKey(targeted: Targeted): string {
+  if (targeted.kind === "straggle") return `straggle ${targeted.links}`;
+  return "node" in targeted ? `${targeted.kind} ${targeted.node}` : targeted.kind;
 }
 
 function splitByTarget(injection: Injection): readonly Targeted[] {

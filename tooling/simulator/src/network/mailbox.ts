@@ -18,7 +18,7 @@ import type { Clock, Scheduled } from "../clock/clock.ts";
 import { type Deadline, DeadlineHeap } from "../clock/deadline-heap.ts";
 import type { Envelope } from "./message.ts";
 
-interface QueuedMessage extends Deadline {
+export interface QueuedMessage extends Deadline {
   readonly message: Envelope;
 }
 
@@ -35,7 +35,7 @@ export class Mailbox {
   readonly #queue = new DeadlineHeap<QueuedMessage>();
   #deliveryTimer: Scheduled | null = null;
   /** The message that has been dequeued and waits for its deadline. */
-  #inFlight: Envelope | null = null;
+  #inFlight: QueuedMessage | null = null;
 
   constructor(clock: Clock, handler: MailboxHandler) {
     this.#clock = clock;
@@ -48,25 +48,23 @@ export class Mailbox {
     if (this.#deliveryTimer === null) this.#dequeueNext();
   }
 
-  /** Discards all undelivered messages, and passes them to `onDrop` in delivery order. */
-  close(onDrop?: (message: Envelope) => void): void {
+  /** Removes all undelivered messages, and returns them in delivery order. */
+  close(): readonly QueuedMessage[] {
     this.#deliveryTimer?.cancel();
     this.#deliveryTimer = null;
-    if (onDrop !== undefined) {
-      if (this.#inFlight !== null) onDrop(this.#inFlight);
-      for (let queued = this.#queue.pop(); queued !== undefined; queued = this.#queue.pop()) {
-        onDrop(queued.message);
-      }
-    }
+    const undelivered = this.#inFlight === null ? [] : [this.#inFlight];
     this.#inFlight = null;
-    this.#queue.clear();
+    for (let queued = this.#queue.pop(); queued !== undefined; queued = this.#queue.pop()) {
+      undelivered.push(queued);
+    }
+    return undelivered;
   }
 
   #dequeueNext(): void {
     for (let queued = this.#queue.pop(); queued !== undefined; queued = this.#queue.pop()) {
       const { at, message } = queued;
       if (this.#handler.shouldDrop(message)) continue;
-      this.#inFlight = message;
+      this.#inFlight = queued;
       this.#deliveryTimer = this.#clock.schedule(at, () => this.#deliver(message));
       return;
     }

@@ -204,21 +204,20 @@ describe("one-way faults", () => {
 });
 
 describe("a node that is down", () => {
-  test("keeps its address, and drops messages until it is reattached", async () => {
+  test("keeps its address, and drops the messages that arrive before it is reattached", async () => {
     const { network, arrivals, events, at, runUntil } = setUp(["n0", "n1", "c0"], latency100Ms);
     const received: string[] = [];
     network.send({ src: "n0", dest: "n1", body: "taken" });
-    network.send({ src: "n0", dest: "n1", body: "queued" });
+    at(30, () => network.send({ src: "n0", dest: "n1", body: "on its way" }));
     at(50, () => network.takeDown("n1"));
     at(60, () => network.send({ src: "c0", dest: "n1", body: "request" }));
-    at(70, () => network.attach("n1", ({ body }) => received.push(String(body))));
-    at(80, () => network.send({ src: "n0", dest: "n1", body: "later" }));
+    at(110, () => network.attach("n1", ({ body }) => received.push(String(body))));
+    at(140, () => network.send({ src: "n0", dest: "n1", body: "later" }));
     await runUntil(300);
-    expect([arrivals, received]).toEqual([[], ["later"]]);
+    expect([arrivals, received]).toEqual([[], ["on its way", "later"]]);
     expect(events.filter((event) => event.kind === "drop")).toEqual([
-      { kind: "drop", at: 50 * NS_PER_MS, id: 0, reason: "down" },
-      { kind: "drop", at: 50 * NS_PER_MS, id: 1, reason: "down" },
       { kind: "drop", at: 60 * NS_PER_MS, id: 2, reason: "down" },
+      { kind: "drop", at: 100 * NS_PER_MS, id: 0, reason: "down" },
     ]);
   });
 
@@ -243,6 +242,14 @@ describe("an impaired network", () => {
     await runUntil(200);
     expect(arrivals).toEqual(['100 n0→n1 "a"', '100 n0→n1 "a"']);
     expect(events.map((event) => event.kind)).toEqual(["send", "recv", "recv"]);
+  });
+
+  test("delivers the original on time if a link's copies are late", async () => {
+    const { network, arrivals, runUntil } = setUp(["n0", "n1"], latency100Ms);
+    network.setLinkFaults([["n0", "n1", 500, 2]]);
+    network.send({ src: "n0", dest: "n1", body: "a" });
+    await runUntil(1000);
+    expect(arrivals).toEqual(['100 n0→n1 "a"', '600 n0→n1 "a"']);
   });
 
   test("traces a loss as a drop", async () => {

@@ -130,14 +130,19 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Marks a killed node as down. Its address stays valid, but messages to it are dropped until it restarts.
+   * Marks a killed node as down. Its address stays valid, but messages that arrive before it restarts are
+   * dropped. One that is still on its way then reaches the new process.
    */
   takeDown(address: string): void {
     const mailbox = this.#mailboxes.get(address);
     if (mailbox === undefined) return;
-    mailbox.close((message) => this.#drop(message, "down"));
     this.#mailboxes.delete(address);
     this.#down.add(address);
+    for (const { message, at } of mailbox.close()) {
+      const remainingMs = (at - this.#clock.now()) / NS_PER_MS;
+      if (remainingMs > 0) this.#enqueueAfter(remainingMs, message, 0);
+      else this.#drop(message, "down");
+    }
   }
 
   /**
@@ -217,7 +222,7 @@ export class SimulatedNetwork {
     let delays = this.#sampleDelays?.(message) ?? [0];
     for (const [src, dest, delayMs, copies] of this.#linkFaults) {
       if (src !== message.src || dest !== message.dest) continue;
-      delays = delays.flatMap((delay) => Array.from({ length: copies }, () => delay + delayMs));
+      delays = delays.flatMap((delay) => applyLinkFault(delay, delayMs, copies));
     }
     return delays;
   }
@@ -264,4 +269,9 @@ export class SimulatedNetwork {
   #drop({ id }: Envelope, reason: DropReason): void {
     this.#trace.write({ kind: "drop", at: this.#clock.now(), id, reason });
   }
+}
+
+/** Only the last copy is held back, so a message that arrives twice also arrives on time. */
+function applyLinkFault(delay: number, extraMs: number, copies: number): Delays {
+  return Array.from({ length: copies }, (_, copy) => (copy === copies - 1 ? delay + extraMs : delay));
 }

@@ -4,29 +4,20 @@
  * We know nothing of the protocol, but we see the types of its messages. Each fault picks a kind of event that
  * has occurred in the run, waits for the next one, and hits the node that made it. Kinds are picked regardless
  * of their frequency. So the few messages of a change, such as an election, draw as many faults as all
- * heartbeats together, and a node with a special role draws those of all the types that only it sends.
+ * heartbeats together. Half of the faults that are no crash hit the busiest node instead, which is often a leader.
  */
-import {
-  type Datum,
-  type Grudge,
-  type LinkFault,
-  type Nanoseconds,
-  NEMESIS_OPERATIONS,
-} from "@gossip-glomers/history";
-import type { Random } from "../random/random.ts";
-import { type FaultKind, milliseconds, seconds } from "../vocabulary.ts";
-import type { EventKind, Triggers } from "./triggers.ts";
+import { type Datum, type Grudge, type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import { type FaultKind, milliseconds } from "../vocabulary.ts";
+import { drawStragglers, type StraggleOptions } from "./stragglers.ts";
+import type { EventKind, FaultStep, NodeEvent, Triggers } from "./triggers.ts";
 
 export type AimedKind = Exclude<FaultKind, "clock"> | "partition";
 
-export interface AimOptions {
+export interface AimOptions extends StraggleOptions {
   readonly triggers: Triggers;
   readonly nodes: readonly string[];
   /** The mean duration of a fault, and the mean time between two of a kind. */
   readonly interval: Nanoseconds;
-  /** The quiet period before the final operations. Every straggler arrives in its first half. */
-  readonly recovery: Nanoseconds;
-  readonly random: Random;
 }
 
 /** A fault starts between two instants, so that a script with the same time puts it between the same events. */
@@ -35,31 +26,27 @@ const REACTION_NS: Nanoseconds = 1_001;
 /** The peers of a node that restarts this quickly are still in the same step of their protocol. */
 const QUICK_RESTART_NS = milliseconds(1);
 
-/** Longer than the usual timeouts of elections, leases and retries. */
-const MAX_STRAGGLE_NS = seconds(4);
-
-/** A link that stalls this briefly holds back a message or two. */
-const BRIEF_STALL_NS = milliseconds(20);
-
 /** Injects faults of one kind until the triggers are cleared. */
 export function aimFaults(kind: AimedKind, options: AimOptions): void {
   const { triggers, interval, random } = options;
   const isCrash = kind === "kill" || kind === "power-loss";
   let isInForce = false;
 
-  const strike = (node: string, eventKind: EventKind): boolean => {
+  const strike = (event: NodeEvent): boolean => {
     if (isCrash) {
       const downtime = random.choice([QUICK_RESTART_NS, drawDuration(options)]);
-      return triggers.crash(kind, node, eventKind, downtime);
+      return triggers.crash(kind, event, downtime);
     }
     // The nemesis can only end all network faults of a kind together, so they must not overlap.
     if (isInForce) return false;
     isInForce = true;
-    const { value, duration } = drawFault(kind, node, options);
+    const target = random.choice([event.node, triggers.findBusiestNode() ?? event.node]);
+    const steps = drawFault(kind, target, options);
     const { start, stop } = NEMESIS_OPERATIONS[kind];
-    triggers.interjectAfter(REACTION_NS, { f: start, value });
-    triggers.interjectAfter(REACTION_NS + duration, { f: stop, value: kind === "pause" ? value : null });
-    triggers.runAfter(REACTION_NS + duration, () => {
+    for (const { after, phase, value } of steps) {
+      triggers.interjectAfter(REACTION_NS + after, { f: phase === "start" ? start : stop, value });
+    }
+    triggers.runAfter(REACTION_NS + (steps.at(-1)?.after ?? 0), () => {
       isInForce = false;
     });
     return true;
@@ -69,9 +56,26 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
   const armNext = (): void => {
     triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
     const eventKind = isInForce ? undefined : drawEventKind(isCrash, options);
-    if (eventKind !== undefined) triggers.arm(eventKind, (node) => strike(node, eventKind));
+    if (eventKind !== undefined) triggers.arm(eventKind, strike);
   };
   armNext();
+  if (isCrash) restartAtChanges(kind, { ...options, random: random.split("changes") });
+}
+
+/**
+ * A type of message that is new, or has not been sent for an interval, marks a change. The state that a node
+ * must not forget is often written only then, and too seldom for the other triggers.
+ */
+function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
+  const restartIfDue = (event: NodeEvent): boolean => {
+    // A change has several new types, and the first must not draw every restart.
+    const isDue = event.sincePrevious >= interval && random.float() < 0.5;
+    if (!isDue || !triggers.crash(verb, event, QUICK_RESTART_NS)) return false;
+    triggers.runAfter(interval, arm);
+    return true;
+  };
+  const arm = (): void => triggers.arm({ when: "after", event: "send", type: null }, restartIfDue);
+  arm();
 }
 
 /**
@@ -100,52 +104,28 @@ function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undef
   return winner;
 }
 
-interface TimedFault {
-  /** The value of the operation that starts the fault. */
-  readonly value: Datum;
-  readonly duration: Nanoseconds;
-}
-
 function drawFault(
   kind: Exclude<AimedKind, "kill" | "power-loss">,
   node: string,
   options: AimOptions,
-): TimedFault {
+): readonly FaultStep[] {
   const peers = options.nodes.filter((other) => other !== node);
   const deaf: Grudge = new Map([[node, new Set(peers)]]);
   const mute: Grudge = new Map(peers.map((peer) => [peer, new Set([node])]));
+  const startAndStop = (value: Datum, stopValue: Datum = null): readonly FaultStep[] => [
+    { after: 0, phase: "start", value },
+    { after: drawDuration(options), phase: "stop", value: stopValue },
+  ];
   switch (kind) {
     case "pause":
-      return { value: [node], duration: drawDuration(options) };
+      return startAndStop([node], [node]);
     case "partition":
-      return { value: new Map([...deaf, ...mute]), duration: drawDuration(options) };
+      return startAndStop(new Map([...deaf, ...mute]));
     case "one-way":
-      return { value: options.random.choice([deaf, mute]), duration: drawDuration(options) };
+      return startAndStop(options.random.choice([deaf, mute]));
     case "straggle":
       return drawStragglers(node, peers, options);
   }
-}
-
-/**
- * Stalls one link of a node, or all of them, each for a time of its own, as when TCP retransmits. After a brief
- * stall, newer messages overtake the stragglers. In a long one, the stragglers arrive before any news does.
- */
-function drawStragglers(node: string, peers: readonly string[], options: AimOptions): TimedFault {
-  const { random, recovery } = options;
-  const longestMs = (Math.min(MAX_STRAGGLE_NS, recovery / 2) / 1e6) * (0.5 + random.float() / 2);
-  const links: LinkFault[] = [];
-  for (const peer of peers) {
-    links.push([node, peer, drawDelayMs(longestMs, random), 1]);
-    links.push([peer, node, drawDelayMs(longestMs, random), 1]);
-  }
-  return {
-    value: random.shuffle(links).slice(0, random.choice([1, links.length])),
-    duration: random.choice([BRIEF_STALL_NS, milliseconds(Math.ceil(longestMs) + 1)]),
-  };
-}
-
-function drawDelayMs(longestMs: number, random: Random): number {
-  return Math.ceil(longestMs * (0.5 + random.float() / 2));
 }
 
 /** Whole milliseconds keep a script short. */

@@ -14,6 +14,7 @@ import {
   isVector,
   Keyword,
   keyword,
+  type LinkFault,
   readClockSkew,
 } from "@gossip-glomers/history";
 import type { Invocation } from "../generator/generator.ts";
@@ -51,6 +52,7 @@ export class Nemesis {
     const powerStream = random.split("power losses");
     const clockStream = random.split("clocks");
     const allNodes = new Set(nodes);
+    let stalledLinks: readonly LinkFault[] = [];
 
     // A scripted operation lists its nodes. A random one has a node spec, such as `:minority`.
     const pickNodes = (value: Datum, stream: Random): readonly string[] =>
@@ -122,11 +124,13 @@ export class Nemesis {
       },
       straggle: {
         start: (value) => {
-          network.setLinkFaults(isLinkFaultList(value) ? value : [], "straggle");
+          if (isLinkFaultList(value)) stalledLinks = [...stalledLinks, ...value];
+          network.setLinkFaults(stalledLinks, "straggle");
           return value;
         },
         stop: () => {
-          network.setLinkFaults([], "straggle");
+          stalledLinks = [];
+          network.setLinkFaults(stalledLinks, "straggle");
           return keyword("links-released");
         },
       },

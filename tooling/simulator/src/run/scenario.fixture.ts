@@ -98,6 +98,9 @@ export class FakeHost implements Host {
       resume: () => {
         this.paused.delete(name);
       },
+      halt: () => {
+        isAlive = false;
+      },
       kill: async () => {
         isAlive = false;
         network.detach(name);

@@ -33,7 +33,7 @@ export interface ScriptedFault {
    * stands for its links to and from all nodes that are not listed.
    */
   readonly targets: readonly string[];
-  /** The extra delay of a `delay` fault. */
+  /** The extra delay of a `delay` fault, or of the copies that a `repeat` makes. */
   readonly delayMs?: number;
   /** The event for which a `kill` or a `power-loss` waits. The whole interval is postponed until then. */
   readonly point?: CrashPoint;

@@ -7,7 +7,7 @@ import type { SimulationConfig } from "./config.ts";
 import type { NodeRecorder } from "./node-recorder.ts";
 import { DEFAULT_RECOVERY_NS, listRandomFaults } from "./phases.ts";
 import type { ScriptedFault } from "./script.ts";
-import { Triggers, type TriggersOptions } from "./triggers.ts";
+import { type NodeEvent, Triggers, type TriggersOptions } from "./triggers.ts";
 
 /** A script has to name the type in one word, which is not its count. */
 const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
@@ -40,9 +40,10 @@ export function startTriggeredFaults(
   };
   triggers.runAfter(config.timeLimit, stop);
   for (const fault of scripted) armScriptedCrash(fault, triggers);
+  const mayDuplicate = (config.impairment?.duplicate ?? 0) > 0;
   for (const { kind, interval } of aimed) {
     const random = config.random.split("aimed faults").split(kind);
-    aimFaults(kind, { triggers, nodes, interval, recovery, random });
+    aimFaults(kind, { triggers, nodes, interval, recovery, mayDuplicate, random });
   }
   return stop;
 }
@@ -52,10 +53,10 @@ function armScriptedCrash({ verb, point, targets, from, to }: ScriptedFault, tri
   const { occurrence, ...kind } = point;
   for (const target of targets) {
     let count = 0;
-    const crashIfDue = (node: string): boolean => {
-      if (node !== target) return false;
+    const crashIfDue = (event: NodeEvent): boolean => {
+      if (event.node !== target) return false;
       count += 1;
-      return count >= occurrence && triggers.crash(verb, node, kind, to - from);
+      return count >= occurrence && triggers.crash(verb, event, to - from);
     };
     triggers.runAfter(from, () => triggers.arm(kind, crashIfDue));
   }

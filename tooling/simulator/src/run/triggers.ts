@@ -5,8 +5,8 @@
  * stop a process at the calls through which state leaves it (Pillai et al., "All File Systems Are Not Created
  * Equal", OSDI 2014).
  */
-import type { CrashPoint, Nanoseconds } from "@gossip-glomers/history";
-import { NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import type { CrashPoint, Datum, Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { OpSpec } from "../generator/generator.ts";
 import type { Cluster } from "./cluster.ts";
@@ -14,8 +14,22 @@ import type { Cluster } from "./cluster.ts";
 /** A kind of event, such as "after a send of `vote_ok`". */
 export type EventKind = Omit<CrashPoint, "occurrence">;
 
+/** An operation of the nemesis that follows an event. The last step of a fault ends it. */
+export interface FaultStep {
+  readonly after: Nanoseconds;
+  readonly phase: "start" | "stop";
+  readonly value: Datum;
+}
+
+export interface NodeEvent {
+  readonly node: string;
+  readonly kind: EventKind;
+  /** The time since any node last made an event of this kind. Infinity for the first. */
+  readonly sincePrevious: Nanoseconds;
+}
+
 /** Gets each event of its kind, and returns true once it has acted, which removes it. */
-type Trigger = (node: string) => boolean;
+type Trigger = (event: NodeEvent) => boolean;
 
 export interface TriggersOptions {
   readonly clock: Clock;
@@ -24,13 +38,18 @@ export interface TriggersOptions {
   readonly interject: (op: OpSpec) => void;
 }
 
+/** Enough for a few rounds of a protocol, and few enough to notice soon that another node has taken over. */
+const RECENT_SENDS = 32;
+
 export class Triggers {
   readonly #options: TriggersOptions;
   readonly #armed = new Set<{ readonly kind: EventKind; readonly trigger: Trigger }>();
   readonly #timers = new Set<Scheduled>();
   readonly #seenKinds = new Map<string, EventKind>();
+  readonly #lastSeenAt = new Map<string, Nanoseconds>();
+  readonly #recentSenders: string[] = [];
   #instant: Nanoseconds = -1;
-  #eventsOfInstant: { readonly node: string; readonly kind: EventKind }[] = [];
+  #eventsOfInstant: NodeEvent[] = [];
 
   constructor(options: TriggersOptions) {
     this.#options = options;
@@ -39,6 +58,12 @@ export class Triggers {
   /** The kinds of event that have occurred so far, by a name for each. */
   get seenKinds(): ReadonlyMap<string, EventKind> {
     return this.#seenKinds;
+  }
+
+  /** Returns the node that has sent the most of the latest messages, such as a leader. */
+  findBusiestNode(): string | undefined {
+    const sendsByNode = [...groupBy(this.#recentSenders, (node) => node)];
+    return sendsByNode.sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
   }
 
   arm(kind: EventKind, trigger: Trigger): void {
@@ -50,10 +75,19 @@ export class Triggers {
     const now = this.#options.clock.now();
     if (now !== this.#instant) this.#eventsOfInstant = [];
     this.#instant = now;
-    this.#eventsOfInstant.push({ node, kind });
-    this.#seenKinds.set(`${kind.when} ${kind.event} ${kind.type}`, kind);
+    const name = `${kind.when} ${kind.event} ${kind.type}`;
+    const event = {
+      node,
+      kind,
+      sincePrevious: now - (this.#lastSeenAt.get(name) ?? Number.NEGATIVE_INFINITY),
+    };
+    this.#eventsOfInstant.push(event);
+    this.#seenKinds.set(name, kind);
+    this.#lastSeenAt.set(name, now);
+    if (kind.event === "send" && kind.when === "after") this.#recentSenders.push(node);
+    if (this.#recentSenders.length > RECENT_SENDS) this.#recentSenders.shift();
     for (const armed of this.#armed) {
-      if (matches(armed.kind, kind) && armed.trigger(node)) this.#armed.delete(armed);
+      if (matches(armed.kind, kind) && armed.trigger(event)) this.#armed.delete(armed);
     }
   }
 
@@ -61,7 +95,7 @@ export class Triggers {
    * Kills a node at the event that is being noticed, and restarts it after `downtime`. Returns false if the
    * node cannot be killed now.
    */
-  crash(verb: "kill" | "power-loss", node: string, kind: EventKind, downtime: Nanoseconds): boolean {
+  crash(verb: "kill" | "power-loss", { node, kind }: NodeEvent, downtime: Nanoseconds): boolean {
     const alike = this.#eventsOfInstant.filter((event) => event.node === node && matches(kind, event.kind));
     if (!this.#options.cluster.halt(node, { ...kind, occurrence: alike.length })) return false;
     const { start, stop } = NEMESIS_OPERATIONS[verb];

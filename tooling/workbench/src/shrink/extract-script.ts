@@ -158,8 +158,8 @@ function toUntimedLines(fault: Fault, nodes: readonly string[]): readonly Untime
     case "clock":
       return [{ verb: "clock", targets: [fault.node], skew: fault.skew }];
     case "straggle":
-      return fault.links.map(([src, dest, delayMs]) => ({
-        verb: "delay",
+      return fault.links.map(([src, dest, delayMs, copies]) => ({
+        verb: copies > 1 ? "repeat" : "delay",
         targets: [`${src}->${dest}`],
         delayMs,
       }));

@@ -114,3 +114,8 @@ test("a Go program is preempted, and otherwise gets the same run as a module", (
 test("simulate accepts every fault of a sweep", () => {
   expectTypeOf<FaultName>().toEqualTypeOf<SweepFault>();
 });
+
+test("a run has four kinds of fault on average, however many there are to choose from", () => {
+  const counts = SEEDS.map((seed) => drawnFaults(seed, { isTargeted: true, nodeCounts: [3] }).size);
+  expect(counts.reduce((sum, count) => sum + count) / counts.length).toBeCloseTo(4, 0);
+});

@@ -47,6 +47,9 @@ const FAULT_PROBABILITIES: {
   bin: { partition: 0.75, others: 0.2 },
 };
 
+/** With more kinds of fault than this in most runs, a cluster seldom gets far enough to go wrong. */
+const MEAN_FAULT_KINDS = 4;
+
 /**
  * The mean interval between faults, as a fraction of the main phase. A fault that lasted the whole phase,
  * with every node paused, would leave nothing to check.
@@ -134,13 +137,15 @@ function drawNodeCount({ nodeCounts, isTargeted }: SweepRange, seed: number, ran
   return count === 1 && needsCluster ? random.choice(clusters) : count;
 }
 
-function drawFaults({ faults, subject }: SweepRange, swarm: Random): Set<SweepFault> {
+function drawFaults({ faults, subject, isTargeted }: SweepRange, swarm: Random): Set<SweepFault> {
   // A user who asks for a single fault wants it in every run.
   if (faults.length === 1) return new Set(faults);
   const probabilities = FAULT_PROBABILITIES[subject.kind];
-  return new Set(
-    faults.filter((fault) => swarm.split(fault).float() < (probabilities[fault] ?? probabilities.others)),
-  );
+  const others =
+    isTargeted === true
+      ? Math.min(probabilities.others, MEAN_FAULT_KINDS / faults.length)
+      : probabilities.others;
+  return new Set(faults.filter((fault) => swarm.split(fault).float() < (probabilities[fault] ?? others)));
 }
 
 /** Some bugs need concurrent clients on one node, and others are masked by them. */

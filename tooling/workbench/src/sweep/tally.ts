@@ -163,5 +163,6 @@ function spreadText({ spreads }: Tally): string {
 
 function rateText(runs: number, elapsedMs: number): string {
   const rate = elapsedMs > 0 ? (runs * 1000) / elapsedMs : 0;
+  if (rate > 0 && rate < 0.1) return `${rate.toPrecision(1)} runs/s`;
   return `${rate.toFixed(rate < 10 ? 1 : 0)} runs/s`;
 }
