@@ -74,6 +74,18 @@ test("a scripted duplication is drawn, although the story does not have its mess
   expect(sentences?.[0]).toMatch(/^n2 sends n0 .*, and it arrives twice, at 0.002 s and 0.003 s$/);
 });
 
+test("a stall is drawn by the straggler that arrived during the story, not by the last that it held", () => {
+  const { sentences } = tell((run) => {
+    run.nemesis("stall-links", [["n2", "n0", 100, 1]]);
+    const straggler = run.wait(1).sendInFlight("n2", "n0", { type: "vote" });
+    run.wait(50).sendInFlight("n2", "n0", PING);
+    const first = run.wait(40).send("n1", "n0", PING);
+    run.wait(10).deliver(straggler);
+    return [first, run.wait(1).send("n0", "n1", PING)];
+  });
+  expect(sentences?.[0]).toMatch(/^n2 sends n0 "vote"/);
+});
+
 test("a fault that does not fit is named beneath the story", () => {
   const { sentences, quotes } = tell((run) => {
     const early = Array.from({ length: 11 }, () => run.send("n0", "n1", PING));

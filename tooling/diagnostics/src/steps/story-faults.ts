@@ -27,6 +27,7 @@ import { quotedStep } from "./quoted-steps.ts";
 /** A story that spans a long run may cross dozens of faults, which must not bury its own steps. */
 const MAX_ADDED_STEPS = 4;
 const MAX_QUOTED_STEPS = 2;
+const MAX_ARRIVALS = 2;
 
 export interface StoryFaults {
   /** The steps to add. They fit beside the story's own. */
@@ -84,10 +85,7 @@ function listRelevantFaults(
 ): readonly Fault[] {
   const nodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const onMessages = messages.flatMap((message) => listFaultsOnMessage(run, message));
-  const onNodes = listFaults(run).filter(
-    (fault) =>
-      isProcessFault(fault) && nodes.has(fault.node) && fault.from <= span.to && span.from <= fault.to,
-  );
+  const onNodes = listFaults(run).filter((fault) => touchesNodes(fault, nodes, span));
   const dataLosses = listFaults(run).filter(
     (fault) =>
       fault.kind === "kill" &&
@@ -104,13 +102,30 @@ function listRelevantFaults(
   ];
 }
 
-/** A fault on links has no step of its own. A message that it touched stands for it, unless the story has one. */
+/** A stall touches a node while its stragglers arrive there. */
+function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
+  const overlaps = (delay: Nanoseconds): boolean =>
+    fault.from + delay <= span.to && span.from <= fault.to + delay;
+  if (isProcessFault(fault)) return nodes.has(fault.node) && overlaps(0);
+  if (fault.kind !== "straggle") return false;
+  return fault.links.some(([, dest, delayMs]) => nodes.has(dest) && overlaps(delayMs * 1e6));
+}
+
+/**
+ * A fault on links has no step of its own, so messages that it touched stand for it. The best are the last that
+ * arrived while the story went on: a straggler acts when it arrives, long after it was sent.
+ */
 function drawOnset(run: Run, fault: Fault, shown: readonly SendEvent[], span: Span): readonly Step[] {
   if (!("links" in fault)) return drawStart(run, fault);
   const isTouched = (message: SendEvent): boolean =>
     fault.from <= message.at && message.at <= fault.to && listFaultsOnMessage(run, message).includes(fault);
   if (shown.some(isTouched)) return [];
   const touched = [...run.messages.values()].filter(isTouched);
+  const arrived = touched.filter(({ id }) => {
+    const at = run.repeats.get(id) ?? run.deliveries.get(id);
+    return at !== undefined && span.from <= at && at <= span.to;
+  });
+  if (arrived.length > 0) return arrived.slice(-MAX_ARRIVALS).map((message) => quotedStep(run, message));
   const example = touched.find(({ at }) => at >= span.from) ?? touched.at(-1);
   return example === undefined ? [] : [quotedStep(run, example)];
 }
