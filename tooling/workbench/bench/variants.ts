@@ -1,46 +1,67 @@
 /**
  * Measures how quickly a sweep finds each bug in test/variants, and how small the shrunk run is. Run it with
- * `pnpm bench`, or with `node bench/variants.ts kafka` for one workload.
+ * `pnpm bench`, or with `node bench/variants.ts kafka` for one workload. `--against FILE` also sweeps with the
+ * `bin.js` of another build.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { against: { type: "string" } },
+});
+const [filter = ""] = positionals;
 
 const variants = fileURLToPath(new URL("../test/variants/", import.meta.url));
 const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 const store = mkdtempSync(join(tmpdir(), "glomers-variants-"));
 const COLUMNS = ["seeds", "s", "s to shrink", "nodes", "operations", "faults", "messages"];
+if (values.against !== undefined) COLUMNS.push("seeds before", "s before");
 
-/**
- * Runs `glomers sweep` and reads the measurements from its output.
- *
- * @returns one number for each of `COLUMNS`, or null if no run failed
- */
-async function sweepUntilFailure(...sweepArgs: readonly string[]): Promise<readonly number[] | null> {
-  const start = performance.now();
-  const out = await new Promise<string>((resolve) => {
-    const args = [glomers, "sweep", "--max-failures", "1", "--store", store, ...sweepArgs];
+/** The bugs of test/fixtures/wal-store.mjs, which only faults of the machine show. */
+const STORE_BUGS = ["reply-first", "no-sync", "no-directory-sync", "trust-clock"];
+
+/** Returns the output of `glomers sweep`, which stops at the first failure. */
+function sweep(bin: string, sweepArgs: readonly string[]): Promise<string> {
+  return new Promise((resolve) => {
+    const args = [bin, "sweep", "--max-failures", "1", "--store", store, ...sweepArgs];
     execFile(process.execPath, args, { maxBuffer: 2 ** 28 }, (_, text) => resolve(text));
   });
+}
+
+/** Returns the seeds and the seconds until the first failure, or NaN twice if there was none. */
+function readEffort(output: string): readonly [seeds: number, seconds: number] {
+  const [, seeds, seconds] = /^(\d+) seeds?: .* in ([\d.]+) s$/m.exec(output) ?? [];
+  return output.includes("INVALID") ? [Number(seeds), Number(seconds)] : [Number.NaN, Number.NaN];
+}
+
+/** Returns one number for each of `COLUMNS`, or null if no run failed. */
+async function sweepUntilFailure(...sweepArgs: readonly string[]): Promise<readonly number[] | null> {
+  const start = performance.now();
+  const output = await sweep(glomers, sweepArgs);
   const total = (performance.now() - start) / 1000;
-  const [, seeds, seconds] = /^(\d+) seeds?: .* in ([\d.]+) s$/m.exec(out) ?? [];
-  const size = / (\d+) nodes?, (\d+) operations?, (\d+) faults?, (\d+) messages?\.$/m.exec(out)?.slice(1);
+  const size = / (\d+) nodes?, (\d+) operations?, (\d+) faults?, (\d+) messages?\.$/m.exec(output)?.slice(1);
   if (size === undefined) return null;
-  return [Number(seeds), Number(seconds), total - Number(seconds), ...size.map(Number)];
+  const [seeds, seconds] = readEffort(output);
+  const figures = [seeds, seconds, total - seconds, ...size.map(Number)];
+  if (values.against === undefined) return figures;
+  return [...figures, ...readEffort(await sweep(values.against, ["--budget", "0", ...sweepArgs]))];
 }
 
 function print(name: string, figures: readonly (number | string)[]): void {
   const cells = figures.map((cell) => (typeof cell === "number" ? String(Number(cell.toFixed(1))) : cell));
-  process.stdout.write(`${name.padEnd(32)}${cells.map((cell) => cell.padStart(12)).join("")}\n`);
+  process.stdout.write(`${name.padEnd(32)}${cells.map((cell) => cell.padStart(13)).join("")}\n`);
 }
 
 const found: (readonly number[])[] = [];
 print("", COLUMNS);
 for (const file of readdirSync(variants)) {
   const name = file.replace(".mjs", "");
-  if (name === "bugs" || !file.includes(process.argv[2] ?? "")) continue;
+  if (name === "bugs" || !file.includes(filter)) continue;
   const { options } = await import(join(variants, file));
   const workload = name === "txn" ? "txn-rw-register" : name;
   const sweepArgs = ["-w", workload, "--module", join(variants, file), "--seeds", "2000"];
@@ -59,7 +80,24 @@ print(
   COLUMNS.map((_, column) => median(column)),
 );
 
-if ("stale_raft".includes(process.argv[2] ?? "")) {
+if ("wal-store".includes(filter)) {
+  const file = fileURLToPath(new URL("../test/fixtures/wal-store.mjs", import.meta.url));
+  const sweepArgs = [
+    "-w",
+    "lin-kv",
+    "--module",
+    file,
+    "--node-counts",
+    "1",
+    "--faults",
+    "kill,power-loss,clock",
+  ];
+  for (const bug of STORE_BUGS) {
+    print(`wal-store ${bug}`, (await sweepUntilFailure(...sweepArgs, "--", bug)) ?? ["not found"]);
+  }
+}
+
+if ("stale_raft".includes(filter)) {
   const raft = fileURLToPath(new URL("../test/fixtures/stale_raft.py", import.meta.url));
   print(
     "stale_raft.py, in real time",
