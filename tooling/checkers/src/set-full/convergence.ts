@@ -7,9 +7,10 @@
  *
  * An add of unknown outcome may take effect at any time after its invocation, or never.
  */
-import { type Call, type Datum, getOrAdd, type Operation } from "@gossip-glomers/history";
+import type { Call, Datum, Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import type { Validity } from "../verdict.ts";
+import { ElementMap } from "./element-map.ts";
 import { isAdd, type SetRead } from "./timeline.ts";
 
 /** The first read that returned a value although it should not have. */
@@ -63,27 +64,28 @@ export function checkConvergence(
   const duplicates = new Map<Identity, UnexpectedValue>();
   let isAnyConfirmed = false;
 
-  for (const read of reads) {
-    const { invocation, completion } = read;
+  const visitValues = (read: SetRead): void => {
     for (const value of read.values) {
-      const identity = identityOf(value);
-      const element = elements.get(identity);
+      const element = elements.get(value);
       const add = element?.add;
       const kind = findViolation(read, add);
-      if (kind !== undefined && !impossible.has(identity))
-        impossible.set(identity, { kind, value, read, add });
+      if (kind !== undefined) keepFirst(impossible, { kind, value, read, add });
       if (element === undefined) continue;
-      if (element.lastRead === read && !duplicates.has(identity)) {
-        duplicates.set(identity, { kind: "duplicate-in-read", value, read, add });
-      }
+      if (element.lastRead === read) keepFirst(duplicates, { kind: "duplicate-in-read", value, read, add });
       element.lastRead = read;
-      if (kind === undefined) markKnown(element, completion);
+      if (kind === undefined) markKnown(element, read.completion);
     }
+  };
+
+  for (const read of reads) {
+    visitValues(read);
+    const { invocation } = read;
     if (!finalInvocations.has(invocation)) continue;
     if (read.values.length > 0) isAnyConfirmed = true;
-    for (const [identity, { add, known, lastRead }] of elements) {
+    for (const { add, known, lastRead } of elements.values()) {
       const isDue = known !== null && known.index < invocation.index;
-      if (isDue && lastRead !== read) missing.set(identity, { add, known, lastAbsent: read });
+      if (!isDue || lastRead === read) continue;
+      missing.set(identityOf(add.invocation.value), { add, known, lastAbsent: read });
     }
   }
 
@@ -98,15 +100,21 @@ export function checkConvergence(
   };
 }
 
-function collectElements(calls: readonly Call[]): ReadonlyMap<Identity, Element> {
-  const elements = new Map<Identity, Element>();
+function collectElements(calls: readonly Call[]): ElementMap<Element> {
+  const elements = new ElementMap<Element>();
   for (const add of calls.filter(isAdd)) {
-    const identity = identityOf(add.invocation.value);
-    const element = getOrAdd(elements, identity, (): Element => ({ add, known: null, lastRead: null }));
+    const { value } = add.invocation;
+    const element = elements.get(value) ?? { add, known: null, lastRead: null };
+    elements.set(value, element);
     if (hasFailed(element.add)) element.add = add;
     if (add.completion?.type === "ok") markKnown(element, add.completion);
   }
   return elements;
+}
+
+function keepFirst(byIdentity: Map<Identity, UnexpectedValue>, unexpected: UnexpectedValue): void {
+  const identity = identityOf(unexpected.value);
+  if (!byIdentity.has(identity)) byIdentity.set(identity, unexpected);
 }
 
 function markKnown(element: Element, completion: Operation): void {

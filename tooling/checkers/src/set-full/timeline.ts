@@ -7,8 +7,8 @@
  */
 import { type Call, type Datum, EdnList, isVector, type Operation } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
-import { type Identity, identityOf } from "../datum/identity.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
+import { ElementMap } from "./element-map.ts";
 
 /** A successful read. */
 export interface SetRead {
@@ -56,15 +56,13 @@ export function buildSetHistory(calls: readonly Call[]): SetHistory {
   const reads = calls.flatMap((call) => parseRead(call) ?? []);
   const latestFirst = reads.toSorted((a, b) => b.invocation.index - a.invocation.index);
 
-  const trackers = new Map<Identity, ElementTracker>();
+  const trackers = new ElementMap<ElementTracker>();
   for (const call of calls) {
     // As in Jepsen, adding an element again restarts its timeline.
-    if (isAdd(call)) trackers.set(identityOf(call.invocation.value), new ElementTracker(call, latestFirst));
+    if (isAdd(call)) trackers.set(call.invocation.value, new ElementTracker(call, latestFirst));
   }
 
-  for (const [rank, read] of latestFirst.entries()) {
-    for (const value of read.values) trackers.get(identityOf(value))?.markPresent(read, rank);
-  }
+  for (const [rank, read] of latestFirst.entries()) markElementsPresent(trackers, read, rank);
 
   const lastCompletions = lastCompletionFromRank(latestFirst);
   const elements = [...trackers.values()].map((tracker) => tracker.finish(lastCompletions));
@@ -72,6 +70,10 @@ export function buildSetHistory(calls: readonly Call[]): SetHistory {
     reads: reads.sort((a, b) => a.completion.index - b.completion.index),
     elements: elements.sort((a, b) => compareData(a.element, b.element) ?? 0),
   };
+}
+
+function markElementsPresent(trackers: ElementMap<ElementTracker>, read: SetRead, rank: number): void {
+  for (const value of read.values) trackers.get(value)?.markPresent(read, rank);
 }
 
 /** Returns null unless the call is a successful read. */

@@ -74,12 +74,12 @@ export interface Spread {
 }
 
 /**
- * The messages that contain a value's number outside unrelated fields. Each set is in the order of sending.
+ * The messages that contain a value's number outside unrelated fields. Each list is in the order of sending.
  */
 interface Matches {
-  readonly all: Set<SendEvent>;
+  readonly all: SendEvent[];
   /** The messages that have the number in a carrier field. The others are *doubtful*. */
-  readonly carriers: Set<SendEvent>;
+  readonly carriers: SendEvent[];
 }
 
 /** A reply that takes longer waited for other nodes, so it does not show when the request was processed. */
@@ -99,6 +99,7 @@ export class ValueFlow {
   readonly #getCarrierTypes = lazily(() => this.#findCarrierTypes());
   readonly #canReadAllPayloads = lazily(() => this.#testPayloads());
   readonly #carriedByMessageId = new Map<number, readonly WrittenValue[]>();
+  readonly #matchesByReceiver = new Map<string, ReadonlyMap<WrittenValue, Matches>>();
   readonly #receiptsByNode = new Map<string, readonly Receipt[]>();
   readonly #firstReceiptsByNode = new Map<string, ReadonlyMap<WrittenValue, Receipt>>();
   readonly #transmissionsByNode = new Map<string, readonly Transmission[]>();
@@ -201,20 +202,29 @@ export class ValueFlow {
 
   /** The messages that carried one value to one node. */
   findCarriersTo(node: string, value: WrittenValue): Carriers {
-    const toNode = [...this.run.messages.values()].filter(({ dest }) => dest === node);
-    const [spread] = this.traceSpreads([value], toNode);
-    const { messages = [], isCertain = false } = spread ?? {};
-    return { messages, isCertain, isComplete: spread?.listsAllCarriersTo([node]) === true };
+    // A report asks this for many values, so one pass over the node's messages serves them all.
+    const matchesByValue = getOrAdd(this.#matchesByReceiver, node, () => {
+      const toNode = [...this.run.messages.values()].filter(({ dest }) => dest === node);
+      return this.#findMatches(this.writtenValues.all, toNode);
+    });
+    const spread = this.#buildSpread(value, matchesByValue.get(value) ?? { all: [], carriers: [] });
+    const { messages, isCertain } = spread;
+    return { messages, isCertain, isComplete: spread.listsAllCarriersTo([node]) };
   }
 
   /** Follows several values in one pass over the messages, and returns their spreads in the same order. */
-  traceSpreads(
+  traceSpreads(values: Iterable<WrittenValue>): readonly Spread[] {
+    const matchesByValue = this.#findMatches(values, this.run.messages.values());
+    return [...matchesByValue].map(([value, matches]) => this.#buildSpread(value, matches));
+  }
+
+  #findMatches(
     values: Iterable<WrittenValue>,
-    messages: Iterable<SendEvent> = this.run.messages.values(),
-  ): readonly Spread[] {
+    messages: Iterable<SendEvent>,
+  ): ReadonlyMap<WrittenValue, Matches> {
     const { paths } = this.#getOccurrences();
     const matchesByValue = new Map<WrittenValue, Matches>();
-    for (const value of values) matchesByValue.set(value, { all: new Set(), carriers: new Set() });
+    for (const value of values) matchesByValue.set(value, { all: [], carriers: [] });
     for (const message of messages) {
       // The roles were inferred only among the nodes with clients, but any node can relay a value.
       if (!isBetweenNodes(message)) continue;
@@ -223,24 +233,25 @@ export class ValueFlow {
         const matches = value && matchesByValue.get(value);
         if (matches === undefined) return;
         const role = this.#getRoles().roleOf(path);
-        if (role !== "unrelated") matches.all.add(message);
-        if (role === "carrier") matches.carriers.add(message);
+        if (role !== "unrelated" && matches.all.at(-1) !== message) matches.all.push(message);
+        if (role === "carrier" && matches.carriers.at(-1) !== message) matches.carriers.push(message);
       });
     }
-    return [...matchesByValue].map(([value, matches]) => this.#buildSpread(value, matches));
+    return matchesByValue;
   }
 
   /** Decides between the cases that `Spread` lists. */
   #buildSpread(writtenValue: WrittenValue, matches: Matches): Spread {
     const roles = this.#getRoles();
-    if (matches.all.size === 0) {
+    if (matches.all.length === 0) {
       // The number is in no message. That proves that it was never sent, unless nodes encode their values.
       const wasNeverSent = this.#canReadAllPayloads();
       return { writtenValue, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
     }
 
-    const carriers = [...matches.carriers];
-    const doubtful = [...matches.all].filter((message) => !matches.carriers.has(message));
+    const { carriers } = matches;
+    const carrierSet = new Set(carriers);
+    const doubtful = matches.all.filter((message) => !carrierSet.has(message));
     if (carriers.length === 0) {
       return { writtenValue, messages: doubtful, isCertain: false, listsAllCarriersTo: () => false };
     }
