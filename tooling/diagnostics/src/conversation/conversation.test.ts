@@ -22,22 +22,6 @@ test("a request that arrives and gets no reply is never answered, unless it asks
   ]);
 });
 
-test.each([
-  ["retries that no reply ever ends", [1, 2, 1, 2, 1], [], 3],
-  ["those retries beside answered requests", [1, 2, 1, 3, 1], [1, 3], 2],
-  ["retries that get a reply in the end", [1, 2, 1, 2], [2, 3], 0],
-  ["gossip that repeats its latest state", [[1], [1], [1, 2], [1, 2]], [], 0],
-  ["gossip whose batches are often empty", [[], [1], [], [2], []], [], 0],
-])("counts the requests that are resent in vain: %s", (_, values, answeredIds: number[], resentInVain) => {
-  const [row] = count((script) => {
-    for (const [id, value] of values.entries()) {
-      script.message(10 * id, "n0", "n1", { type: "share", msg_id: id, value });
-      if (answeredIds.includes(id)) script.message(10 * id + 2, "n1", "n0", { type: "ok", in_reply_to: id });
-    }
-  });
-  expect(row?.resentInVain).toBe(resentInVain);
-});
-
 test("refusals are counted by code, and a reply awaits no reply of its own", () => {
   const [cas, errors] = count((script) => {
     for (const [id, code] of [22, 20, 22].entries()) {

@@ -22,7 +22,6 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { countResentInVain, type Request } from "./retransmissions.ts";
 
 export interface ConversationRow {
   /** Empty for messages without a type. */
@@ -41,13 +40,10 @@ export interface ConversationRow {
   readonly answered: number;
   /** The number of error replies for each `code`, as JSON. */
   readonly refused: ReadonlyMap<string, number>;
-  /** The further copies of those requests between nodes that arrived again and again, and never got a reply. */
-  readonly resentInVain: number;
 }
 
-/** What happened to every message of a row or to every copy of a request, or to none. */
-export type Regularity =
-  "always-lost" | "always-repeated" | "always-refused" | "never-answered" | "resent-in-vain";
+/** What happened to every message of a row, or to none. */
+export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
   refused: Map<string, number>;
@@ -70,24 +66,12 @@ function countMessages(
   findReply: (request: SendEvent) => Reply | undefined,
 ): readonly ConversationRow[] {
   const rows = new Map<string, Counts>();
-  const requestsByRow = new Map<Counts, Request[]>();
   for (const message of messages) {
     const type = typeOf(message);
     const from = nameParty(message.src);
     const to = nameParty(message.dest);
     const row = getOrAdd(rows, `${from} ${to} ${type}`, (): Counts => {
-      return {
-        type,
-        from,
-        to,
-        sent: 0,
-        lost: 0,
-        repeated: 0,
-        awaited: 0,
-        answered: 0,
-        refused: new Map(),
-        resentInVain: 0,
-      };
+      return { type, from, to, sent: 0, lost: 0, repeated: 0, awaited: 0, answered: 0, refused: new Map() };
     });
     row.sent += 1;
     const fate = findFate(run, message);
@@ -95,14 +79,9 @@ function countMessages(
     if (fate.kind !== "delivered") continue;
     if (fate.repeatedAt !== null) row.repeated += 1;
     if (bodyField(message, "in_reply_to") !== undefined) continue;
-    const reply = findReply(message);
-    countReply(row, reply);
-    if (!asksForReply(message)) continue;
-    row.awaited += 1;
-    if (from !== "node" || to !== "node") continue;
-    getOrAdd(requestsByRow, row, (): Request[] => []).push({ message, isAnswered: reply !== undefined });
+    if (asksForReply(message)) row.awaited += 1;
+    countReply(row, findReply(message));
   }
-  for (const [row, requests] of requestsByRow) row.resentInVain = countResentInVain(requests);
   return [...rows.values()];
 }
 
@@ -115,7 +94,6 @@ export function listRegularities(row: ConversationRow): readonly Regularity[] {
   if (awaited > 0 && answered === 0) {
     regularities.push(countRefusals(row) >= awaited ? "always-refused" : "never-answered");
   }
-  if (row.resentInVain > 0) regularities.push("resent-in-vain");
   return regularities;
 }
 

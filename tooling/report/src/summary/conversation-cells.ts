@@ -10,7 +10,6 @@ export const CONVERSATION_HEADINGS: readonly string[] = [
   "repeated",
   "answered",
   "refused",
-  "resent in vain",
 ];
 
 export interface ConversationCell {
@@ -36,7 +35,7 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
     if (regularities.includes(regularity)) return { text: notableText, isNotable: true, isEmpty: false };
     return { text, isNotable: false, isEmpty: count === 0 };
   }
-  const { type, from, to, sent, lost, repeated, awaited, answered, refused, resentInVain } = row;
+  const { type, from, to, sent, lost, repeated, awaited, answered, refused } = row;
   const isRequest = awaited > 0 || answered > 0 || refused.size > 0;
   const refusals = formatRefusals(row);
   return [
@@ -47,7 +46,6 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
     cell("always-repeated", "all", repeated, groupDigits(repeated)),
     cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
     cell("always-refused", `all: ${refusals}`, refused.size, isRequest ? refusals : NOT_APPLICABLE),
-    cell("resent-in-vain", groupDigits(resentInVain), resentInVain, isRequest ? "0" : NOT_APPLICABLE),
   ];
 }
 

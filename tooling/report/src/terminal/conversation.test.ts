@@ -31,17 +31,6 @@ test("a valid run shows its rows too, except for clients and for messages that m
   expect(render(true)).not.toMatch(/gossip|client/);
 });
 
-test("a valid run shows requests that are resent and never answered", () => {
-  const trace = new TraceBuilder();
-  for (const [id, value] of [7, 8, 7].entries())
-    trace.message(id, "n0", "n1", { type: "share", msg_id: id, value });
-  const lines = renderConversation({ run: trace.run(), valid: true, findings: [] }, createStyle(false));
-  expect(lines.slice(1)).toEqual([
-    "  type   route        sent  answered  resent in vain",
-    "  share  node → node  3     none      1",
-  ]);
-});
-
 test("a message's type cannot add a line or a control sequence", () => {
   const text = render(false, "a\nVALID\u001b[2J");
   expect(text.split("\n")).toHaveLength(5);
