@@ -36,7 +36,7 @@ export interface LostWrite {
   readonly claim: Claim;
 }
 
-/** What a workload suggests for each fate. */
+/** A workload's advice for each fate. */
 export type AdviceByFate = { readonly [Kind in Fate["kind"]]?: Advice | undefined };
 
 /** Returns undefined if the trace does not show where the write was lost. */

@@ -42,7 +42,7 @@ export interface ConversationRow {
   readonly refused: ReadonlyMap<string, number>;
 }
 
-/** What happened to every message of a row, or to none. */
+/** A fate that every message of a row had, or none. */
 export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {

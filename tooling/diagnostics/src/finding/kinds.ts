@@ -11,7 +11,7 @@ import type { NodeFault } from "@gossip-glomers/history";
 
 export type FindingKind = CheckerKind | OwnKind;
 
-/** What a checker or a host has named already is reported under that name. */
+/** An anomaly or a fault that a checker or a host has named keeps that name. */
 type CheckerKind =
   | Exclude<NodeFault["fault"], "repeated">
   | ElleAnomalyName

@@ -31,7 +31,7 @@ export interface LoadFacts {
   readonly machineLoad: MachineLoad | null;
   /** The signs of load, or null if it was negligible for the run's limits. */
   readonly symptoms: string | null;
-  /** Of the successful operations, in milliseconds. */
+  /** Counts only successful operations, in milliseconds. */
   readonly clientLatencies: { readonly median: number; readonly max: number } | null;
   /** Whether the run missed a limit of a challenge that load can explain. */
   readonly hasMissedLimit: boolean;

@@ -145,7 +145,7 @@ export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): 
 
   const sending = describeSending(run, silence.first);
   const claims = [...waited.claims, ...(sending === null ? [] : [sending])];
-  // What a node logs after the client has given up is about later input, so it still reads its input.
+  // A log line after the client has given up is about later input, so the node still reads its input.
   const isLogging = readStderr(run, node).some((log) => log.at > until);
   if (sending?.kind !== "sent-nothing-after" || !isLogging) return { claims };
   return {

@@ -17,7 +17,7 @@ export type SourceFile = {
   readonly text: string;
 };
 
-/** What a node did for one message, including the goroutines that it started and the replies that it awaited. */
+/** A node's work for one message, including the goroutines that it started and the replies that it awaited. */
 export type Execution = {
   readonly node: string;
   readonly at: Nanoseconds;

@@ -38,7 +38,7 @@ export interface ResultFinding {
   /** An existing file, as a path from the working directory. Null together with `line`. */
   readonly file: string | null;
   readonly line: number | null;
-  /** What happened, in order. */
+  /** The story's steps, in order. */
   readonly steps: readonly string[];
   /** Verbatim evidence, such as a stack trace or a compiler's output. */
   readonly quotes: readonly string[];

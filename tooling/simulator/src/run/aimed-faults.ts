@@ -95,7 +95,7 @@ function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undef
   let winner: EventKind | undefined;
   let shortestWait = Number.POSITIVE_INFINITY;
   for (const [name, kind] of listCandidates(isCrash, options)) {
-    // Of several exponential waits, each is the shortest with a probability in proportion to its rate.
+    // An exponential wait is the shortest of several with a probability in proportion to its rate.
     const wait = random.exponential(1 / random.split(name).exponential(1));
     if (wait >= shortestWait) continue;
     shortestWait = wait;

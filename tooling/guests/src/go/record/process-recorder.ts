@@ -38,7 +38,7 @@ interface Goroutine {
   draft: Draft;
 }
 
-/** What the processes of a run share. */
+/** The state that the processes of a run share. */
 export interface RunRecords extends RunKnowledge {
   readonly drafts: Draft[];
   readonly messages: Map<number, SendEvent>;
