@@ -42,7 +42,6 @@ export class RunGuard {
   readonly #onStop: (stopped: StoppedRun) => void;
   readonly #startedAtMs = performance.now();
   readonly #events: TraceEvent[] = [];
-  readonly #stopped = new AbortController();
   #notSupportedCount = 0;
 
   // A trace event shows that the code is making progress, so these count since the last one.
@@ -63,11 +62,6 @@ export class RunGuard {
     this.#errors = errors;
     this.#onStop = onStop;
     this.#iterationsByLine = new Uint32Array(request.code.split("\n").length + 1);
-  }
-
-  /** Ends the simulation once the code has been stopped. */
-  get signal(): AbortSignal {
-    return this.#stopped.signal;
   }
 
   countLoopIteration(line: number): void {
@@ -91,8 +85,6 @@ export class RunGuard {
   }
 
   countEvent(event: TraceEvent): void {
-    // The code may have caught the exception. Explaining the same trace at each further event would take long.
-    this.signal.throwIfAborted();
     this.#events.push(event);
     if (this.#hasLooped) this.#iterationsByLine.fill(0);
     this.#hasLooped = false;
@@ -152,7 +144,6 @@ export class RunGuard {
 
   #stop(stopped: StoppedRun): never {
     this.#onStop(stopped);
-    this.#stopped.abort(new Error(stopped.headline));
-    throw this.signal.reason;
+    throw new Error(stopped.headline);
   }
 }

@@ -88,7 +88,6 @@ export async function simulate(
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
       trace: { write: onEvent },
-      signal: guard.signal,
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
     });
   } catch (error) {
