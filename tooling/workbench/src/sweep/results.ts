@@ -40,6 +40,10 @@ export class SweepResults {
     this.#maxFailures = maxFailures;
   }
 
+  get unavailableCount(): number {
+    return this.#unavailable.length;
+  }
+
   /** @param again - the command that repeats the run */
   addPassed({ metrics, duration, warnings }: PassedRun, again: string): void {
     this.tally.add("valid", metrics, duration);

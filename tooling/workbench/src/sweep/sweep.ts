@@ -17,7 +17,14 @@ import { reportSweep } from "./report-sweep.ts";
 import { SweepResults } from "./results.ts";
 import { runSeeds } from "./run-seeds.ts";
 import { drawRun, type SweepRange } from "./swarm.ts";
-import { failureText, stopText, sweepProgressLine, sweepSummary, warningText } from "./tally.ts";
+import {
+  excusedRunsText,
+  failureText,
+  stopText,
+  sweepProgressLine,
+  sweepSummary,
+  warningText,
+} from "./tally.ts";
 
 /** One of several equal parts of the seeds. `part` counts from 1. */
 export interface Shard {
@@ -89,7 +96,10 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
     if (interruption.cause !== null) return;
     if ("outcome" in result) record(result);
     else results.addPassed(result, result.again);
-    if (!shouldStop()) showProgress(() => sweepProgressLine(tally, seeds.length, performance.now() - start));
+    if (shouldStop()) return;
+    showProgress(() =>
+      sweepProgressLine(tally, seeds.length, performance.now() - start, results.unavailableCount),
+    );
   });
 
   output.status(null);
@@ -101,6 +111,9 @@ export async function runSweep(options: SweepOptions, context: Context): Promise
     print(first, folder);
   }
   output.print(sweepSummary(tally, performance.now() - start, output.colours));
+  if (unavailable === null && results.unavailableCount > 0) {
+    output.print(`\n${excusedRunsText(results.unavailableCount)}`);
+  }
   const seedsLeft = seeds.length - tally.runs;
   if (seedsLeft > 0 && interruption.cause === null) output.print(`\n${stopText(tally.failures, seedsLeft)}`);
   for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);

@@ -33,6 +33,12 @@ test.each([
   expect(createTally(...codes.map((code) => [code, 0] as const)).code).toBe(worst);
 });
 
+test("progress includes the runs whose verdict waits for the end of the sweep", () => {
+  expect(sweepProgressLine(createTally([0, 1]), 20, 1000, 2)).toBe(
+    "3 of 20 seeds   3.0 runs/s   1 valid, 0 invalid, 0 unknown, 2 unavailable",
+  );
+});
+
 test("crashes are listed only if there were any", () => {
   expect(sweepProgressLine(createTally([0, 1]), 20, 50)).toBe(
     "1 of 20 seeds   20 runs/s   1 valid, 0 invalid, 0 unknown",

@@ -106,9 +106,19 @@ export interface Spread {
   readonly max: string;
 }
 
-/** `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown` */
-export function sweepProgressLine(tally: Tally, seeds: number, elapsedMs: number): string {
-  return `${tally.runs} of ${seeds} seeds   ${rateText(tally.runs, elapsedMs)}   ${tally.countsText}`;
+/**
+ * `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown`
+ *
+ * @param unavailable - the runs that are over, but get their verdict only at the end of the sweep
+ */
+export function sweepProgressLine(tally: Tally, seeds: number, elapsedMs: number, unavailable = 0): string {
+  const runs = tally.runs + unavailable;
+  const counts = unavailable === 0 ? tally.countsText : `${tally.countsText}, ${unavailable} unavailable`;
+  return `${runs} of ${seeds} seeds   ${rateText(runs, elapsedMs)}   ${counts}`;
+}
+
+export function excusedRunsText(count: number): string {
+  return `In ${count} of the valid runs, too few operations succeeded. Faults can excuse that, but such a run tests little.`;
 }
 
 /** Formats a failing run: its verdict, first finding, folder and replay command. */
