@@ -1,7 +1,7 @@
 import { CompletionContext } from "@codemirror/autocomplete";
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { EditorState } from "@codemirror/state";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { complete } from "./completion.ts";
 
 /** Returns the labels that are offered at the `|`. */
@@ -31,6 +31,16 @@ test.each([
   "node.send(other, gCounter.add, { amount: d| })",
 ])("in %s, they are not", async (code) => {
   expect(await listOffers(code)).not.toContain("delta");
+});
+
+test("the fields are offered even if the editor's parser has run out of time", async () => {
+  let now = 0;
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => {
+    now += 100;
+    return now;
+  });
+  onTestFinished(() => clock.mockRestore());
+  expect(await listOffers("node.serve(broadcast, { topology: ({|}) => {} })")).toEqual(["topology"]);
 });
 
 test("the API is offered within a handler", async () => {

@@ -16,8 +16,9 @@ const FUNCTION_NODES = ["Property", "ArrowFunction", "FunctionExpression"];
  *     node.rpc(other, kafka.send, { | })             the content of a message
  */
 export function findRequestAt(state: EditorState, position: number): RequestName | null {
-  // The editor parses in slices of a few milliseconds, which on a busy machine may end before the position.
-  const tree = ensureSyntaxTree(state, position, Number.POSITIVE_INFINITY) ?? syntaxTree(state);
+  // The editor parses in slices of a few milliseconds, which on a busy machine may end early. The text after
+  // the position matters too: only the arrow shows that braces are a parameter.
+  const tree = ensureSyntaxTree(state, state.doc.length, Number.POSITIVE_INFINITY) ?? syntaxTree(state);
   const innermost = tree.resolveInner(position, -1);
   const parent = innermost.parent;
   if (parent?.name === "MemberExpression" && innermost.name !== "VariableName") {
