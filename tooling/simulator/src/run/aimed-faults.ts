@@ -4,7 +4,8 @@
  * We know nothing of the protocol, but we see the types of its messages. Each fault picks a kind of event that
  * has occurred in the run, waits for the next one, and hits the node that made it. Kinds are picked regardless
  * of their frequency. So the few messages of a change, such as an election, draw as many faults as all
- * heartbeats together. Half of the faults that are no crash hit the busiest node instead, which is often a leader.
+ * heartbeats together. Half of the pauses and network faults hit the busiest node instead, which is often a
+ * leader. Quick restarts also follow a type of message that is new: see `restartAtChanges`.
  */
 import { type Datum, type Grudge, type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import { type FaultKind, milliseconds } from "../vocabulary.ts";
@@ -16,7 +17,7 @@ export type AimedKind = Exclude<FaultKind, "clock"> | "partition";
 export interface AimOptions extends StraggleOptions {
   readonly triggers: Triggers;
   readonly nodes: readonly string[];
-  /** The mean duration of a fault, and the mean time between two of a kind. */
+  /** The mean time between two faults of a kind. Also their mean duration, except for quick restarts and stalls. */
   readonly interval: Nanoseconds;
 }
 
@@ -63,8 +64,8 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
 }
 
 /**
- * A type of message that is new, or has not been sent for an interval, marks a change. The state that a node
- * must not forget is often written only then, and too seldom for the other triggers.
+ * A type of message that is new, or has not been sent for an interval, marks a change of phase, such as an
+ * election. The state that a node must not forget is often written only then, too seldom for the other triggers.
  */
 function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
   const restartIfDue = (event: NodeEvent): boolean => {

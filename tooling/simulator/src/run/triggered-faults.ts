@@ -9,7 +9,7 @@ import { DEFAULT_RECOVERY_NS, listRandomFaults } from "./phases.ts";
 import type { ScriptedFault } from "./script.ts";
 import { type NodeEvent, Triggers, type TriggersOptions } from "./triggers.ts";
 
-/** A script has to name the type in one word, which is not its count. */
+/** A script names the type in one word, which must not be a number: that would be read as a count. */
 const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
 
 /** Call this when the main phase begins. Returns a function that stops the faults, as the time limit does. */

@@ -14,7 +14,7 @@ import type { Cluster } from "./cluster.ts";
 /** A kind of event, such as "after a send of `vote_ok`". */
 export type EventKind = Omit<CrashPoint, "occurrence">;
 
-/** An operation of the nemesis that follows an event. The last step of a fault ends it. */
+/** An operation of the nemesis that follows an event. A fault's list ends with its latest step, a stop. */
 export interface FaultStep {
   readonly after: Nanoseconds;
   readonly phase: "start" | "stop";
