@@ -138,13 +138,17 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
     }
     merged[merged.length - 1] = {
       ...previous,
-      values: [...previous.values, ...line.values],
+      values: removeRepeats([...previous.values, ...line.values]),
       messages: [...previous.messages, ...line.messages],
-      facts: [...previous.facts, ...line.facts],
+      facts: removeRepeats([...previous.facts, ...line.facts]),
       visits: [...previous.visits, ...line.visits],
     };
   }
   return merged;
+}
+
+function removeRepeats<Item>(items: readonly Item[]): Item[] {
+  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
 }
 
 function isInHelper({ file, line }: SourceLocation, { helpers }: RunKnowledge): boolean {
