@@ -94,6 +94,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const out = await testFromAbove("no-reply");
     expect(out).toContain('sizes = {"queue":2}');
     expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
+    expect(out).toMatch(/Never answered: \d+ "generate" \(client → node\)\./);
   });
 
   test("shows the pass of a loop that panics", async () => {
@@ -139,6 +140,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     for (const report of await testAndCheck("go-node", "storm", "-w unique-ids --time-limit 2")) {
       expect(report).toContain("Message storm");
       expect(report).toMatch(/stored\.\(int\).*▲ stored is float64, not int\./);
+      expect(report.match(/▲/g)).toHaveLength(1);
     }
   });
 

@@ -39,7 +39,7 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
   const isRequest = awaited > 0 || answered > 0 || refused.size > 0;
   const refusals = formatRefusals(row);
   return [
-    label(type === "" ? "(no type)" : truncate(type, MAX_TYPE_LENGTH)),
+    label(formatType(type)),
     label(`${from} → ${to}`),
     label(groupDigits(sent)),
     cell("always-lost", "all", lost, groupDigits(lost)),
@@ -47,6 +47,10 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
     cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
     cell("always-refused", `all: ${refusals}`, refused.size, isRequest ? refusals : NOT_APPLICABLE),
   ];
+}
+
+export function formatType(type: string): string {
+  return type === "" ? "(no type)" : truncate(type, MAX_TYPE_LENGTH);
 }
 
 /** `30 with code 22, 2 with code 20` */

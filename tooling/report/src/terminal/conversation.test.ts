@@ -3,7 +3,7 @@ import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixtu
 import { renderConversation } from "./conversation.ts";
 import { createStyle } from "./style.ts";
 
-function render(valid: boolean, type = "gossip"): string {
+function render(valid: boolean, type = "gossip", maxLines?: number): string {
   const trace = new TraceBuilder();
   trace.message(1, "n0", "n1", { type, msg_id: 1 });
   trace.message(2, "n0", "n1", { type, msg_id: 2 });
@@ -13,7 +13,9 @@ function render(valid: boolean, type = "gossip"): string {
   trace.message(6, "lin-kv", "n0", { type: "read_ok", in_reply_to: 4 });
   trace.message(7, "c1", "n0", { type: "write", msg_id: 1 });
   trace.message(8, "n0", "c1", { type: "error", code: 11, in_reply_to: 1 });
-  return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false)).join("\n");
+  return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false), maxLines).join(
+    "\n",
+  );
 }
 
 test("shows only the rows in which something always or never happens", () => {
@@ -35,4 +37,10 @@ test("a message's type cannot add a line or a control sequence", () => {
   const text = render(false, "a\nVALID\u001b[2J");
   expect(text.split("\n")).toHaveLength(5);
   expect(text).not.toContain("\u001b");
+});
+
+test("without room for the table, one line names the requests that got no reply of any kind", () => {
+  expect(render(false, "gossip", 0)).toBe('Never answered: 2 "gossip" (node → node).');
+  expect(render(true, "gossip", 0)).toBe("");
+  expect(render(false, "a\nVALID\u001b[2J", 0)).not.toMatch(/\p{Cc}/u);
 });

@@ -1,19 +1,22 @@
 /** Renders the rows of a run's conversation in which something always or never happens. */
 import {
+  type ConversationRow,
   countConversation,
   countServerConversation,
   listRegularities,
   type Regularity,
 } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
+import { groupDigits } from "../format.ts";
 import {
   CONVERSATION_HEADINGS,
   type ConversationCell,
+  formatType,
   listConversationCells,
 } from "../summary/conversation-cells.ts";
 import { quoteSentence } from "./escape.ts";
 import type { Style } from "./style.ts";
-import { alignColumns } from "./text.ts";
+import { alignColumns, wrapText } from "./text.ts";
 
 /** A node can invent a type for each message. */
 const MAX_ROWS = 6;
@@ -21,12 +24,16 @@ const MAX_ROWS = 6;
 /** The title, the headings, and the count of the rows that are left out. */
 const FRAME_LINES = 3;
 
-/** Returns the lines of one paragraph, or none. */
+/** More types would not fit the one line that stands for the table. */
+const MAX_UNANSWERED_TYPES = 2;
+
+/** Returns the lines of one paragraph, or none. Requests that nobody answered are named even if no row fits. */
 export function renderConversation(
   { run, valid, findings }: Pick<JudgedRun, "run" | "valid" | "findings">,
-  { palette }: Style,
+  style: Style,
   maxLines: number = MAX_ROWS + FRAME_LINES,
 ): readonly string[] {
+  const { palette } = style;
   const isFlawless = valid === true && findings.length === 0;
   // Correct gossip may have a msg_id and expect no reply. That is worth a row only if something is wrong.
   const isNotable = (regularity: Regularity): boolean => !isFlawless || regularity !== "never-answered";
@@ -34,8 +41,9 @@ export function renderConversation(
   const allRows = isFlawless ? countServerConversation(run) : countConversation(run);
   const rows = allRows.filter((row) => listRegularities(row).some(isNotable));
   const maxRows = Math.min(maxLines - FRAME_LINES, MAX_ROWS);
-  if (rows.length === 0 || maxRows < 1) return [];
-  const shown = rows.toSorted((a, b) => b.sent - a.sent).slice(0, maxRows);
+  rows.sort((a, b) => Number(isUnanswered(b)) - Number(isUnanswered(a)) || b.sent - a.sent);
+  if (rows.length === 0 || maxRows < 1) return summarizeUnanswered(rows.filter(isUnanswered), style);
+  const shown = rows.slice(0, maxRows);
   const cells = shown.map(listConversationCells);
   // Columns of zeros are left out, so that the table fits a narrow terminal.
   const isShown = (_: unknown, column: number): boolean =>
@@ -46,4 +54,19 @@ export function renderConversation(
   const lines = alignColumns([headings, ...cells.map((row) => row.filter(isShown).map(format))]).split("\n");
   if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
   return ["Always or never, in the whole run:", ...lines.map((line) => `  ${line}`)];
+}
+
+/** Whether requests arrived, and none got a reply of any kind. */
+function isUnanswered(row: ConversationRow): boolean {
+  return listRegularities(row).includes("never-answered") && row.refused.size === 0;
+}
+
+/** `Never answered: 452 "gossip" (node → node), 12 "read" (client → node).` */
+function summarizeUnanswered(rows: readonly ConversationRow[], { columns }: Style): readonly string[] {
+  if (rows.length === 0) return [];
+  const named = rows
+    .slice(0, MAX_UNANSWERED_TYPES)
+    .map(({ sent, type, from, to }) => `${groupDigits(sent)} "${formatType(type)}" (${from} → ${to})`);
+  if (rows.length > named.length) named.push(`and ${rows.length - named.length} more`);
+  return wrapText(quoteSentence(`Never answered: ${named.join(", ")}.`), columns);
 }

@@ -1,6 +1,7 @@
 /**
  * Fits a failure on one screen: its headline and cause, its story, and then the guilty handler or, if no code was
- * recorded, the rows of the conversation. Those get the rows that the story leaves. `glomers check` has the rest.
+ * recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that
+ * nobody answered always get a line. `glomers check` has the rest.
  */
 import type { Finding, Story } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
@@ -37,9 +38,10 @@ export function renderScreen(
 
   if (code !== null) {
     const told = joinParagraphs([[lead], diagram, renderQuotes(listQuotesBesideCode(story))]);
-    const maxRows = Math.max(countFreeRows(told), MIN_LISTING_ROWS);
+    const unanswered = renderConversation(judged, style, 0);
+    const maxRows = Math.max(countFreeRows(joinParagraphs([[told], unanswered])), MIN_LISTING_ROWS);
     const listing = renderExecutedLines(story.steps, code, judged.run, style, maxRows);
-    if (listing.length > 0) return joinParagraphs([[told], listing]);
+    if (listing.length > 0) return joinParagraphs([[told], listing, unanswered]);
   }
   const sendingLines = code === null ? [] : renderSendingLines(story, code, style);
   const told = joinParagraphs([[lead], diagram, renderQuotes(story.quotes ?? []), sendingLines]);
