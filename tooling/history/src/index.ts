@@ -44,7 +44,14 @@ export {
   SERVICES,
 } from "./model/address.ts";
 export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } from "./model/calls.ts";
-export { type Fate, findFate, listFaultsOnMessage } from "./model/fate.ts";
+export {
+  type Disturbance,
+  type Fate,
+  findDisturbance,
+  findFate,
+  listFaultsOnMessage,
+  listTouchedMessages,
+} from "./model/fate.ts";
 export {
   delaysMessages,
   type Fault,

@@ -48,7 +48,7 @@ interface Subject {
 }
 
 /** A node that reacts to an input, or replicates just after it has replied, does so within this time. */
-const REACTION_NS: Nanoseconds = 1e6;
+export const REACTION_NS: Nanoseconds = 1e6;
 
 /**
  * Returns the exchanges of the node that was asked, each followed by those of the peer that it waited for.

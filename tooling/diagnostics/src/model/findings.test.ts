@@ -230,7 +230,7 @@ describe("a history that contradicts a model", () => {
       expect(finding?.story.because).toContain('The network delivered n1\'s "forward" to n0 twice.');
       expect(sentences(finding).slice(0, 2)).toEqual([
         'c2 calls put("a") on n1',
-        'n1 sends n0 "forward": text "a", and it arrives twice, at 0.002 s and 0.013 s',
+        'n1 sends n0 "forward": text "a", and it arrives twice, at 0.002 s and 0.013 s, by then 11 ms old',
       ]);
     });
 

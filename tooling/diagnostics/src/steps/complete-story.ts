@@ -5,7 +5,7 @@
  *
  * 1. the operations, and the messages that a cause cites (witness-steps.ts);
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
- * 3. the faults that touched any of these (story-faults.ts);
+ * 3. the faults that touched any of these (story-faults.ts), and the messages that they touched;
  * 4. the handlers' other messages and calls.
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
@@ -13,7 +13,8 @@ import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { quoteHandlers } from "./handler-steps.ts";
-import { annotateFate, findStoryFaults } from "./story-faults.ts";
+import { findStoryFaults } from "./story-faults.ts";
+import { annotateAge, removeRepeatsOfGroups } from "./touched-messages.ts";
 
 export interface CompletedStory {
   /** In order, and with a root cause marked. */
@@ -26,11 +27,12 @@ export interface CompletedStory {
 export function completeStory(run: Run, ownSteps: readonly Step[], key?: string): CompletedStory {
   const { failures, others } = quoteHandlers(run, ownSteps, key);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
-  const selected = selectSteps([...ownSteps, ...failures, ...faults.steps, ...others]);
+  const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
+  const selected = selectSteps([...ownSteps, ...failures, ...context]);
   const steps = markRootCause(
-    annotateLateArrivals(sortSteps(selected).map((step) => annotateFate(run, step))),
+    annotateLateArrivals(sortSteps(selected).map((step) => annotateAge(run, step))),
   );
-  return { steps, quotes: [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quotes] };
+  return { steps, quotes: [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)] };
 }
 
 /** Without a message to blame, the wrong reply itself is marked. */

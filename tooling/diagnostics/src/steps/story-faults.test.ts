@@ -71,7 +71,9 @@ test("a scripted duplication is drawn, although the story does not have its mess
     run.wait(1).deliver(id);
     return [run.wait(1).send("n0", "n1", PING)];
   });
-  expect(sentences?.[0]).toMatch(/^n2 sends n0 .*, and it arrives twice, at 0.002 s and 0.003 s$/);
+  expect(sentences?.[0]).toMatch(
+    /^n2 sends n0 .*, and it arrives twice, at 0.002 s and 0.003 s, by then 1 ms old$/,
+  );
 });
 
 test("a stall is drawn by the straggler that arrived during the story, not by the last that it held", () => {
@@ -84,6 +86,57 @@ test("a stall is drawn by the straggler that arrived during the story, not by th
     return [first, run.wait(1).send("n0", "n1", PING)];
   });
   expect(sentences?.[0]).toMatch(/^n2 sends n0 "vote"/);
+});
+
+test("of a scripted delay, the message that made its receiver act is drawn, and the others are counted", () => {
+  const { sentences, quotes } = tell((run) => {
+    run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
+    const types = ["status", "status", "vote", "status"];
+    const delayed = types.map((type) => ({ type, id: run.wait(1).sendInFlight("n1", "n0", { type }) }));
+    run.wait(1996);
+    const reactions: number[] = [];
+    for (const { type, id } of delayed) {
+      run.wait(1).deliver(id);
+      if (type === "vote") reactions.push(run.send("n0", "n2", { type: "elected" }));
+    }
+    return reactions;
+  });
+  expect(sentences).toEqual([
+    'n1 sends n0 "vote", held back for 2 s, until 2.004 s',
+    'n0 sends n2 "elected"',
+  ]);
+  expect(quotes).toEqual(['Also held back, up to 2 s old: 3 "status" n1→n0.']);
+});
+
+test("a thousand touched messages add three steps at most, and each is drawn or counted", () => {
+  const { sentences, quotes } = tell((run) => {
+    run.nemesis("harm-links", [["n1", "n0", 5, 2]]);
+    for (let term = 0; term < 1000; term++) {
+      const id = run.send("n1", "n0", { type: `type${term % 10}`, term });
+      run.wait(5).deliver(id);
+    }
+    return [run.wait(2).send("n0", "n2", PING)];
+  });
+  expect(sentences).toHaveLength(4);
+  expect(quotes).toEqual([
+    'Also repeated, up to 5 ms old: 99 "type7" n1→n0, 99 "type8" n1→n0, 99 "type9" n1→n0, 700 of other types.',
+  ]);
+});
+
+test("the messages that a script lost before the story ended are counted", () => {
+  const { sentences, quotes } = tell((run) => {
+    const dropPing = (src: string, dest: string) => {
+      const id = run.wait(1).sendInFlight(src, dest, PING);
+      run.events.push({ kind: "drop", at: run.events.at(-1)?.at ?? 0, id, reason: "loss" });
+    };
+    run.nemesis("harm-links", [["n1", "n0", 0, 0]]);
+    for (let count = 0; count < 3; count++) dropPing("n1", "n0");
+    const last = run.wait(1).send("n0", "n2", PING);
+    dropPing("n1", "n0");
+    return [last];
+  });
+  expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
+  expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
 });
 
 test("a fault that does not fit is named beneath the story", () => {

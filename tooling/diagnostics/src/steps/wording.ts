@@ -1,5 +1,7 @@
 /** The wording of the steps that all workloads share, and of the requests and replies within them. */
+import { abbreviate } from "@gossip-glomers/checkers";
 import {
+  type Disturbance,
   type DropReason,
   type ImpairmentEffect,
   type Nanoseconds,
@@ -9,7 +11,7 @@ import type { ErrorReply } from "../exceptions/client-failure.ts";
 import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
 import { joinWithAnd, pluralize } from "../wording/english.ts";
 import type { BodyValue, HistoryValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
-import { formatTime } from "../wording/time.ts";
+import { formatDuration, formatTime } from "../wording/time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import type { RequestedMicroOp } from "./describe-operation.ts";
 
@@ -22,6 +24,21 @@ interface Link {
 interface InnerStep {
   readonly step: Phrase;
 }
+
+interface LateArrival extends InnerStep {
+  readonly at: Nanoseconds;
+  /** The time since the message was sent. */
+  readonly age: Nanoseconds;
+}
+
+interface TouchedMessages {
+  readonly kind: Disturbance["kind"];
+  readonly groups: readonly TouchedGroup[];
+  /** Zero if none of them was received. */
+  readonly maxAge: Nanoseconds;
+}
+
+type TouchedGroup = { readonly type: string; readonly count: number; readonly links: readonly string[] };
 
 interface ClientRequest {
   readonly client: string;
@@ -68,6 +85,16 @@ interface Conjugation {
 /** The cut links of more nodes do not fit a line. */
 const MAX_LISTED_RECEIVERS = 3;
 
+/** More would not fit the line that counts touched messages. */
+const MAX_LISTED_TYPES = 3;
+const MAX_LISTED_LINKS = 2;
+
+const DISTURBANCE_LABELS: { readonly [kind in Disturbance["kind"]]: string } = {
+  lost: "Also lost",
+  "held-back": "Also held back",
+  repeated: "Also repeated",
+};
+
 const IMPAIRMENT_VERBS: { readonly [effect in ImpairmentEffect]: string } = {
   loss: "lose",
   duplicate: "duplicate",
@@ -112,13 +139,11 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, but the message is late`,
   "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, arriving at ${formatTime(p.at)}`,
-  "step-delivered-twice": (
-    p: InnerStep & { firstAt: Nanoseconds; secondAt: Nanoseconds },
-    renderer: Renderer,
-  ): string =>
-    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.secondAt)}`,
-  "step-held-back": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, but the network holds it back until ${formatTime(p.at)}`,
+  "step-delivered-twice": (p: LateArrival & { firstAt: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.at)}, ` +
+    `by then ${formatDuration(p.age)} old`,
+  "step-held-back": (p: LateArrival, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, held back for ${formatDuration(p.age)}, until ${formatTime(p.at)}`,
   "step-overtaken": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but it is overtaken`,
   "step-undelivered": (
@@ -166,6 +191,13 @@ export const STEP_WORDING = {
     const named = p.named.map(({ step, at }) => `at ${formatTime(at)}, ${renderer.phrase(step)}`);
     const others = p.otherCount === 0 ? [] : [`and ${pluralize(p.otherCount, "further fault")}`];
     return `Not drawn: ${[...named, ...others].join("; ")}.`;
+  },
+  "detail-touched-messages": ({ kind, groups, maxAge }: TouchedMessages): string => {
+    const listed = groups.slice(0, MAX_LISTED_TYPES).map(formatTouchedGroup);
+    const otherCount = groups.slice(MAX_LISTED_TYPES).reduce((sum, { count }) => sum + count, 0);
+    if (otherCount > 0) listed.push(`${otherCount} of other types`);
+    const age = maxAge === 0 ? "" : `, up to ${formatDuration(maxAge)} old`;
+    return `${DISTURBANCE_LABELS[kind]}${age}: ${listed.join(", ")}.`;
   },
   "detail-impairment": (p: { effects: readonly ImpairmentEffect[] }): string =>
     `The network was set to ${joinWithAnd(p.effects.map((effect) => IMPAIRMENT_VERBS[effect]))} some messages.`,
@@ -222,6 +254,12 @@ function formatValue(value: Operand, renderer: Renderer): string {
 
 function formatBodySummary(body: BodySummary): string {
   return "type" in body ? `"${body.type}"` : body.json;
+}
+
+/** `28 "status" n1→n0` */
+function formatTouchedGroup({ type, count, links }: TouchedGroup): string {
+  const where = links.length > MAX_LISTED_LINKS ? `on ${links.length} links` : joinWithAnd(links);
+  return `${count} ${abbreviate(type, MAX_STEP_VALUE_CHARS)} ${where}`;
 }
 
 function formatNonDelivery(reason: DropReason | null, receiver: string): string {

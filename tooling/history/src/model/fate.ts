@@ -26,6 +26,32 @@ export function listFaultsOnMessage(run: Run, message: SendEvent): readonly Faul
   return listFaults(run).filter((fault) => hasTouched(fault, message, fate));
 }
 
+/** Returns the messages that a fault touched, in the order of sending. */
+export function listTouchedMessages(run: Run, fault: Fault): readonly SendEvent[] {
+  return [...run.messages.values()].filter((message) => hasTouched(fault, message, findFate(run, message)));
+}
+
+/** The harm that faults did to a message. */
+export interface Disturbance {
+  readonly kind: "lost" | "held-back" | "repeated";
+  /** When its receiver could read it, or its second copy. Null if that was not before the run ended. */
+  readonly receivedAt: Nanoseconds | null;
+}
+
+/** Returns undefined if no fault lost, repeated or held back the message. */
+export function findDisturbance(run: Run, message: SendEvent): Disturbance | undefined {
+  const fate = findFate(run, message);
+  if (fate.kind === "dropped") return { kind: "lost", receivedAt: null };
+  if (fate.kind === "delivered" && fate.repeatedAt !== null) {
+    return { kind: "repeated", receivedAt: fate.repeatedAt };
+  }
+  const faults = listFaultsOnMessage(run, message);
+  const pause = faults.find(({ kind }) => kind === "pause");
+  if (pause === undefined && !faults.some((fault) => "links" in fault)) return undefined;
+  const receivedAt = fate.kind === "delivered" ? (pause?.to ?? fate.at) : Number.POSITIVE_INFINITY;
+  return { kind: "held-back", receivedAt: Number.isFinite(receivedAt) ? receivedAt : null };
+}
+
 function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
   const { src, dest } = message;
   const reason = fate.kind === "dropped" ? fate.reason : null;
