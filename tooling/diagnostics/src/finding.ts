@@ -5,7 +5,6 @@ import type { OwnTraits } from "./finding/traits.ts";
 import type { Linearization } from "./model/linearization.ts";
 import type { Symptom } from "./model/symptom.ts";
 import { plainStory, type Story } from "./story.ts";
-import type { Claim } from "./wording/claim.ts";
 import type { Phrase } from "./wording/phrase.ts";
 import { render } from "./wording/render.ts";
 
@@ -34,8 +33,6 @@ export interface Finding {
   readonly traits?: OwnTraits;
   /** Equal in two runs whose first cases have the same cause. Absent if the cause is not known. */
   readonly signature?: string;
-  /** Returns the claims of all cases, so that tests can verify them against the trace. */
-  readonly claims?: () => readonly Claim[];
   /** Quoted output, such as the last lines of stderr, followed by the labels of the next few cases. */
   readonly details: readonly string[];
   /** The data from which `summary` and `details` were rendered. The story has its own. */

@@ -11,7 +11,7 @@ import {
 import { expect } from "vitest";
 import type { Finding } from "../src/finding.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";
-import { verifyClaimsOf } from "./proofs/verify-findings.ts";
+import { verifyFactsOf } from "./proofs/verify-findings.ts";
 import { findOverlongStories } from "./story-limits.ts";
 
 const NS_PER_MS = 1e6;
@@ -192,7 +192,7 @@ export class RunBuilder {
   ): readonly Finding[] {
     const options = { availability: null, maelstromCompat, lateness: latenessMs * NS_PER_MS, isCutShort };
     const { findings } = judgeAndDiagnose(runOfEvents(this.events), checker, options);
-    expect([...verifyClaimsOf(findings, this.events), ...findOverlongStories(findings)]).toEqual([]);
+    expect([...verifyFactsOf(findings, this.events), ...findOverlongStories(findings)]).toEqual([]);
     return findings;
   }
 }

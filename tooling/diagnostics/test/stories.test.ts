@@ -38,14 +38,14 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 
   test("can be rendered again from a JSON copy of its phrases", () => {
-    for (const { claims: _, ...finding } of findings) {
+    for (const finding of findings) {
       const copy: Finding = JSON.parse(JSON.stringify(finding));
       expect(copy).toEqual(finding);
       expect(renderFinding(copy, {})).toEqual(finding);
     }
   });
 
-  test("claims nothing false", () => {
+  test("says nothing false", () => {
     const { problems } = verifyFindings(findings, events, chooseDecoder(header.workload, events));
     expect(problems).toEqual([]);
   });

@@ -4,7 +4,7 @@
  */
 import { isClient, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
-import type { Advice } from "../wording/phrase.ts";
+import { type Advice, phrase } from "../wording/phrase.ts";
 
 /** Whether the nodes talk only to clients: neither to each other, nor to a service. */
 export function areNodesIsolated(run: Run): boolean {
@@ -20,5 +20,5 @@ export function areNodesIsolated(run: Run): boolean {
  * @param node the node to name as an example
  */
 export function explainIsolatedNodes(run: Run, node: string, advice?: Advice): Cause | undefined {
-  return areNodesIsolated(run) ? cause({ kind: "no-messages-between-nodes", node }, advice) : undefined;
+  return areNodesIsolated(run) ? cause(phrase("no-messages-between-nodes", { node }), advice) : undefined;
 }

@@ -17,9 +17,8 @@ import {
   type TrackedWrite,
 } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
 import { type Advice, phrase } from "../wording/phrase.ts";
-import type { WriteName } from "./lost-write-claims.ts";
+import type { WriteName } from "./wording.ts";
 
 interface NamedWrite extends TrackedWrite {
   readonly name: WriteName;
@@ -29,9 +28,12 @@ interface NamedWrite extends TrackedWrite {
 export type Reading = Pick<Handling, "node" | "request" | "handlerReplyPosition">;
 
 export interface LostWrite {
+  /** The node whose read lacks the write. */
+  readonly reader: string;
   readonly fate: Fate;
   readonly carriers: Carriers;
-  readonly claim: Claim;
+  /** States the fate, without advice. */
+  readonly cause: Cause;
 }
 
 /** A workload's advice for each fate. */
@@ -43,45 +45,53 @@ export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostW
   // Another node replied, and no forward shows when the read reached it.
   if (request.dest !== node) return undefined;
   const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
-  return fate && { fate, carriers: write.carriers, claim: describeFate(run, write, reading, fate) };
+  return (
+    fate && { reader: node, fate, carriers: write.carriers, cause: describeFate(run, write, reading, fate) }
+  );
 }
 
 /** If the messages cannot be read, the cause says so instead of giving advice. */
-export function explainLoss({ fate, carriers, claim }: LostWrite, adviceByFate: AdviceByFate = {}): Cause {
+export function explainLoss({ fate, carriers, cause }: LostWrite, adviceByFate: AdviceByFate = {}): Cause {
   const isAboutCarrier = fate.kind === "lost" || fate.kind === "late";
   const isGuess = isAboutCarrier && isUnreadable(carriers);
   return {
-    claims: [claim],
+    ...cause,
     advice: isGuess ? phrase("payload-unreadable") : adviceByFate[fate.kind],
     isInternal: fate.kind === "received",
   };
 }
 
-function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate): Claim {
+function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate): Cause {
   const { name, request, carriers } = write;
   const ends = { ...name, origin: request.dest, to: reading.node };
-  const requests = [reading.request.id, request.id];
-  if (fate.kind === "never-sent") return { kind: "write-never-sent", ...ends, messages: requests };
+  const requests = [reading.request, request];
+  if (fate.kind === "never-sent") return { facts: [phrase("write-never-sent", ends)], cited: requests };
 
   const { carrier } = fate;
-  const messages = [...requests, carrier.id];
+  const cited = [...requests, carrier];
+  const message = { from: carrier.src, type: typeOf(carrier) };
   switch (fate.kind) {
     case "received": {
       const from = isClient(carrier.src) ? null : carrier.src;
-      return { kind: "write-ignored", ...name, from, to: reading.node, messages };
+      return { facts: [phrase("write-ignored", { ...name, from, to: reading.node })], cited };
     }
     case "late":
-      return { kind: "write-late", ...ends, from: carrier.src, type: typeOf(carrier), messages };
+      return { facts: [phrase("write-late", { ...ends, ...message })], cited };
     case "lost": {
       const { attempts, isFinal } = fate;
       const loss = { from: carrier.src, reason: findCommonDropReason(run, attempts) };
-      if (!carriers.isCertain || isUnreadable(carriers)) {
-        // A shrunk run has too few messages to prove which of them carry a write.
-        const signature = "write-lost";
-        return { kind: "write-possibly-lost", ...ends, ...loss, type: typeOf(carrier), messages, signature };
-      }
-      const attemptCount = attempts.length;
-      return { kind: "write-lost", ...name, to: reading.node, ...loss, attemptCount, isFinal, messages };
+      const fact =
+        carriers.isCertain && !isUnreadable(carriers)
+          ? phrase("write-lost", {
+              ...name,
+              to: reading.node,
+              ...loss,
+              attemptCount: attempts.length,
+              isFinal,
+            })
+          : phrase("write-possibly-lost", { ...ends, ...loss, ...message });
+      // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
+      return { facts: [fact], cited, signature: "write-lost" };
     }
   }
 }

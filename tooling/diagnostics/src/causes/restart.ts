@@ -26,7 +26,7 @@ export function explainRestart(
   const crash = listCrashes(run, node).find(({ from }) => confirmedAt <= from && from <= repliedAt);
   if (crash === undefined) return undefined;
   return {
-    claims: [{ kind: "killed-in-between", node, at: crash.from }],
+    facts: [phrase("killed-in-between", { node, at: crash.from })],
     advice: phrase("advice-survive-crash"),
     faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash]),
   };

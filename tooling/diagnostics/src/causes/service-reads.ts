@@ -15,8 +15,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import type { ServiceCall } from "../evidence/service-calls.ts";
-import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
+import { type Cause, joinCauses } from "../finding/cause.ts";
 import { bodyValue, phrase } from "../wording/phrase.ts";
 
 /**
@@ -32,8 +31,7 @@ export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause 
   if (read.type !== "read" || missed === undefined) return undefined;
   if (isSameDatum(read.value ?? null, missed.value)) return undefined;
 
-  const claim: Claim = {
-    kind: "stale-service-read",
+  const fact = phrase("stale-service-read", {
     node,
     service,
     ...(key === undefined ? {} : { key }),
@@ -41,10 +39,10 @@ export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause 
     by: missed.node,
     lost: bodyValue(missed.value),
     time: reply.at - missed.reply.at,
-    messages: [missed.request.id, reply.id],
-  };
+  });
   const remedy = service === "seq-kv" ? phrase("advice-refresh-seq-kv") : phrase("advice-ask-service-again");
-  return cause(claim, [phrase("advice-service-may-be-stale", { service }), remedy]);
+  const advice = [phrase("advice-service-may-be-stale", { service }), remedy];
+  return { facts: [fact], cited: [missed.request, reply], advice };
 }
 
 /**
@@ -61,14 +59,13 @@ export function explainNoOpCas(read: ServiceCall, calls: readonly ServiceCall[])
   const cas = calls.find((call) => call.lastRead === read && isSuccessfulNoOpCas(call, read));
   if (staleRead === undefined || cas === undefined) return undefined;
 
-  const succeeded: Claim = {
-    kind: "no-op-cas-succeeded",
+  const succeeded = phrase("no-op-cas-succeeded", {
     node: cas.node,
     service: cas.service,
     value: bodyValue(cas.value),
-    messages: [cas.request.id, cas.reply.id],
-  };
-  return { claims: [...staleRead.claims, succeeded], advice: phrase("advice-no-op-cas-proves-nothing") };
+  });
+  const validation = { facts: [succeeded], cited: [cas.request, cas.reply] };
+  return { ...joinCauses(staleRead, validation), advice: phrase("advice-no-op-cas-proves-nothing") };
 }
 
 function isSuccessfulNoOpCas(call: ServiceCall, read: ServiceCall): boolean {
@@ -96,12 +93,15 @@ export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause 
     .findLast(({ message, position }) => position < repliedAt && isKvService(message.src));
   if (lastContact === undefined) return undefined;
 
-  const claim: Claim = {
-    kind: "read-without-service-call",
+  const fact = phrase("read-without-service-call", {
     node,
     service: lastContact.message.src,
     at: journal.timeAt(lastContact.position),
-    messages: [lastContact.message.id],
+  });
+  return {
+    facts: [fact],
+    cited: [lastContact.message],
+    advice: phrase("advice-cached-reply"),
+    isInternal: true,
   };
-  return { claims: [claim], advice: phrase("advice-cached-reply"), isInternal: true };
 }

@@ -25,9 +25,8 @@ import { findHandling } from "../evidence/handling.ts";
 import { mentions } from "../evidence/message-body.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
-import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
-import { bodyValue, phrase } from "../wording/phrase.ts";
+import { type Cause, joinCauses } from "../finding/cause.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { explainStaleServiceRead } from "./service-reads.ts";
 
 /** Maelstrom's error code for a cas that found another value. */
@@ -52,28 +51,33 @@ function overwritesUnreadValue({ type, isOk, previousUpdate, lastRead }: Service
   return wasUpdatedAfterRead && !isSameDatum(previousUpdate.value, lastRead.value);
 }
 
-/**
- * The kind of the claim is the classification, on which the advice depends too:
- *
- *     writes-reordered        the overwritten update was sent later, but arrived first
- *     overwrote-newer-value   the key changed after the node's last read
- *     overwrote-value         the key had not changed since that read, or the node never read it (`isBlind`)
- */
-function classifyOverwrite(update: ServiceCall, overwritten: ServiceCall): Claim {
+function describeOverwrite(update: ServiceCall, overwritten: ServiceCall): Cause {
   const { lastRead, request } = update;
   const params = getOverwriteParams(update, overwritten);
+  if (wasOvertaken(update, overwritten))
+    return { facts: [phrase("writes-reordered", params)], cited: [overwritten.request, request] };
 
-  // Message ids grow in the order of sending, so the overwritten update overtook this one in the network.
-  if (overwritten.request.id > request.id)
-    return { kind: "writes-reordered", ...params, messages: [overwritten.request.id, request.id] };
+  const effect = describeEffect(update, overwritten);
   if (lastRead === undefined) {
-    const messages = [overwritten.request.id, request.id];
-    return { kind: "overwrote-value", ...params, isBlind: true, messages };
+    const blindWrite = phrase("overwrote-value", { ...params, isBlind: true });
+    return { facts: [blindWrite], cited: [overwritten.request, request], effect };
   }
-  const messages = [overwritten.request.id, lastRead.reply.id, request.id];
   const isUnchangedSinceRead = lastRead.previousUpdate === overwritten;
-  if (isUnchangedSinceRead) return { kind: "overwrote-value", ...params, isBlind: false, messages };
-  return { kind: "overwrote-newer-value", ...params, read: bodyValue(lastRead.value), messages };
+  const fact = isUnchangedSinceRead
+    ? phrase("overwrote-value", { ...params, isBlind: false })
+    : phrase("overwrote-newer-value", { ...params, read: bodyValue(lastRead.value) });
+  return { facts: [fact], cited: [overwritten.request, lastRead.reply, request], effect };
+}
+
+/** Whether the overwritten update was sent later, but arrived first. Message ids grow in the order of sending. */
+function wasOvertaken(update: ServiceCall, overwritten: ServiceCall): boolean {
+  return overwritten.request.id > update.request.id;
+}
+
+/** The step of an overwrite says what was lost, because the body of the write does not show it. */
+function describeEffect(update: ServiceCall, overwritten: ServiceCall): Phrase {
+  const { node, by, value, lost } = getOverwriteParams(update, overwritten);
+  return phrase("step-overwrites", { node, by, value, lost });
 }
 
 function getOverwriteParams(update: ServiceCall, overwritten: ServiceCall) {
@@ -90,21 +94,23 @@ function getOverwriteParams(update: ServiceCall, overwritten: ServiceCall) {
 export function explainOverwrite(update: ServiceCall): Cause | undefined {
   const { previousUpdate: overwritten, lastRead } = update;
   if (overwritten === undefined) return undefined;
-  const claim = classifyOverwrite(update, overwritten);
+  const overwrite = describeOverwrite(update, overwritten);
+  const isReordered = wasOvertaken(update, overwritten);
 
   // A node that overwrites its own update races with itself, which it can prevent without a cas.
   if (overwritten.node === update.node) {
-    if (claim.kind === "writes-reordered") return cause(claim, phrase("advice-wait-before-storing-again"));
+    if (isReordered) return { ...overwrite, advice: phrase("advice-wait-before-storing-again") };
     const hadReadOwnUpdate = lastRead !== undefined && isSameDatum(overwritten.value, lastRead.value);
-    if (!hadReadOwnUpdate) return cause(claim, phrase("advice-finish-one-change-first"));
+    if (!hadReadOwnUpdate) return { ...overwrite, advice: phrase("advice-finish-one-change-first") };
   }
-  if (lastRead === undefined) return cause(claim, phrase("advice-read-first-and-cas"));
-  if (claim.kind !== "overwrote-value") return cause(claim, phrase("advice-cas-would-notice"));
+  if (lastRead === undefined) return { ...overwrite, advice: phrase("advice-read-first-and-cas") };
+  const advice = phrase("advice-cas-would-notice");
+  if (isReordered || lastRead.previousUpdate !== overwritten) return { ...overwrite, advice };
 
   // The key had not changed since the node's read, so either that read was stale, or the node ignored it.
   const staleRead = explainStaleServiceRead(lastRead);
-  if (staleRead === undefined) return cause(claim, phrase("advice-adds-to-last-read"));
-  return { claims: [...staleRead.claims, claim], advice: phrase("advice-cas-would-notice") };
+  if (staleRead === undefined) return { ...overwrite, advice: phrase("advice-adds-to-last-read") };
+  return { ...joinCauses(staleRead, overwrite), advice };
 }
 
 /**
@@ -117,25 +123,22 @@ export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | 
   const input = journal.deliveriesBetween(node, 0, journal.sendPosition(request)).at(-1)?.message;
   if (overwritten === undefined || input === undefined || typeof value !== "number") return undefined;
   if (!isFromPeer(input) || !mentions(input, value)) return undefined;
-  const claim: Claim = {
-    kind: "overwrote-with-relayed-value",
+  const fact = phrase("overwrote-with-relayed-value", {
     ...getOverwriteParams(update, overwritten),
     from: input.src,
     type: typeOf(input),
-    messages: [overwritten.request.id, input.id, request.id],
+  });
+  return {
+    facts: [fact],
+    cited: [overwritten.request, input, request],
+    effect: describeEffect(update, overwritten),
+    advice: phrase("advice-relayed-value-is-old"),
   };
-  return cause(claim, phrase("advice-relayed-value-is-old"));
 }
 
-export function describeRefusedCas({ node, service, from, value, request, reply }: ServiceCall): Claim {
-  return {
-    kind: "cas-refused",
-    node,
-    service,
-    from: bodyValue(from),
-    value: bodyValue(value),
-    messages: [request.id, reply.id],
-  };
+export function describeRefusedCas({ node, service, from, value, request, reply }: ServiceCall): Cause {
+  const fact = phrase("cas-refused", { node, service, from: bodyValue(from), value: bodyValue(value) });
+  return { facts: [fact], cited: [request, reply] };
 }
 
 /**
@@ -160,8 +163,8 @@ export function explainForwardedRefusal(
     .filter((call) => call.node === errorReply.src && (hasFailedPrecondition(call) || hasMissedKey(call)))
     .findLast((call) => isDuringRequest(call) && repeatsError(errorReply, call.reply));
   if (refusal === undefined) return undefined;
-  if (hasMissedKey(refusal)) return { claims: [], advice: phrase("advice-missing-key-is-empty") };
-  return cause(describeRefusedCas(refusal), phrase("advice-retry-instead-of-failing"));
+  if (hasMissedKey(refusal)) return { facts: [], advice: phrase("advice-missing-key-is-empty") };
+  return { ...describeRefusedCas(refusal), advice: phrase("advice-retry-instead-of-failing") };
 }
 
 function hasMissedKey({ type, reply }: ServiceCall): boolean {

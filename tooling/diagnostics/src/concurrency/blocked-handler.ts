@@ -20,11 +20,10 @@ import {
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { messageStep } from "../steps/steps.ts";
-import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import type { WaitParams } from "./claims.ts";
 import { createGoroutineStep, describeLockCall, markAsCause } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
+import type { WaitParams } from "./wording.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
 const RECOVERY_NS: Nanoseconds = 5e9;
@@ -76,14 +75,14 @@ export function explainBlockedHandler(
   if (!isRpcLost && isRecovering(run, node, end)) return null;
 
   const waitParams = describeWait(wait);
-  const claims: Claim[] = [{ kind: "waited-until-end", node, time: age }];
+  const facts: Phrase[] = [phrase("waited-until-end", { node, time: age })];
   const steps = [
     messageStep(run, request),
     markAsCause(createGoroutineStep(node, end - age, wait, phrase("step-handler-waits", waitParams))),
   ];
   const lines = [wait.source];
   if (holder !== null) {
-    claims.push(describeHolder(node, holder));
+    facts.push(describeHolder(node, holder));
     steps.push(
       createGoroutineStep(
         node,
@@ -96,13 +95,13 @@ export function explainBlockedHandler(
     if (holder.wait !== null) lines.push(holder.wait.source);
   }
   if (rpc !== null) {
-    claims.push(describeRpc(rpc));
+    facts.push(describeRpc(rpc));
     steps.push(messageStep(run, rpc.request));
     if (rpc.lost !== undefined) steps.push(messageStep(run, rpc.lost));
   }
   return buildCase({
-    headline: { kind: "handler-blocked", node, type: typeOf(request), ...waitParams, messages: [request.id] },
-    claims,
+    headline: phrase("handler-blocked", { node, type: typeOf(request), ...waitParams }),
+    facts,
     advice: adviseOnWait(wait, holder, rpc),
     steps,
     ...citeLines(lines),
@@ -170,16 +169,16 @@ function describeWait({ on, callee, source }: GoroutineWait): WaitParams {
   return { on, callee, line: formatLine(source) };
 }
 
-function describeHolder(node: string, { lock, hasEnded, wait }: Holder): Claim {
+function describeHolder(node: string, { lock, hasEnded, wait }: Holder): Phrase {
   const hold = { node, mutex: formatExpression(lock.mutex), lockLine: formatLine(lock.source) };
-  if (wait === null) return { kind: "mutex-still-held", ...hold, hasEnded };
-  return { kind: "holder-waits", ...hold, ...describeWait(wait) };
+  if (wait === null) return phrase("mutex-still-held", { ...hold, hasEnded });
+  return phrase("holder-waits", { ...hold, ...describeWait(wait) });
 }
 
-function describeRpc({ request, lost }: OpenRpc): Claim {
-  const params = { type: typeOf(request), to: request.dest, messages: [request.id] };
-  if (lost === undefined) return { kind: "rpc-not-answered", ...params };
-  return { kind: "rpc-lost", ...params, isReplyLost: lost !== request };
+function describeRpc({ request, lost }: OpenRpc): Phrase {
+  const params = { type: typeOf(request), to: request.dest };
+  if (lost === undefined) return phrase("rpc-not-answered", params);
+  return phrase("rpc-lost", { ...params, isReplyLost: lost !== request });
 }
 
 function adviseOnWait(wait: GoroutineWait, holder: Holder | null, rpc: OpenRpc | null): Phrase | undefined {

@@ -28,13 +28,12 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   const pause = findPause(run, node, at);
   const preempted = { source: first.source, message: first.message, resumesAt: pause.end };
   return buildCase({
-    headline: {
-      kind: "data-race",
+    headline: phrase("data-race", {
       expression: formatExpression(write.expression),
       otherKind: other.kind,
       ...lines,
-    },
-    claims: [{ kind: "accessed-at-once", node }],
+    }),
+    facts: [phrase("accessed-at-once", { node })],
     advice: adviseOnRace(race),
     steps: [
       ...listHandledMessageSteps(run, [first.message, second.message]),

@@ -10,12 +10,10 @@ import {
   type Nanoseconds,
   type Run,
 } from "@gossip-glomers/history";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Step } from "../story.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { LockWaitParams } from "./claims.ts";
 import {
   createGoroutineStep,
   describeLockCall,
@@ -23,10 +21,11 @@ import {
   markAsCause,
 } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
+import type { LockWaitParams } from "./wording.ts";
 
 const MAX_LISTED_REQUESTS = 5;
 
-type Description = Pick<ClaimedCase, "headline" | "claims" | "advice">;
+type Description = Pick<CaseDraft, "headline" | "facts" | "advice">;
 
 /** @param at - when the hooks found the deadlock. The age of each call counts back from then. */
 export function explainDeadlock(run: Run, node: string, at: Nanoseconds, deadlock: Deadlock): FindingCase {
@@ -67,31 +66,28 @@ function describeDeadlock(node: string, { cause, waits }: Deadlock): Description
 function describeLeak(node: string, wait: LockWait): Description {
   const { mutex, lockLine, waitLine } = describeWait(wait);
   return {
-    headline: { kind: "mutex-leaked", node, mutex, lockLine },
-    claims: [{ kind: "waits-forever", waitLine }],
+    headline: phrase("mutex-leaked", { node, mutex, lockLine }),
+    facts: [phrase("waits-forever", { waitLine })],
     advice: phrase("advice-defer-unlock", { mutex, isRead: wait.blocker.isRead }),
   };
 }
 
 function describeDoubleLock(node: string, wait: LockWait): Description {
   return {
-    headline: { kind: "locked-twice", node, ...describeWait(wait) },
+    headline: phrase("locked-twice", { node, ...describeWait(wait) }),
     advice: phrase("advice-mutex-not-reentrant"),
   };
 }
 
 function describeCycle(node: string, waits: readonly LockWait[]): Description {
-  const claims = waits.map(
-    (wait): Claim => ({
-      kind: wait.isQueued ? "waits-behind-writer" : "waits-for-mutex",
-      ...describeWait(wait),
-    }),
+  const facts = waits.map((wait) =>
+    phrase(wait.isQueued ? "waits-behind-writer" : "waits-for-mutex", describeWait(wait)),
   );
   // A writer waits for a reader, whose second RLock is queued behind that writer.
   const isRecursiveReadLock = waits.length === 2 && waits.some(({ isQueued }) => isQueued);
   return {
-    headline: { kind: "lock-cycle", node, waitLines: waits.map(({ waiter }) => formatLine(waiter.source)) },
-    claims,
+    headline: phrase("lock-cycle", { node, waitLines: waits.map(({ waiter }) => formatLine(waiter.source)) }),
+    facts,
     advice: phrase(isRecursiveReadLock ? "advice-no-recursive-read-lock" : "advice-one-lock-order"),
   };
 }

@@ -8,7 +8,7 @@ import {
   type SourceLine,
 } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
 import { findOverlongStories } from "../../test/story-limits.ts";
 import { applyExperiments, type Trial } from "../experiments/experiments.ts";
@@ -302,7 +302,7 @@ describe("a preemption", () => {
   function diagnoseAfter(withoutPreemption: Trial | null, run: RunBuilder): readonly Finding[] {
     const experiments = { withoutFaults: null, needed: [], unofficial: [], withoutPreemption };
     const findings = applyExperiments(runOfEvents(run.events), run.diagnose(checkUniqueIds), experiments);
-    expect([...verifyClaimsOf(findings, run.events), ...findOverlongStories(findings)]).toEqual([]);
+    expect([...verifyFactsOf(findings, run.events), ...findOverlongStories(findings)]).toEqual([]);
     return findings;
   }
 

@@ -11,7 +11,6 @@ import { getTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
 import type { Story, StoryStep } from "../story.ts";
-import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
@@ -58,8 +57,7 @@ function appendInterleaving(
 ): Finding {
   const { story } = finding;
   const { preemption } = interleaving;
-  const claims = describeInterleaving(interleaving);
-  const sentences = claims.map(claimToPhrase);
+  const sentences = describeInterleaving(interleaving);
   const lines = listRelevantLines(preemption);
   const details = [...sentences, ...advice, ...quoteLines(lines)];
 
@@ -79,7 +77,6 @@ function appendInterleaving(
       quotes: [...quotes.map((quote) => render(quote)), ...(story.quotes ?? [])],
       phrases: { ...story.phrases, because, quotes: [...quotes, ...story.phrases.quotes] },
     },
-    claims: () => [...(finding.claims?.() ?? []), ...claims],
     details: [...details.map((detail) => render(detail)), ...finding.details],
     phrases: { ...finding.phrases, details: [...details, ...finding.phrases.details] },
   };
@@ -90,31 +87,28 @@ function listRelevantLines({ source, gap }: NodePreemption): readonly SourceLine
   return [gap.unlockCaller, gap.unlock, gap.lockCaller, gap.lock].filter((line) => line !== undefined);
 }
 
-function describeInterleaving({ preemption, overtakingUpdate }: Interleaving): readonly Claim[] {
+function describeInterleaving({ preemption, overtakingUpdate }: Interleaving): readonly Phrase[] {
   const { node, source, duration, gap, message } = preemption;
-  // A background goroutine has no message of its own, so the claims cite that of its overtaker.
-  const citedMessage = message ?? overtakingUpdate?.id;
-  const messages = citedMessage === undefined ? [] : [citedMessage];
-  const pause = { node, line: formatLine(source), time: duration, messages };
-  const pauseClaim: Claim =
+  const pause = { node, line: formatLine(source), time: duration };
+  const pauseFact =
     message === null && overtakingUpdate !== undefined
-      ? { kind: "goroutine-overtaken", ...pause, type: typeOf(overtakingUpdate) }
-      : { kind: "handler-overtaken", ...pause };
-  return gap === null ? [pauseClaim] : [pauseClaim, ...describeGap(gap, messages)];
+      ? phrase("goroutine-overtaken", { ...pause, type: typeOf(overtakingUpdate) })
+      : phrase("handler-overtaken", pause);
+  return gap === null ? [pauseFact] : [pauseFact, ...describeGap(gap)];
 }
 
-function describeGap(gap: LockGap, messages: readonly number[]): readonly Claim[] {
+function describeGap(gap: LockGap): readonly Phrase[] {
   const { mutex, unlock, lock, unlockCaller, lockCaller } = gap;
   const lines = { unlockLine: formatLine(unlock), lockLine: formatLine(lock) };
-  const claims: Claim[] = [{ kind: "locked-in-between", mutex: formatExpression(mutex), ...lines, messages }];
-  if (unlockCaller === undefined && lockCaller === undefined) return claims;
-  claims.push({
-    kind: "gap-between-calls",
-    unlockCallerLine: unlockCaller === undefined ? null : formatLine(unlockCaller),
-    lockCallerLine: lockCaller === undefined ? null : formatLine(lockCaller),
-    messages,
-  });
-  return claims;
+  const facts: Phrase[] = [phrase("locked-in-between", { mutex: formatExpression(mutex), ...lines })];
+  if (unlockCaller === undefined && lockCaller === undefined) return facts;
+  facts.push(
+    phrase("gap-between-calls", {
+      unlockCallerLine: unlockCaller === undefined ? null : formatLine(unlockCaller),
+      lockCallerLine: lockCaller === undefined ? null : formatLine(lockCaller),
+    }),
+  );
+  return facts;
 }
 
 /** Leaves the steps as they are if the story has no room for another. */

@@ -12,7 +12,7 @@ import type { Finding } from "../finding.ts";
 import { FRAME_FORMATS, findOwner } from "../triage/frames.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { LoggedAccess } from "./claims.ts";
+import type { LoggedAccess } from "./wording.ts";
 
 const REPORT_START = "WARNING: DATA RACE";
 
@@ -111,8 +111,8 @@ function explainReport({ node, at, stacks }: RaceReport): FindingCase | null {
   if (later === undefined || earlier === undefined) return null;
   const excerpt = stacks.flatMap((stack) => [stack.header, ...(selectFrame(stack)?.text ?? [])]);
   return buildCase({
-    headline: { kind: "race-logged", earlier, later },
-    claims: [{ kind: "race-logged-by", node }],
+    headline: phrase("race-logged", { earlier, later }),
+    facts: [phrase("race-logged-by", { node })],
     advice: phrase("advice-lock-both-lines"),
     steps: [],
     details: excerpt.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) })),

@@ -24,7 +24,7 @@ export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): r
     const { invocation, completion } = first;
     const steps = [requestStep(run, invocation)];
     if (completion !== null) steps.push(replyStep(run, completion));
-    cases.push(buildCase({ headline: { kind: "last-read-failed", node }, steps, at: invocation.time }));
+    cases.push(buildCase({ headline: phrase("last-read-failed", { node }), steps, at: invocation.time }));
   }
   return buildFindings(run, "no-final-read", "warning", cases);
 }

@@ -8,8 +8,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type LazyCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { nameReader } from "./final-reads.ts";
 
 interface Read {
@@ -26,7 +25,7 @@ interface Read {
 export function warnOfNonmonotonicReads<T extends Read>(
   run: Run,
   reads: readonly T[],
-  describeLoss: (earlier: T, later: T, node: string) => Claim | undefined,
+  describeLoss: (earlier: T, later: T, node: string) => Phrase | undefined,
 ): readonly Finding[] {
   const cases: LazyCase[] = [];
   for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameReader(run, completion))) {

@@ -20,7 +20,7 @@ import { findHandling } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Cause } from "../finding/cause.ts";
+import { type Cause, stateCause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -76,12 +76,12 @@ function explainEarlierReads(
 
 function buildBoundedCase(
   run: Run,
-  kind: "impossible-total" | "stale-total",
+  id: "impossible-total" | "stale-total",
   { read, lowest, highest }: BoundedRead,
 ): FindingCase {
   const node = run.operationEvents.get(read.index)?.node ?? null;
   return buildCase({
-    headline: { kind, node, total: abbreviate(read.value, MAX_TOTAL_CHARS), min: lowest, max: highest },
+    headline: phrase(id, { node, total: abbreviate(read.value, MAX_TOTAL_CHARS), min: lowest, max: highest }),
     at: read.time,
     steps: listWitnessSteps(run, { operations: [describeWrongRead(read)] }),
   });
@@ -99,20 +99,18 @@ function buildWrongTotalCase(
   const total = `${totalOf(first)}`;
   const nodes = reads.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
   const cause = findCause(run, judged[0]);
-  const citesMessage = cause?.claims.some(({ messages = [] }) => messages.length > 0);
+  const citesMessage = (cause?.cited ?? []).length > 0;
   const adds = citesMessage ? [] : findFailedAdd(run, first);
   const related = [...reads, ...indeterminate.slice(0, MAX_INDETERMINATE_ADDS)];
   return buildCase({
-    headline: {
-      kind: "wrong-total",
+    headline: phrase("wrong-total", {
       nodes,
       readCount: reads.length,
       total,
       min: sums.lowest,
       max: sums.highest,
-    },
-    claims: cause?.claims ?? [],
-    advice: cause?.advice,
+    }),
+    ...stateCause(cause),
     steps: listWitnessSteps(run, { operations: [describeWrongRead(first), ...adds], cause }),
     label: phrase("label-total", { nodes: [...new Set(nodes)].sort(), readCount: reads.length, total }),
     at: first.time,

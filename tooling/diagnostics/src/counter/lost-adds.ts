@@ -11,8 +11,7 @@
 import { groupBy, Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts";
 import type { Carriers } from "../evidence/write-fate.ts";
-import type { Cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
+import { type Cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type Add, isAcknowledged, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
 import { listPeerFields, listPeerMessages, type PeerField, readPeerField } from "./peer-fields.ts";
@@ -37,8 +36,8 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
     const carriers = { messages: [message], isCertain: false, isComplete: true };
     const loss = add && locateLossOfAdd(run, add, carriers, read);
     if (loss?.fate.kind !== "lost") continue;
-    const sum: Claim = { kind: "deltas-lost", ...field, to: read.node, sum: shortfall };
-    return { claims: [sum, loss.claim], advice: phrase("advice-resend-and-count-once") };
+    const sum = phrase("deltas-lost", { ...field, to: read.node, sum: shortfall });
+    return { ...joinCauses({ facts: [sum] }, loss.cause), advice: phrase("advice-resend-and-count-once") };
   }
   return undefined;
 }

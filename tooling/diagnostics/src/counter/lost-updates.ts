@@ -13,7 +13,7 @@ import { Journal, type Run } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite, explainRelayedOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
-import type { Cause } from "../finding/cause.ts";
+import { type Cause, joinCauses } from "../finding/cause.ts";
 import { hasDecrements, listAdds, listAddsAt } from "./adds.ts";
 import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
 
@@ -41,7 +41,7 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 function explainOwnOverwrite(run: Run, write: ServiceCall): Cause | undefined {
   const overwrite = explainOverwrite(write);
   const restart = explainRestart(run, write.node, write.previousUpdate?.request.at ?? 0, write.request.at);
-  return overwrite && restart ? { claims: [...overwrite.claims, ...restart.claims] } : overwrite;
+  return overwrite && restart ? joinCauses(overwrite, restart) : overwrite;
 }
 
 /** Whether a plain write replaced another number than the one that its node had read last. */

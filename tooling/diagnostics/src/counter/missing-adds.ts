@@ -4,7 +4,6 @@
  */
 import { Journal, listCrashes, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { isAcknowledged, listAdds, listAddsAt, sumDeltas } from "./adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
@@ -23,8 +22,8 @@ export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | u
     if (!nodes.includes(node)) continue;
     const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => journal.timeAt(arrival) < at);
     if (earlierAdds.every(({ delta }) => delta === 0)) continue;
-    const claim: Claim = { kind: "killed-after-adds", node, at, sum: sumDeltas(earlierAdds) };
-    return cause(claim, phrase("advice-persist-sums"));
+    const fact = phrase("killed-after-adds", { node, at, sum: sumDeltas(earlierAdds) });
+    return cause(fact, phrase("advice-persist-sums"));
   }
   return undefined;
 }
@@ -36,9 +35,9 @@ export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | u
 export function explainPartialSum(run: Run, { node, total }: WrongRead): Cause | undefined {
   const increments = listAdds(run).filter(({ delta }) => delta > 0);
   if (total === sumDeltas(increments)) {
-    return cause({ kind: "total-of-positive-adds", total }, phrase("advice-negative-deltas"));
+    return cause(phrase("total-of-positive-adds", { total }), phrase("advice-negative-deltas"));
   }
-  if (total === sumDeltas(listAddsAt(run, node))) return cause({ kind: "total-of-own-adds", node, total });
+  if (total === sumDeltas(listAddsAt(run, node))) return cause(phrase("total-of-own-adds", { node, total }));
   return undefined;
 }
 
@@ -55,8 +54,12 @@ export function explainConcurrentAdds(run: Run, { node }: WrongRead): Cause | un
   for (const [index, later] of adds.entries()) {
     const earlier = adds[index - 1];
     if (earlier === undefined || earlier.acknowledgement < later.arrival) continue;
-    const claim: Claim = { kind: "adds-overlapped", node, messages: [earlier.request.id, later.request.id] };
-    return cause(claim, phrase("advice-concurrent-adds"));
+    const fact = phrase("adds-overlapped", { node });
+    return {
+      facts: [fact],
+      cited: [earlier.request, later.request],
+      advice: phrase("advice-concurrent-adds"),
+    };
   }
   return undefined;
 }

@@ -13,8 +13,7 @@
 import { Journal, type Run } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
-import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
+import { type Cause, cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasDecrements, isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
 import { listPeerMessages } from "./peer-fields.ts";
@@ -75,7 +74,7 @@ function mayPassAddsOn(run: Run, balances: readonly Balance[]): boolean {
 
 function explainImbalance(run: Run, balance: Balance): Cause {
   const { node, service, changes, addedSum, storedSum, shortfall } = balance;
-  const imbalance: Claim = { kind: "stored-sum-differs", node, service, addedSum, storedSum };
+  const imbalance = phrase("stored-sum-differs", { node, service, addedSum, storedSum });
   const refusedSum = sumDeltas(changes.filter(isFailedCas));
 
   if (hasDecrements(listAddsAt(run, node))) {
@@ -89,7 +88,7 @@ function explainImbalance(run: Run, balance: Balance): Cause {
   const abandoned = findAbandonedCas(changes);
   if (abandoned === undefined) return cause(imbalance);
   return {
-    claims: [imbalance, describeRefusedCas(abandoned)],
+    ...joinCauses(cause(imbalance), describeRefusedCas(abandoned)),
     advice: phrase("advice-keep-delta-until-stored"),
   };
 }

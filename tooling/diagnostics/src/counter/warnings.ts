@@ -59,7 +59,7 @@ function warnOfFallingTotals(run: Run, { reads, impossible }: CounterAnalysis): 
   return warnOfNonmonotonicReads(run, withTotals, (earlier, later, node) => {
     const from = totalOf(earlier.completion);
     const to = totalOf(later.completion);
-    return to < from ? { kind: "total-fell", node, from: `${from}`, to: `${to}` } : undefined;
+    return to < from ? phrase("total-fell", { node, from: `${from}`, to: `${to}` }) : undefined;
   });
 }
 

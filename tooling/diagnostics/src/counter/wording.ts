@@ -1,5 +1,9 @@
-/** Advice, warnings and labels about counters. They need no proof. */
-import { pluralize } from "../wording/english.ts";
+/** The wording of findings about counters. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { listNodes, pluralize } from "../wording/english.ts";
+import { firstWords } from "../wording/excerpts.ts";
+import { formatTime } from "../wording/time.ts";
+import type { PeerField } from "./peer-fields.ts";
 
 interface ReadTotal {
   /** Null in a history without a trace. */
@@ -8,7 +12,68 @@ interface ReadTotal {
   readonly total: string;
 }
 
+interface WrongTotalParams {
+  /** Empty if the run has no trace. */
+  readonly nodes: readonly string[];
+  readonly readCount: number;
+  /** In decimal, because it may be too large for a JSON number. */
+  readonly total: string;
+  /** The least and the greatest acceptable total. They differ if some adds have an unknown outcome. */
+  readonly min: number;
+  readonly max: number;
+}
+
+interface BoundedTotal {
+  /** Null in a history without a trace. */
+  readonly node: string | null;
+  readonly total: string;
+  /** The least and the greatest total that the read could have returned. */
+  readonly min: number;
+  readonly max: number;
+}
+
+interface AtService {
+  readonly node: string;
+  readonly service: string;
+}
+
 export const COUNTER_WORDING = {
+  "wrong-total": (p: WrongTotalParams): string => {
+    const readers = p.nodes.length === 0 ? pluralize(p.readCount, "last read") : listNodes(p.nodes);
+    return `${readers} answered ${p.total}, but the adds sum to ${describeRightTotal(p)}.`;
+  },
+  "impossible-total": (p: BoundedTotal): string => {
+    const isOutOfBounds = Number(p.total) < p.min || Number(p.total) > p.max;
+    const sums = isOutOfBounds
+      ? `the adds could sum to ${describeBound(p)}`
+      : "no choice of the adds had that sum";
+    return `${p.node ?? "A read"} answered ${p.total} when ${sums}.`;
+  },
+  "stale-total": (p: BoundedTotal): string =>
+    `${p.node ?? "A read"} answered ${p.total} when the acknowledged adds had made it ${describeBound(p)}.`,
+  "total-fell": (p: { node: string; from: string; to: string }): string =>
+    `${p.node} answered ${p.from} and then ${p.to}, although no add is negative.`,
+  "last-read-failed": (p: { node: string }): string =>
+    `The last read of ${p.node} did not succeed, so its final state was not checked.`,
+
+  // Which adds are missing
+  "total-of-positive-adds": (p: { total: number }): string =>
+    `${p.total} is the sum of the positive adds alone.`,
+  "total-of-own-adds": (p: { node: string; total: number }): string =>
+    `${p.total} is the sum of the adds at ${p.node} alone.`,
+  "killed-after-adds": (p: { node: string; at: Nanoseconds; sum: number }): string =>
+    `${p.node} was killed at ${formatTime(p.at)}, and lost what was in its memory. Its adds until then summed to ${p.sum}.`,
+  "adds-overlapped": (p: { node: string }): string =>
+    `${p.node} got an add before it had answered the previous one.`,
+
+  // Replication between nodes
+  "deltas-lost": (p: PeerField & { to: string; sum: number }): string =>
+    `Lost "${firstWords(p.type, 2)}" messages to ${p.to} hold ${p.sum}, exactly what is missing.`,
+
+  // Key-value services
+  "stored-sum-differs": (p: AtService & { addedSum: number; storedSum: number }): string =>
+    `${p.node}'s clients added ${p.addedSum}, but its updates of ${p.service} added ${p.storedSum}.`,
+
   "label-total": (p: { nodes: readonly string[]; total: string; readCount: number }): string =>
     `${p.nodes.length === 0 ? pluralize(p.readCount, "last read") : p.nodes.join(", ")} answered ${p.total}`,
   "detail-acknowledged-adds": (p: {
@@ -31,8 +96,6 @@ export const COUNTER_WORDING = {
     `Does it tell all nodes of each add, even the last${p.wasMessageLost ? ", and again if a message is lost" : ""}?`,
   "advice-resend-and-count-once": "Resend until acknowledged, and count each once.",
 
-  // Merging what peers send
-
   // Key-value services
   "advice-keep-delta-until-stored": "Does it keep a delta until the cas that stores it has succeeded?",
 
@@ -49,3 +112,13 @@ export const COUNTER_WORDING = {
   "advice-mark-final-reads":
     "Without final reads, no read may lag, as in Jepsen. If this counter may, mark the reads after it has settled with :final? true.",
 } as const;
+
+function describeBound({ total, min, max }: BoundedTotal): string {
+  return Number(total) > max ? `at most ${max}` : `at least ${min}`;
+}
+
+function describeRightTotal({ total, min, max }: WrongTotalParams): string {
+  if (min === max) return `${min}`;
+  if (Number(total) < min) return `at least ${min}`;
+  return Number(total) > max ? `at most ${max}` : "something else";
+}

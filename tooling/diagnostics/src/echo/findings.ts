@@ -2,7 +2,7 @@
 import { type CompletedCall, type EchoAnalysis, echoOf } from "@gossip-glomers/checkers";
 import { bodyField, exchangeOf, printExactJson, type Run } from "@gossip-glomers/history";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
@@ -60,7 +60,7 @@ function readEcho(run: Run, { completion }: CompletedCall): Operand {
 function locateCall(
   run: Run,
   { invocation, completion }: CompletedCall,
-): Pick<ClaimedCase, "at" | "operations" | "messages"> {
+): Pick<CaseDraft, "at" | "operations" | "messages"> {
   const operations = [invocation.index, completion.index];
   const messages = operations.flatMap((index) => operationMessageIds(run, index));
   return { at: completion.time, operations, messages };

@@ -9,7 +9,7 @@ import type { ExceptionsAnalysis } from "@gossip-glomers/checkers";
 import { findLastExchange, type Operation, type Run } from "@gossip-glomers/history";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { findReasonOfFailure } from "../replies/failed-operation.ts";
@@ -56,12 +56,13 @@ function explainException(run: Run, op: Operation): FindingCase {
   });
 }
 
-function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
+function explainTimeout(run: Run, op: Operation, node: string): CaseDraft {
   const time = op.time - findInvocation(run, op).time;
-  const { claims, steps } = findReasonOfFailure(run, op);
+  const { facts, lines, steps } = findReasonOfFailure(run, op);
   return {
     headline: phrase("request-timed-out", { node, type: op.f, time }),
-    claims,
+    facts,
+    lines,
     advice: describeConsequence(op),
     steps,
     details: [quoteException(op)],
@@ -70,7 +71,7 @@ function explainTimeout(run: Run, op: Operation, node: string): ClaimedCase {
   };
 }
 
-function explainError(run: Run, op: Operation, node: string): ClaimedCase {
+function explainError(run: Run, op: Operation, node: string): CaseDraft {
   const { class: name = "", message = "" } = op.exception ?? {};
   const details = [phrase("detail-exception", { name, text: truncateLine(message) })];
   const common = { advice: describeConsequence(op), steps: [], details };
@@ -79,7 +80,7 @@ function explainError(run: Run, op: Operation, node: string): ClaimedCase {
     return {
       ...common,
       headline: phrase("ended-in-exception", { node, type: op.f }),
-      claims: [phrase("client-reported", { node, excerpt: firstWords(message, MAX_QUOTED_WORDS) })],
+      facts: [phrase("client-reported", { node, excerpt: firstWords(message, MAX_QUOTED_WORDS) })],
     };
   }
   const { request, reply } = findLastExchange(run, op);
@@ -89,7 +90,7 @@ function explainError(run: Run, op: Operation, node: string): ClaimedCase {
     ...common,
     ...thrown,
     ...(refusal && {
-      claims: refusal.claims,
+      facts: refusal.facts,
       steps: listWitnessSteps(run, { operations: [], cause: refusal }),
     }),
     advice: refusal?.advice ?? common.advice,

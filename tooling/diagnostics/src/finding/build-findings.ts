@@ -9,7 +9,6 @@ import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
 import { type CompletedStory, completeStory } from "../steps/complete-story.ts";
 import type { Step, StoryCase, StoryStep } from "../story.ts";
-import type { Claim } from "../wording/claim.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
@@ -33,12 +32,10 @@ export interface FindingCase {
   /** The default is the requests and replies of the operations. */
   readonly messages?: readonly number[];
   readonly details?: readonly Phrase[];
-  /** The claims behind `headline` and `because`, the headline's first. */
-  readonly claims?: readonly Claim[];
   /** The details that the story shows. The default is all of them. */
   readonly quotes?: readonly Phrase[];
-  /** The lines at which goroutines raced or wait. The place of an error is among the claims. */
-  readonly lines?: readonly SourceLocation[];
+  /** The lines at which an error was raised, or at which goroutines raced or wait. */
+  readonly lines?: readonly SourceLocation[] | undefined;
   /** The first case gives these two to its finding. */
   readonly traits?: OwnTraits | undefined;
   readonly signature?: string | undefined;
@@ -86,7 +83,7 @@ export function buildFindings(
   const { steps, quotes: stepQuotes } = completeCase(run, first);
   const quotes = [...ownQuotes, ...stepQuotes];
   const node = findNode(run, first);
-  const failedAt = listFailedLines(first);
+  const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());
   const getDetails = () => [...details, ...getDetailedCases().slice(1).map(getLabel)];
 
@@ -109,7 +106,6 @@ export function buildFindings(
     ...(node === null ? {} : { node }),
     ...(first.traits === undefined ? {} : { traits: first.traits }),
     ...(first.signature === undefined ? {} : { signature: first.signature }),
-    claims: () => lazyCases.flatMap((getCase) => getCase().claims ?? []),
     get operations() {
       return getDetailedCases().flatMap(({ operations = [] }) => operations);
     },
@@ -183,11 +179,6 @@ function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
 
 function getLabel({ label, headline }: FindingCase): Phrase {
   return label ?? headline;
-}
-
-function listFailedLines({ claims = [], lines = [] }: FindingCase): readonly SourceLocation[] {
-  const raised = claims.filter((claim) => claim.kind === "raised-at");
-  return [...raised, ...lines].map(({ file, line }) => ({ file, line }));
 }
 
 function completeCase(run: Run, { headline, steps = [], key }: FindingCase): CompletedStory {

@@ -3,22 +3,52 @@
  * shows it:
  *
  *     if (!areNodesIsolated(run)) return undefined;
- *     return cause({ kind: "no-messages-between-nodes", node }, phrase("advice-replicate-writes"));
+ *     return cause(phrase("no-messages-between-nodes", { node }), phrase("advice-replicate-writes"));
  */
-import type { Claim } from "../wording/claim.ts";
-import type { Advice } from "../wording/phrase.ts";
+import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
+import type { Advice, Phrase } from "../wording/phrase.ts";
 
-/** Why an anomaly happened, and what may fix it. */
-export interface Cause {
-  /** In reading order. The last message that they cite is marked as the root cause. */
-  readonly claims: readonly Claim[];
+/** The part of a cause that a case takes over. Its other fields only choose steps. */
+interface StatedCause {
+  /** In reading order. Their params come from messages, calls and faults of the model. */
+  readonly facts: readonly Phrase[];
   /** No test can verify advice, so it must state nothing about the run. */
   readonly advice?: Advice | undefined;
+  /** Set if different first facts can state the same cause. */
+  readonly signature?: string | undefined;
+  /** The lines at which an error was raised. */
+  readonly lines?: readonly SourceLocation[] | undefined;
+}
+
+/** Why an anomaly happened, and what may fix it. */
+export interface Cause extends StatedCause {
+  /** The messages that show the facts. They become steps, and the last is marked as the root cause. */
+  readonly cited?: readonly SendEvent[];
+  /** Words the step of the last cited message, if its body does not show what it did. */
+  readonly effect?: Phrase | undefined;
   /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
 }
 
-/** Builds a cause with a single claim. */
-export function cause(claim: Claim, advice?: Advice): Cause {
-  return { claims: [claim], advice };
+/** Builds a cause with a single fact. */
+export function cause(fact: Phrase, advice?: Advice): Cause {
+  return { facts: [fact], advice };
+}
+
+/** States one cause after another. The advice for either part may not fit the whole, so it is dropped. */
+export function joinCauses(first: Cause, second: Cause): Cause {
+  const { cited = [] } = second;
+  return {
+    facts: [...first.facts, ...second.facts],
+    cited: [...(first.cited ?? []), ...cited],
+    effect: cited.length > 0 ? second.effect : first.effect,
+    signature: first.signature,
+    lines: [...(first.lines ?? []), ...(second.lines ?? [])],
+  };
+}
+
+/** Returns the fields that `buildCase` needs of a cause, if there is one. */
+export function stateCause(found: Cause | undefined): StatedCause {
+  const { facts = [], advice, signature, lines } = found ?? {};
+  return { facts, advice, signature, lines };
 }

@@ -7,6 +7,7 @@
 import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
+import { phrase } from "../wording/phrase.ts";
 import { explainOmission } from "./missing-records.ts";
 import { buildRecordCase, nameReplier } from "./record-case.ts";
 import { recordParams } from "./records.ts";
@@ -21,7 +22,7 @@ function buildUnseenCase(analysis: LogAnalysis, { key, values, operations }: Log
   const [send, poll] = operations;
   const node = nameReplier(analysis, poll);
   return buildRecordCase(analysis, {
-    headline: { kind: "final-polls-lack-record", node, ...recordParams(record) },
+    headline: phrase("final-polls-lack-record", { node, ...recordParams(record) }),
     record,
     operations,
     cause: send && poll && explainOmission(analysis.run, { ...record, send }, poll),

@@ -20,7 +20,7 @@ export function explainInventedCommits({
     const listing = earlier.findLast((exchange) => exchange.reply === reply);
     const context = [lastCommit, listing].flatMap((exchange) => exchange?.request ?? []);
     return buildCase({
-      headline: { kind: "commit-invented", node: reply.src, key, offset, messages: [reply.id] },
+      headline: phrase("commit-invented", { node: reply.src, key, offset }),
       advice: phrase("advice-list-what-was-committed"),
       steps: [
         ...context.map((message) => messageStep(run, message)),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { explainLostCommits } from "./lost-commits.ts";
 
 type Offsets = { readonly [key: string]: number };
@@ -24,7 +24,7 @@ function list(client: string, node: string, offsets: Offsets): readonly Scripted
 function listWarnings(...exchanges: readonly (readonly ScriptedMessage[])[]): readonly string[] {
   const run = runFromMessages(...exchanges.flat());
   const findings = explainLostCommits(run);
-  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
+  expect(verifyFactsOf(findings, run.events)).toEqual([]);
   return findings.map(({ kind, node }) => `${kind} ${node}`);
 }
 

@@ -69,7 +69,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   const lists = phrase("step-lists-offset", { node: reply.src, key, offset: listing.offset });
   const wrong = { phrase: lists, isWrong: true, isGuilty: true };
   return buildCase({
-    headline: { kind: "commit-forgotten", node, key, offset: commit.offset ?? 0, messages },
+    headline: phrase("commit-forgotten", { node, key, offset: commit.offset ?? 0 }),
     advice: phrase("advice-consumer-rereads"),
     steps: [...context.map((message) => messageStep(run, message)), messageStep(run, reply, wrong)],
     at: reply.at,

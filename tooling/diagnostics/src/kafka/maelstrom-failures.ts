@@ -20,7 +20,6 @@ import {
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { buildRecordCase, nameReplier } from "./record-case.ts";
 import { keyParam, type LogRecord, recordParams } from "./records.ts";
@@ -61,7 +60,7 @@ export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
     if (highest === undefined || highest.offset < MIN_HUGE_OFFSET) continue;
     const { offset } = highest;
     const record = { key, value: highest.values[0] ?? null };
-    const headline: Claim = { kind: "record-has-offset", ...recordParams(record), offset };
+    const headline = phrase("record-has-offset", { ...recordParams(record), offset });
     const operations = findObserver(analysis, key, record.value, offset);
     cases.push(buildRecordCase(analysis, { headline, record, operations }));
   }
@@ -83,19 +82,18 @@ function describeFailure(
   kind: MaelstromFailureKind,
   { offsets = [], operations }: LogCase,
   record: LogRecord,
-): Claim {
+): Phrase {
   switch (kind) {
     case "phantom":
-      return {
-        kind: "unsent-record-polled",
+      return phrase("unsent-record-polled", {
         ...recordParams(record),
         node: nameReplier(analysis, operations[0]),
-      };
+      });
     case "negative-offset":
-      return { kind: "record-has-offset", ...recordParams(record), offset: offsets[0] ?? 0 };
+      return phrase("record-has-offset", { ...recordParams(record), offset: offsets[0] ?? 0 });
     case "only-empty-polls":
-      return { kind: "key-always-polled-empty", key: keyParam(record.key) };
+      return phrase("key-always-polled-empty", { key: keyParam(record.key) });
     case "nothing-polled":
-      return { kind: "no-key-polled" };
+      return phrase("no-key-polled");
   }
 }

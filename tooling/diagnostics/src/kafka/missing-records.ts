@@ -21,7 +21,6 @@ import { explainMissedWrite } from "../causes/missed-write.ts";
 import type { CauseWithFaults } from "../causes/restart.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findPoll, listPolls, readOffset } from "./exchanges.ts";
 import { buildRecordCase, nameClient } from "./record-case.ts";
@@ -91,9 +90,9 @@ export function explainMissingRecord(
   const poll = omittingPoll ?? record.skippingPoll;
   if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
 
-  const headline: Claim = wasPolled(analysis, record)
-    ? { kind: "record-skipped", ...recordParams(record), client: nameClient(analysis, poll) }
-    : { kind: "record-never-polled", ...recordParams(record) };
+  const headline = wasPolled(analysis, record)
+    ? phrase("record-skipped", { ...recordParams(record), client: nameClient(analysis, poll) })
+    : phrase("record-never-polled", recordParams(record));
   return buildRecordCase(analysis, {
     headline,
     record,
@@ -121,7 +120,7 @@ function explainRecordWithoutPoll(analysis: LogAnalysis, record: SentRecord): Fi
   const { history } = analysis.run;
   const failedPolls = history.filter(({ type, f }) => type === "info" && f === "poll");
   return buildRecordCase(analysis, {
-    headline: { kind: "record-never-polled", ...recordParams(record) },
+    headline: phrase("record-never-polled", recordParams(record)),
     record,
     operations: [record.send, ...failedPolls.slice(0, MAX_SHOWN_FAILED_POLLS)],
     // Only the end of the run shows that no client got the record.

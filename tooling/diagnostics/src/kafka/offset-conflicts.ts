@@ -40,13 +40,12 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
   const operations = logCase.operations.toSorted((a, b) => a.time - b.time);
   const shownRecords = records.filter(({ send }) => operations.includes(send));
   return buildRecordCase(analysis, {
-    headline: {
-      kind: "offset-shared",
+    headline: phrase("offset-shared", {
       nodes: [...new Set(handlers)].sort(),
       key: keyParam(key),
       offset,
       recordCount: values.length,
-    },
+    }),
     record: records[0] ?? { key, value: values[0] ?? null },
     operations,
     cause: explainReusedOffset(analysis.run, key, shownRecords),
@@ -90,11 +89,11 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   }
 
   return buildRecordCase(analysis, {
-    headline: { kind: "record-duplicated", ...recordParams(record), offsetCount: offsets.length },
+    headline: phrase("record-duplicated", { ...recordParams(record), offsetCount: offsets.length }),
     record,
     // A send whose outcome is unknown has no offset, so the anomaly does not list it.
     operations: [...new Set([...(sent === undefined ? [] : [sent.send]), ...operations])],
-    cause: { claims: [], advice: phrase("advice-deduplicate-appends") },
+    cause: { facts: [], advice: phrase("advice-deduplicate-appends") },
   });
 }
 
@@ -113,7 +112,7 @@ function explainMovedRecord(
   const records = rival === undefined ? [record] : [record, rival];
   const params = recordParams(record);
   return buildRecordCase(analysis, {
-    headline: { kind: "record-moved", ...params, node, sentOffset: record.offset, polledOffset },
+    headline: phrase("record-moved", { ...params, node, sentOffset: record.offset, polledOffset }),
     record,
     operations: [...records.map(({ send }) => send), poll],
     cause: explainReusedOffset(analysis.run, record.key, records),

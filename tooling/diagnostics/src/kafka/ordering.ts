@@ -6,7 +6,6 @@ import type { CasesByType, LogAnalysis, LogCase } from "@gossip-glomers/checkers
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findPoll, readOffset } from "./exchanges.ts";
 import { buildRecordCase, labelRecord, nameClient, nameReplier } from "./record-case.ts";
@@ -25,9 +24,9 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
   const poll = operations.at(-1);
   const client = poll === undefined ? "a client" : nameClient(analysis, poll);
   const params = { ...recordParams({ key, value }), client };
-  const headline: Claim = isRepetition(logCase)
-    ? { kind: "record-polled-again", ...params }
-    : { kind: "record-polled-out-of-order", ...params, previousValue: valueParam(previousValue) };
+  const headline = isRepetition(logCase)
+    ? phrase("record-polled-again", params)
+    : phrase("record-polled-out-of-order", { ...params, previousValue: valueParam(previousValue) });
   return buildRecordCase(analysis, {
     headline,
     // Without a value, the steps show the order of the offsets instead of one record.
@@ -46,19 +45,19 @@ function isRepetition({ size }: LogCase): boolean {
 function findCauseOfDisorder({ run }: LogAnalysis, logCase: LogCase): Cause | undefined {
   const { key, operations } = logCase;
   const isUnsortedReply = operations.length === 1 && !isRepetition(logCase);
-  if (isUnsortedReply) return { claims: [], advice: phrase("advice-sort-by-offset") };
+  if (isUnsortedReply) return { facts: [], advice: phrase("advice-sort-by-offset") };
   const poll = operations.at(-1);
   const exchange = poll && findPoll(run, poll.index, String(key));
   const firstOffset = readOffset(exchange?.pairs[0]);
   const startsEarly = firstOffset !== undefined && firstOffset < (exchange?.offset ?? 0);
-  return startsEarly ? { claims: [], advice: phrase("advice-poll-starts-at-offset") } : undefined;
+  return startsEarly ? { facts: [], advice: phrase("advice-poll-starts-at-offset") } : undefined;
 }
 
 /** A client's later send to a key got an offset that is not above that of its earlier one. */
 export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, operations } = logCase;
   return buildRecordCase(analysis, {
-    headline: { kind: "send-offsets-decreased", key: keyParam(key) },
+    headline: phrase("send-offsets-decreased", { key: keyParam(key) }),
     record: { key, value: values[0] ?? null },
     operations,
   });
@@ -69,10 +68,10 @@ export function explainAbortedRead(analysis: LogAnalysis, { key, values, operati
   const record = { key, value: values[0] ?? null };
   const node = nameReplier(analysis, operations.at(-1));
   return buildRecordCase(analysis, {
-    headline: { kind: "failed-send-polled", ...recordParams(record), node },
+    headline: phrase("failed-send-polled", { ...recordParams(record), node }),
     record,
     operations,
-    cause: { claims: [], advice: phrase("advice-failed-send-has-no-effect") },
+    cause: { facts: [], advice: phrase("advice-failed-send-has-no-effect") },
   });
 }
 
@@ -89,10 +88,10 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
   const isEmpty = type === "empty-transaction-graph";
   const advice = isEmpty ? phrase("advice-maelstrom-calls-invalid") : phrase("advice-operations-form-cycle");
   const findingCase = buildRecordCase(analysis, {
-    headline: isEmpty ? { kind: "no-sent-record-polled" } : { kind: "record-polled-before-send" },
+    headline: isEmpty ? phrase("no-sent-record-polled") : phrase("record-polled-before-send"),
     record: WHOLE_RUN,
     operations: smallest.operations,
-    cause: { claims: [], advice },
+    cause: { facts: [], advice },
   });
   return buildFindings(analysis.run, type, "error", [findingCase], { omittedCount: cases.length - 1 });
 }

@@ -12,10 +12,9 @@
  * that returns its case, and call it in `findPollPattern`.
  */
 import { bodyField, groupBy, isExactList, type Run } from "@gossip-glomers/history";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { messageStep } from "../steps/steps.ts";
-import type { Claim } from "../wording/claim.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import {
   type AcknowledgedExchange,
@@ -71,7 +70,7 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   if (second === undefined) return undefined;
 
   return buildCase({
-    headline: { kind: "all-sends-got-one-offset", count: sends.length, offset },
+    headline: phrase("all-sends-got-one-offset", { count: sends.length, offset }),
     advice: phrase("advice-log-must-grow"),
     steps: [
       messageStep(run, first.request),
@@ -99,8 +98,8 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   if (last === undefined || pollCount < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, last, phrase("polled-nothing", { key: last.poll.key }), {
-    headline: { kind: "all-polls-empty" },
-    claims: [{ kind: "polls-asked-for-acknowledged-records", pollCount }],
+    headline: phrase("all-polls-empty"),
+    facts: [phrase("polls-asked-for-acknowledged-records", { pollCount })],
     advice: phrase("advice-send-and-poll-share-log"),
   });
 }
@@ -127,8 +126,8 @@ function explainSwappedPairs(
   if (first === undefined || countRecords(examples) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, first, quotePair(first), {
-    headline: { kind: "all-pairs-swapped" },
-    claims: [describePair(first)],
+    headline: phrase("all-pairs-swapped"),
+    facts: [describePair(first)],
     advice: phrase("advice-offset-comes-first"),
   });
 }
@@ -155,8 +154,8 @@ function explainShiftedOffsets(
   if (countRecords(examples) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, first, quotePair(first), {
-    headline: { kind: "all-offsets-shifted", shift },
-    claims: [describePair(first)],
+    headline: phrase("all-offsets-shifted", { shift }),
+    facts: [describePair(first)],
     advice: phrase("advice-count-offsets-alike"),
   });
 }
@@ -187,14 +186,13 @@ function countRecords(examples: readonly Example[]): number {
   return new Set(examples.map(({ send }) => send)).size;
 }
 
-function describePair({ send, poll, offset, value }: PairExample): Claim {
-  return {
-    kind: "pair-differs-from-send",
+function describePair({ send, poll, offset, value }: PairExample): Phrase {
+  return phrase("pair-differs-from-send", {
     node: poll.reply.src,
     key: poll.key,
     pair: bodyValue([offset, value]),
     expected: bodyValue([send.offset, bodyField(send.request, "msg") ?? null]),
-  };
+  });
 }
 
 function quotePair({ poll, offset, value }: PolledPair): Phrase {
@@ -206,7 +204,7 @@ function buildPatternCase(
   run: Run,
   { send, poll }: Example,
   content: Phrase,
-  pattern: Pick<ClaimedCase, "headline" | "claims" | "advice">,
+  pattern: Pick<CaseDraft, "headline" | "facts" | "advice">,
 ): FindingCase {
   const pollReply = phrase("step-poll-reply", {
     node: poll.reply.src,

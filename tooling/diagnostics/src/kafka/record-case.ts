@@ -9,15 +9,15 @@ import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import type { CauseWithFaults } from "../causes/restart.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { stateCause } from "../finding/cause.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
-import type { Claim } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findPoll } from "./exchanges.ts";
 import { findSentRecord, keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
 import type { OffsetRange } from "./wording.ts";
 
 interface RecordAnomaly {
-  readonly headline: Claim;
+  readonly headline: Phrase;
   /** Its value is null if the anomaly concerns a whole key, and its key too if it concerns the whole run. */
   readonly record: LogRecord;
   /** The operations that contradict each other. The last one reveals the anomaly, and is marked as wrong. */
@@ -36,7 +36,7 @@ const MAX_SHOWN_OPERATIONS = 6;
 const MAX_LISTED_RANGES = 4;
 
 export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): FindingCase {
-  const { headline, record, operations, cause = { claims: [] } } = anomaly;
+  const { headline, record, operations, cause } = anomaly;
   const last = operations.at(-1);
   const shown = operations
     .slice(0, MAX_SHOWN_OPERATIONS)
@@ -46,8 +46,7 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
   // Without its `messages`, the finding lists those of all operations, including the ones that have no step.
   const { messages: _, ...findingCase } = buildCase({
     headline,
-    claims: cause.claims,
-    advice: cause.advice,
+    ...stateCause(cause),
     steps: listWitnessSteps(analysis.run, { operations: shown, cause, key }),
     label: anomaly.label ?? labelRecord(record),
     at: anomaly.at ?? last?.time ?? 0,

@@ -1,4 +1,6 @@
-/** The advice, labels and steps about Kafka-style logs. */
+/** The wording of findings about Kafka-style logs. */
+import { endSentence, formatTimes, listNodes } from "../wording/english.ts";
+import { quoteExcerpt } from "../wording/excerpts.ts";
 import type { BodyValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
 import { formatBodyValue, formatOperand } from "../wording/values.ts";
 import type { RecordParams } from "./records.ts";
@@ -18,27 +20,122 @@ interface PollReply {
   readonly content: Phrase;
 }
 
+interface RecordAtNode extends RecordParams {
+  readonly node: string;
+}
+
+interface RecordAtClient extends RecordParams {
+  readonly client: string;
+}
+
+/** The node is null in a history without a trace. */
+interface PolledRecord extends RecordParams {
+  readonly node: string | null;
+}
+
 export const KAFKA_WORDING = {
   // Patterns in all polls
+  "all-sends-got-one-offset": (p: { count: number; offset: number }): string =>
+    `All ${p.count} acknowledged sends got offset ${p.offset}.`,
+  "all-polls-empty": "No poll ever returned a message, of any key.",
+  "all-pairs-swapped": "Polls return each message as [value, offset] instead of [offset, value].",
+  "all-offsets-shifted": (p: { shift: number }): string =>
+    `Polls show each message ${Math.abs(p.shift)} ${p.shift > 0 ? "above" : "below"} the offset that its send returned.`,
+
+  // Conflicting offsets
+  /** `nodes` is empty unless every one of the records was acknowledged with this offset. */
+  "offset-shared": (p: {
+    nodes: readonly string[];
+    key: string;
+    offset: number;
+    recordCount: number;
+  }): string => {
+    const records = `${p.recordCount === 2 ? "two" : p.recordCount} messages`;
+    return p.nodes.length === 0 || p.nodes.length > 2
+      ? `Offset ${p.offset} of key ${p.key} went to ${records}.`
+      : `${listNodes(p.nodes)} gave offset ${p.offset} of key ${p.key} to ${records}.`;
+  },
+  "record-duplicated": (p: RecordParams & { offsetCount: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} appears ${formatTimes(p.offsetCount)}, at different offsets.`,
+  "record-moved": (
+    p: RecordAtNode & { sentOffset: number; polledOffset: number },
+    renderer: Renderer,
+  ): string =>
+    `Value ${formatRecord(p, renderer)} got offset ${p.sentOffset}, but ${p.node} shows it at offset ${p.polledOffset}.`,
+
+  // Missing records
+  "record-skipped": (p: RecordAtClient, renderer: Renderer): string =>
+    `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
+  "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
+    `No successful poll showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+  "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
+    `The last polls ${p.node === null ? "of a client" : `at ${p.node}`} lack value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+
+  // Order and outcome
+  "record-polled-out-of-order": (
+    p: RecordAtClient & { previousValue: Operand },
+    renderer: Renderer,
+  ): string =>
+    endSentence(
+      `${p.client} got value ${formatRecord(p, renderer)} after the later value ${formatOperand(p.previousValue, renderer)}`,
+    ),
+  "record-polled-again": (p: RecordAtClient, renderer: Renderer): string =>
+    `${p.client} got value ${formatRecord(p, renderer)} more than once in a row.`,
+  "send-offsets-decreased": (p: { key: string }): string =>
+    `A client's later message to key ${p.key} did not get a higher offset.`,
+  "failed-send-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, though its send had been refused.`,
+  "record-polled-before-send": "Polls showed messages before they can have been sent.",
+  "no-sent-record-polled": "No poll ever returned a message that was sent, so nothing could be checked.",
+
+  // Histories that Maelstrom cannot analyse
+  "unsent-record-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, which nobody sent.`,
+  "record-has-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} has offset ${p.offset}.`,
+  "key-always-polled-empty": (p: { key: string }): string =>
+    `Polls always got an empty list for key ${p.key}.`,
+  "no-key-polled": "No successful poll had a key, so nothing was checked.",
+
+  // Committed offsets
+  "commit-invented": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} listed offset ${p.offset} for key ${quoteExcerpt(p.key, 1)}, which nobody had committed.`,
+  "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
+
+  // Evidence for a pattern
+  "polls-asked-for-acknowledged-records": (p: { pollCount: number }): string =>
+    `${p.pollCount} polls asked a node for messages that it had already acknowledged.`,
+  "pair-differs-from-send": (p: {
+    node: string;
+    key: string;
+    pair: BodyValue;
+    expected: BodyValue;
+  }): string =>
+    endSentence(
+      `For key ${p.key}, ${p.node} returned ${formatBodyValue(p.pair)} instead of ${formatBodyValue(p.expected)}`,
+    ),
+
+  // Advice: patterns in all polls
   "advice-send-and-poll-share-log": "Does send really store the message, and where poll looks it up?",
   "advice-log-must-grow":
     "Each message of a key needs a higher offset. Does a send keep the earlier messages?",
   "advice-offset-comes-first": "Put the offset first.",
   "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
 
-  // Conflicting offsets
+  // Advice: conflicting offsets
   "advice-one-source-of-offsets":
     "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
   "advice-deduplicate-appends":
     "A message must be appended once, even if it is retried or resent, and keep its offset.",
 
-  // Missing records
+  // Advice: missing records
   "advice-hold-back-later-records":
     "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
   "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
   "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
 
-  // Order and outcome
+  // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
   "advice-failed-send-has-no-effect": "A refused request must have no effect.",
@@ -46,14 +143,14 @@ export const KAFKA_WORDING = {
     "Each of these operations should have come before the next, and the last before the first.",
   "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
 
-  // Histories that Maelstrom cannot analyse
+  // Advice: histories that Maelstrom cannot analyse
   "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on that and says unknown.",
   "advice-count-from-zero": "Count from 0.",
   "advice-omit-empty-keys": "Leave a key without messages out of the answer.",
   "advice-avoid-huge-offsets":
     "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
 
-  // Committed offsets
+  // Advice: committed offsets
   "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
 
@@ -88,7 +185,7 @@ export const KAFKA_WORDING = {
 } as const;
 
 /** `5 of key 9` */
-export function formatRecord({ key, value }: RecordParams, renderer: Renderer): string {
+function formatRecord({ key, value }: RecordParams, renderer: Renderer): string {
   return `${formatOperand(value, renderer)} of key ${key}`;
 }
 

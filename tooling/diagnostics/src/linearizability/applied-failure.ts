@@ -29,12 +29,10 @@ import { namesKey } from "../evidence/service-calls.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import {
   type Conflict,
   carriesUpdate,
-  citeRequests,
   describeCall,
   listRegisterCalls,
   type RegisterCall,
@@ -188,18 +186,15 @@ function cutOffAfter(ops: readonly RegisterOp[], index: number): readonly Regist
 export function explainAppliedFailure(run: Run, failure: AppliedFailure): FindingCase {
   const { update, code, accepted, rejected, observer } = failure;
   const { src: node, dest: receiver } = accepted.request;
-  const headline: Claim = {
-    kind: "register-failed-update-applied",
+  const headline = phrase("register-failed-update-applied", {
     key: formatValue(update.key),
     operation: { ...summarizeCall(run, update), node },
     isObserved: observer !== undefined,
-    messages: citeRequests(update, ...(observer === undefined ? [] : [observer])),
-  };
-  const messages = [...citeRequests(update), accepted.request.id, accepted.reply.id];
+  });
   const attempts = rejected === undefined ? [accepted] : [accepted, rejected];
   return buildCase({
     headline,
-    claims: [{ kind: "register-update-passed-on", node, receiver, code, messages }],
+    facts: [phrase("register-update-passed-on", { node, receiver, code })],
     advice: phrase(
       rejected === undefined ? "advice-unknown-outcome-is-error-0" : "advice-deduplicate-retries",
     ),

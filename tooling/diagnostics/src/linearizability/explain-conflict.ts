@@ -21,6 +21,7 @@ import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { stateCause } from "../finding/cause.ts";
 import { describeStates } from "../model/findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -116,8 +117,7 @@ function presentConflict(
   ];
   return buildCase({
     headline: describeResult(run, unlinearizable),
-    claims: cause?.claims ?? [],
-    advice: cause?.advice,
+    ...stateCause(cause),
     steps: listWitnessSteps(run, { operations, cause, key }),
     at: unlinearizable.end.time,
     operations: [...partners, unlinearizable].map(({ end }) => end.index),

@@ -25,10 +25,9 @@ import { listRoundTripPeers } from "../evidence/handler-activity.ts";
 import type { Handling } from "../evidence/handling.ts";
 import { hasOpaqueText } from "../evidence/message-body.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
-import { type Cause, cause } from "../finding/cause.ts";
-import type { Claim } from "../wording/claim.ts";
+import { type Cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
-import { carriesUpdate, citeRequests, type RegisterCall } from "./operations.ts";
+import { carriesUpdate, type RegisterCall } from "./operations.ts";
 
 /** An operation that missed an update, and how nodes handled both. */
 interface MissedUpdate {
@@ -62,7 +61,7 @@ export function explainLocalAnswer(run: Run, stale: RegisterCall, update: Regist
 /** The node executed the update itself, so its reads seem to use another copy than its updates. */
 function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefined {
   if (missed.stale.f !== "read" || mayHaveBeenReverted(run, missed)) return undefined;
-  return cause(stateNoRoundTrip(missed), phrase("advice-reads-use-same-copy"));
+  return { ...stateNoRoundTrip(missed), advice: phrase("advice-reads-use-same-copy") };
 }
 
 function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefined {
@@ -71,27 +70,23 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
   if (loss === undefined) {
     // The node may have had the update. A cas may then have gone wrong in its comparison instead.
     if (missed.stale.f !== "read") return undefined;
-    return cause(noRoundTrip, phrase("advice-same-node-or-majority"));
+    return { ...noRoundTrip, advice: phrase("advice-same-node-or-majority") };
   }
-  const claims = [noRoundTrip, loss.claim];
+  const both = joinCauses(noRoundTrip, loss.cause);
   // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
   if (loss.fate.kind === "lost" && reachedMajority(run, missed)) {
-    return { claims, advice: phrase("advice-lagging-node-must-not-answer"), isInternal: true };
+    return { ...both, advice: phrase("advice-lagging-node-must-not-answer"), isInternal: true };
   }
   return {
-    claims,
+    ...both,
     advice: phrase("advice-same-node-or-majority"),
     isInternal: loss.fate.kind === "never-sent",
   };
 }
 
-function stateNoRoundTrip({ stale, staleHandling }: MissedUpdate): Claim {
-  return {
-    kind: "register-no-round-trip",
-    node: staleHandling.node,
-    f: stale.f,
-    messages: citeRequests(stale),
-  };
+function stateNoRoundTrip({ stale, staleHandling }: MissedUpdate): Cause {
+  const fact = phrase("register-no-round-trip", { node: staleHandling.node, f: stale.f });
+  return { facts: [fact], cited: stale.request === undefined ? [] : [stale.request] };
 }
 
 /** Whether a message may have brought the old value back to the node that had executed the update itself. */

@@ -29,7 +29,7 @@ import { findHandling, type Handling, nameHandler } from "../evidence/handling.t
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { StepOverrides } from "../steps/steps.ts";
 import type { WitnessOperation } from "../steps/witness-steps.ts";
-import type { OperationSummary } from "./claims.ts";
+import type { OperationSummary } from "./wording.ts";
 
 /**
  * `invokedAt` and `completedAt` are positions in the trace, or indices in the history if there is no trace.
@@ -116,11 +116,6 @@ export function summarizeCall(
     found: f === "write" ? null : formatValue(expected),
     written: f === "read" ? null : formatValue(newValue),
   };
-}
-
-/** The ids of the clients' requests. A claim cites them, so that its proof can find the operations. */
-export function citeRequests(...calls: readonly RegisterCall[]): readonly number[] {
-  return calls.flatMap(({ request }) => request?.id ?? []);
 }
 
 /** An operation of unknown outcome has no reply to show. */

@@ -21,7 +21,7 @@ import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findAppliedFailure, reportsState } from "./applied-failure.ts";
-import { citeRequests, describeCall, listRegisterCalls, type RegisterCall } from "./operations.ts";
+import { describeCall, listRegisterCalls, type RegisterCall } from "./operations.ts";
 
 /** Knossos takes a read of null for one without a result, so a node that always answers null passes. */
 export function warnOfNullReads(run: Run): readonly Finding[] {
@@ -32,12 +32,11 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
   // A history without a trace may come from any database, to which Maelstrom's error codes mean nothing.
   const advice = run.events.length === 0 ? [] : [phrase("advice-answer-with-error-20")];
   const explained = buildCase({
-    headline: {
-      kind: "register-null-reads",
+    headline: phrase("register-null-reads", {
       count: nullReads.length,
       readCount: reads.length,
       node: nameHandler(run, first),
-    },
+    }),
     advice: [phrase("null-reads-unchecked"), ...advice],
     steps: [],
     at: first.time,
@@ -64,16 +63,9 @@ export function warnOfMissingKeys(run: Run): readonly Finding[] {
 
 function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): FindingCase {
   const value = formatValue(update.newValue);
-  const messages = citeRequests(update, read);
   const node = nameErrorSource(run, read);
   return buildCase({
-    headline: {
-      kind: "register-key-reported-missing",
-      node,
-      key: formatValue(read.key),
-      value,
-      messages,
-    },
+    headline: phrase("register-key-reported-missing", { node, key: formatValue(read.key), value }),
     advice: explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: listWitnessSteps(run, {
       operations: [describeCall(read, { isWrong: true }), describeCall(update)],
@@ -95,12 +87,10 @@ export function warnOfReadsWithError22(run: Run): readonly Finding[] {
 
 function explainReadWithError22(run: Run, read: RegisterCall): FindingCase {
   return buildCase({
-    headline: {
-      kind: "register-read-got-error-22",
+    headline: phrase("register-read-got-error-22", {
       node: nameErrorSource(run, read),
       key: formatValue(read.key),
-      messages: citeRequests(read),
-    },
+    }),
     advice: phrase("advice-only-cas-has-precondition"),
     steps: listWitnessSteps(run, { operations: [describeCall(read, { isWrong: true })] }),
     at: read.end.time,

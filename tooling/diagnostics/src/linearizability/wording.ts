@@ -1,7 +1,9 @@
-/** The wording of advice, of steps, and of what restates the checker's result. Claims are in claims.ts. */
+/** The wording of findings about registers. */
+
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { printOutcome } from "../model/wording.ts";
+import { pluralize } from "../wording/english.ts";
 import type { Phrase, Renderer } from "../wording/phrase.ts";
 import { formatTime } from "../wording/time.ts";
 
@@ -19,7 +21,52 @@ interface RegisterResult {
   readonly outcome: DescribedOutcome;
 }
 
+export interface OperationSummary {
+  /** The result of a read, or the `from` of a cas. Null for a write. */
+  readonly found: string | null;
+  /** The value of a write, or the `to` of a cas. Null for a read. */
+  readonly written: string | null;
+  /** The node that executed the operation, or `process 3` for a history without a trace. */
+  readonly node: string;
+}
+
+interface OperationOnKey {
+  readonly key: string;
+  readonly operation: OperationSummary;
+}
+
+interface ValueAtNode {
+  readonly node: string;
+  readonly key: string;
+  readonly value: string;
+}
+
 export const REGISTER_WORDING = {
+  "register-no-round-trip": (p: { node: string; f: string }): string =>
+    `${p.node} handled the ${p.f} without a round trip to another node.`,
+  "register-failed-update-applied": ({
+    key,
+    operation,
+    isObserved,
+  }: OperationOnKey & { isObserved: boolean }): string => {
+    const { node, found, written } = operation;
+    const request =
+      found === null ? `write ${written} to key ${key}` : `change key ${key} from ${found} to ${written}`;
+    return `${node} refused to ${request}, but ${isObserved ? "that value appeared" : "the change was accepted"}.`;
+  },
+  "register-update-passed-on": (p: { node: string; receiver: string; code: number }): string =>
+    `Error ${p.code} promises that nothing changed, but ${p.receiver} accepted the change from ${p.node}.`,
+
+  "register-key-reported-missing": (p: ValueAtNode): string =>
+    `${p.node} said that key ${p.key} does not exist, although the key had held ${p.value}.`,
+  "register-read-got-error-22": (p: { node: string; key: string }): string =>
+    `${p.node} answered a read of key ${p.key} with error 22.`,
+  "register-null-reads": (p: { count: number; readCount: number; node: string }): string => {
+    const reads =
+      p.count === p.readCount ? "Every successful read" : `${pluralize(p.count, "read")} of ${p.readCount}`;
+    return `${reads} got null, the first from ${p.node}.`;
+  },
+
   // The rule that was broken
   "advice-only-cas-has-precondition": "Only a cas has a precondition; a missing key is error 20.",
   "advice-answer-with-error-20": "Answer a missing key with error 20.",

@@ -18,7 +18,6 @@ import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
-import { type Claim, claimToPhrase } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
@@ -125,12 +124,13 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
 
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   const kill = findKill(run, calls);
-  const claims = [...(kill?.claims ?? []), ...describeDuplicate(duplicate)];
+  const facts = [...(kill?.facts ?? []), ...describeDuplicate(duplicate)];
+  const cited = duplicate === null ? [] : [duplicate.message];
   // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
-  const failure = claims.length > 0 ? null : findSuspectFailure(run, counterexample);
+  const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
   let because = fitWordLimit(
     describeState(deadEnd, lastUpdate),
-    claims.map(claimToPhrase),
+    facts,
     kill && phrase("advice-save-before-reply"),
     describeWitness(counterexample),
   );
@@ -146,9 +146,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   return {
     headline,
     because,
-    claims,
-    signature: claims[0]?.kind,
-    steps: listWitnessSteps(run, { operations: shown, cause: { ...kill, claims, isInternal: true } }),
+    signature: facts[0]?.id,
+    steps: listWitnessSteps(run, { operations: shown, cause: { ...kill, facts, cited, isInternal: true } }),
     operations: [...new Set(operations.map(endIndex))],
     details: isHeadlineComplete ? [] : quoteStates(deadEnd, abbreviate),
   };
@@ -245,10 +244,10 @@ function findKill(run: Run, calls: readonly DescribedCall[]): CauseWithFaults | 
   return undefined;
 }
 
-function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Claim[] {
+function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Phrase[] {
   if (duplicate === null) return [];
-  const { src: from, dest: to, id } = duplicate.message;
-  return [{ kind: "message-delivered-twice", from, to, type: typeOf(duplicate.message), messages: [id] }];
+  const { src: from, dest: to } = duplicate.message;
+  return [phrase("message-delivered-twice", { from, to, type: typeOf(duplicate.message) })];
 }
 
 function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCase {

@@ -1,8 +1,10 @@
 /**
  * Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed.
  */
+
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import { pluralize } from "../wording/english.ts";
+import { firstWords } from "../wording/excerpts.ts";
 
 interface CallOutcome {
   readonly call: string;
@@ -35,6 +37,9 @@ function printResult(outcome: DescribedOutcome): string {
 }
 
 export const MODEL_WORDING = {
+  "message-delivered-twice": (p: { from: string; to: string; type: string }): string =>
+    `The network delivered ${p.from}'s "${firstWords(p.type, 2)}" to ${p.to} twice.`,
+
   "model-allows-only": (p: CallOutcome & { readonly allowed: readonly DescribedOutcome[] }): string =>
     `${p.call} ${printOutcome(p.outcome)}, but the model allows only ${printAlternatives(p.allowed)}.`,
   "model-forbids": (p: CallOutcome): string =>

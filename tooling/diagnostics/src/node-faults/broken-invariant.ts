@@ -1,17 +1,17 @@
 /** Explains the violation of a user's invariant with the messages that the invariant cited. */
 import type { NodeFault, Run } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
 type BrokenInvariant = Extract<NodeFault, { fault: "broken-invariant" }>;
 
-export function explainBrokenInvariant(run: Run, { name, text, messages }: BrokenInvariant): ClaimedCase {
+export function explainBrokenInvariant(run: Run, { name, text, messages }: BrokenInvariant): CaseDraft {
   const sent = messages.flatMap((id) => run.messages.get(id) ?? []).sort((a, b) => b.id - a.id);
   const [latest] = sent;
   return {
     headline: phrase("invariant-broken", { name }),
-    claims: [phrase("invariant-reports", { text })],
+    facts: [phrase("invariant-reports", { text })],
     steps: sent.map((message) => messageStep(run, message, message === latest ? { isWrong: true } : {})),
     messages,
     signature: name,

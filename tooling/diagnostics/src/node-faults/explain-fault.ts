@@ -14,7 +14,7 @@ import {
   type NodeFaultEvent,
   type Run,
 } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import { explainExit } from "../triage/crash.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
@@ -34,7 +34,7 @@ const MAX_JSON_ERROR_WORDS = 24;
 const MAX_ENVELOPE_ERROR_WORDS = 12;
 
 /** The details of the result quote the node's output. */
-export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
+export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
   const { node, at, fault } = event;
   switch (fault.fault) {
     case "not-json":
@@ -44,7 +44,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
       return {
         ...showLine(run, event, fault.line),
         headline: phrase("envelope-invalid", { node }),
-        claims: [phrase("parse-error", { node, reason })],
+        facts: [phrase("parse-error", { node, reason })],
         advice: [phrase("advice-envelope-fields"), MUTED],
       };
     }
@@ -94,7 +94,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): ClaimedCase {
  *     `got a broadcast`                a log line on the wrong stream
  *     `{'src': 'n0', …}`               a message that was not printed as JSON
  */
-function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reason: string): ClaimedCase {
+function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reason: string): CaseDraft {
   const { node } = event;
   const previous = findInterleavedLine(run, event)?.fault;
   if (previous?.fault === "trailing-text") {
@@ -112,14 +112,14 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
     return {
       ...evidence,
       headline: phrase("stdout-has-text", { node }),
-      claims: [phrase("first-text-line", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) })],
+      facts: [phrase("first-text-line", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) })],
       advice: [MUTED, phrase("advice-log-to-stderr")],
     };
   }
   return {
     ...evidence,
     headline: phrase("message-not-json", { node }),
-    claims: [phrase("parse-error", { node, reason: capitalize(firstWords(reason, MAX_JSON_ERROR_WORDS)) })],
+    facts: [phrase("parse-error", { node, reason: capitalize(firstWords(reason, MAX_JSON_ERROR_WORDS)) })],
     advice: MUTED,
   };
 }
@@ -135,7 +135,7 @@ function isSource(address: string, line: string): boolean {
   return isExactRecord(message) && message.src === address && message.dest !== address;
 }
 
-type LineEvidence = Required<Pick<ClaimedCase, "steps" | "details" | "messages">>;
+type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
 
 /** Shows a line of stdout, after the last message that the node had received. */
 function showLine(run: Run, { node, at }: NodeFaultEvent, line: string): LineEvidence {

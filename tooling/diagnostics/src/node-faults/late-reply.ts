@@ -16,7 +16,7 @@ import {
   type Run,
   typeOf,
 } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";
@@ -27,7 +27,7 @@ type LateReply = Extract<NodeFault, { fault: "late-reply" }>;
 
 const REPLY_IN_TIME = phrase("advice-answer-in-time");
 
-export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line }: LateReply): ClaimedCase {
+export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line }: LateReply): CaseDraft {
   const { node } = event;
   const details = [phrase("detail-output", { stream: "stdout", line })];
   const replyType = findUnrequestedReplyType(run, event);
@@ -43,7 +43,7 @@ export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line
 }
 
 /** The usual cause is a node that keeps one client's name, such as the sender of `init`, for all replies. */
-function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string, type: string): ClaimedCase {
+function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string, type: string): CaseDraft {
   const { node, at } = event;
   const received = clientRequests(run)
     .filter((candidate) => candidate.node === node && candidate.at < at)
@@ -55,7 +55,7 @@ function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string
   const firstFromClient = received.find(({ src }) => src === client);
   const requests = [firstFromClient, intended].filter((request) => request !== undefined);
   return {
-    headline: { kind: "reply-unrequested", node, client, type },
+    headline: phrase("reply-unrequested", { node, client, type }),
     advice: phrase("advice-answer-src-of-each-request"),
     steps: [
       ...requests.map((request) => messageStep(run, request)),
@@ -67,18 +67,18 @@ function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string
   };
 }
 
-function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: ClientRequest): ClaimedCase {
+function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: ClientRequest): CaseDraft {
   const { node, at } = event;
   const latency = at - request.at;
   const delay = findUnansweredCall(run, request, at);
-  const claims: Phrase[] = [];
+  const facts: Phrase[] = [];
   if (until < Number.POSITIVE_INFINITY) {
-    claims.push(phrase("client-timed-out", { client: request.src, timeout: until - request.at }));
+    facts.push(phrase("client-timed-out", { client: request.src, timeout: until - request.at }));
   }
-  claims.push(...(delay?.claims ?? []));
+  facts.push(...(delay?.facts ?? []));
   return {
     headline: phrase("reply-late", { node, type: typeOf(request), latency }),
-    claims,
+    facts,
     advice: REPLY_IN_TIME,
     steps: [
       messageStep(run, request),

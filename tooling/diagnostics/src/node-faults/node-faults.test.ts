@@ -3,13 +3,13 @@ import { keyword, type NodeFault, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 
 const STRICT = { maelstromCompat: false };
 
 function check({ events }: Script) {
   const verdict = checkNodeFaults(runOfEvents(events), STRICT);
-  expect(verifyClaimsOf(verdict.findings, events)).toEqual([]);
+  expect(verifyFactsOf(verdict.findings, events)).toEqual([]);
   return verdict;
 }
 

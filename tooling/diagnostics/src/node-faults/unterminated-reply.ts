@@ -11,7 +11,7 @@ import {
   type NodeFaultEvent,
   type Run,
 } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { truncateLine } from "../wording/excerpts.ts";
@@ -21,9 +21,9 @@ export function explainUnterminatedReply(
   run: Run,
   { node, at }: NodeFaultEvent,
   { line, client, request: msgId }: Extract<NodeFault, { readonly fault: "unterminated-reply" }>,
-): ClaimedCase {
-  const explanation: ClaimedCase = {
-    headline: { kind: "reply-lacks-newline", node, client },
+): CaseDraft {
+  const explanation: CaseDraft = {
+    headline: phrase("reply-lacks-newline", { node, client }),
     advice: phrase("advice-terminate-line"),
     steps: [],
     details: [phrase("detail-output", { stream: "stdout", line: truncateLine(line) })],

@@ -1,7 +1,7 @@
 import { readExactJson, type SendEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { explainInvalidErrorCodes } from "./error-codes.ts";
 
 function replyToClient(body: SendEvent["body"]): ScriptedMessage {
@@ -17,7 +17,7 @@ describe("explainInvalidErrorCodes", () => {
   test.each(['"22"', "22.0", "null", '"precondition-failed"'])("warns of the code %s", (code) => {
     const run = runFromMessages(replyToClient(errorWithCode(code)));
     const [finding, ...others] = explainInvalidErrorCodes(run);
-    expect(verifyClaimsOf([finding ?? []].flat(), run.events)).toEqual([]);
+    expect(verifyFactsOf([finding ?? []].flat(), run.events)).toEqual([]);
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
       kind: "unreadable-error",

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { formatStory } from "../../test/format-story.ts";
 import { echo, echoOk, runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { explainUnmatchedReplies } from "./explain-unmatched-replies.ts";
 
 /** Returns the verified stories about one reply to an echo request. */
 function explain(...reply: ScriptedMessage): readonly string[] {
   const run = runFromMessages(["c1", "n0", echo(1)], reply);
   const findings = explainUnmatchedReplies(run);
-  expect(verifyClaimsOf(findings, run.events)).toEqual([]);
+  expect(verifyFactsOf(findings, run.events)).toEqual([]);
   return findings.map(formatStory);
 }
 

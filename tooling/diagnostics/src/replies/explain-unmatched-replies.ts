@@ -10,14 +10,14 @@ import {
   typeOf,
   type UnmatchedReply,
 } from "@gossip-glomers/history";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { messageStep } from "../steps/steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
-type Mismatch = Pick<ClaimedCase, "headline" | "claims" | "advice">;
+type Mismatch = Pick<CaseDraft, "headline" | "facts" | "advice">;
 
 /** Limits a quoted `in_reply_to`, so that it fits into a headline. */
 const MAX_QUOTED_WORDS = 3;
@@ -70,7 +70,7 @@ function describeWrongInReplyTo(unmatched: UnmatchedReply): Mismatch {
   const { msgId } = unmatched;
   return {
     headline: classifyInReplyTo(unmatched),
-    claims: [phrase("request-has-msg-id", { msgId })],
+    facts: [phrase("request-has-msg-id", { msgId })],
     advice: phrase("advice-client-drops-reply"),
   };
 }

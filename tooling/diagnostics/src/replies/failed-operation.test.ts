@@ -1,7 +1,6 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { statementToPhrase } from "../wording/claim.ts";
 import { render } from "../wording/render.ts";
 import { explainFailedOperation } from "./failed-operation.ts";
 
@@ -16,8 +15,8 @@ function explainTimeout(addMessages: (script: Script) => void): string {
   if (completion.kind !== "op") throw new Error("an operation ends last");
   const events = [...script.events, { ...completion, at: 5e9, op: { ...completion.op, time: 5e9 } }];
   const run = runOfEvents(events);
-  const { claims } = explainFailedOperation(run, run.history.at(-1) as Operation);
-  return render(claims.map(statementToPhrase));
+  const { facts } = explainFailedOperation(run, run.history.at(-1) as Operation);
+  return render(facts);
 }
 
 test("reports a call to a peer that was lost", () => {

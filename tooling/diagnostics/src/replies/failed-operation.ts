@@ -36,25 +36,23 @@ import {
 import { listReactions } from "../evidence/handler-activity.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import { drawStart } from "../steps/fault-steps.ts";
 import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { locateErrorReply } from "../triage/crash.ts";
-import type { Statement } from "../wording/claim.ts";
 import { truncateLine } from "../wording/excerpts.ts";
-import type { Params, PhraseOf } from "../wording/phrase.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 
-interface CauseWithSteps {
-  readonly claims: readonly Statement[];
+interface CauseWithSteps extends Pick<CaseDraft, "lines"> {
+  readonly facts: readonly Phrase[];
   readonly steps: readonly Step[];
 }
 
 /** A call to a peer or service that was lost, or got no reply in time. */
 export interface UnansweredCall {
-  readonly claims: readonly [PhraseOf<"call-unanswered">];
+  readonly facts: readonly [PhraseOf<"call-unanswered">];
   /** The call, and its reply if that was lost. */
   readonly messages: readonly SendEvent[];
   readonly steps: readonly Step[];
@@ -64,14 +62,14 @@ export interface UnansweredCall {
 export const MAX_KILL_DELAY_NS: Nanoseconds = 5e8;
 
 /** Explains the first of several operations that failed. The caller adds a headline about all of them. */
-export function explainFirstFailure(run: Run, completion: Operation): Omit<ClaimedCase, "headline"> {
+export function explainFirstFailure(run: Run, completion: Operation): Omit<CaseDraft, "headline"> {
   const { index, time, f } = completion;
   const node = run.operationEvents.get(index)?.node;
   const firstToFail = phrase("first-to-fail", { type: f, ...(node === undefined ? {} : { node }) });
   const explanation = explainFailedOperation(run, completion);
   return {
     ...explanation,
-    claims: [firstToFail, ...explanation.claims],
+    facts: [firstToFail, ...explanation.facts],
     at: time,
     operations: [index],
     messages: operationMessageIds(run, index),
@@ -80,12 +78,12 @@ export function explainFirstFailure(run: Run, completion: Operation): Omit<Claim
 
 export function explainFailedOperation(run: Run, completion: Operation): CauseWithSteps {
   const explanation = findReasonOfFailure(run, completion);
-  if (explanation.claims.length > 0) return explanation;
+  if (explanation.facts.length > 0) return explanation;
   const hasNoReply = completion.type === "info" || isTimeout(run, completion);
   const node = nameNode(run, completion);
   return {
     ...explanation,
-    claims: [phrase(hasNoReply ? "sent-no-reply" : "failed-without-reason", { node })],
+    facts: [phrase(hasNoReply ? "sent-no-reply" : "failed-without-reason", { node })],
   };
 }
 
@@ -104,33 +102,33 @@ export function findReasonOfFailure(run: Run, completion: Operation): CauseWithS
   if (outcome !== null) {
     const failure = phrase("replied-with-failure", { node: reply?.src ?? node, outcome });
     const thrown = locateErrorReply(run, reply);
-    return { ...thrown, claims: [failure, ...(thrown?.claims ?? [])], steps };
+    return { ...thrown, facts: [failure, ...(thrown?.facts ?? [])], steps };
   }
 
   const stop = explainDownNode(run, node, request) ?? explainPausedNode(run, node, completion.time);
-  if (stop !== undefined) return { claims: stop.claims, steps: [...stop.steps, ...steps] };
+  if (stop !== undefined) return { facts: stop.facts, steps: [...stop.steps, ...steps] };
 
   const followUp = findFailedFollowUp(run, completion);
   if (followUp?.request !== undefined && followUp.reply === undefined) {
     const type = typeOf(followUp.request);
-    return { claims: [phrase("follow-up-unanswered", { node, type })], steps };
+    return { facts: [phrase("follow-up-unanswered", { node, type })], steps };
   }
 
   const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);
-  return { claims: call?.claims ?? [], steps: [...steps, ...(call?.steps ?? [])] };
+  return { facts: call?.facts ?? [], steps: [...steps, ...(call?.steps ?? [])] };
 }
 
 function explainDownNode(run: Run, node: string, request: SendEvent | undefined): CauseWithSteps | undefined {
   const drop = request && run.drops.get(request.id);
   if (drop?.reason !== "down") return undefined;
   const crash = listCrashes(run, node).findLast(({ from }) => from <= drop.at + MAX_KILL_DELAY_NS);
-  return { claims: [phrase("was-down", { node })], steps: crash === undefined ? [] : blameFault(run, crash) };
+  return { facts: [phrase("was-down", { node })], steps: crash === undefined ? [] : blameFault(run, crash) };
 }
 
 function explainPausedNode(run: Run, node: string, failedAt: Nanoseconds): CauseWithSteps | undefined {
   const pause = listStops(run, node).find((stop) => stop.kind === "pause" && isInForce(stop, failedAt));
   if (pause === undefined) return undefined;
-  return { claims: [phrase("was-paused", { node, at: pause.from })], steps: blameFault(run, pause) };
+  return { facts: [phrase("was-paused", { node, at: pause.from })], steps: blameFault(run, pause) };
 }
 
 function blameFault(run: Run, fault: Fault): readonly Step[] {
@@ -176,7 +174,7 @@ export function findCallBlockingInit(run: Run, node: string): PhraseOf<"call-una
   const init = Journal.of(run)
     .deliveriesTo(node)
     .find(({ message }) => typeOf(message) === "init");
-  return (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.claims[0] ?? null;
+  return (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.facts[0] ?? null;
 }
 
 function describeUnansweredCall(run: Run, call: SendEvent, outcome: CallOutcome): UnansweredCall {
@@ -192,5 +190,5 @@ function describeUnansweredCall(run: Run, call: SendEvent, outcome: CallOutcome)
   const steps = messages.map((message) =>
     messageStep(run, message, message === messages.at(-1) ? { isGuilty: true } : {}),
   );
-  return { claims: [{ id: "call-unanswered", params }], messages, steps };
+  return { facts: [{ id: "call-unanswered", params }], messages, steps };
 }

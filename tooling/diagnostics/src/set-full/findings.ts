@@ -11,8 +11,7 @@ import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import type { Claim } from "../wording/claim.ts";
-import { historyValue, phrase } from "../wording/phrase.ts";
+import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
@@ -49,13 +48,13 @@ function warnOfUnchecked(run: Run, { outcomes, convergence }: SetAnalysis): read
     ({ outcome, timeline }) => outcome === "never-read" && timeline.add.completion?.type === "ok",
   );
   if (unread.length === 0) return [];
-  const headline: Claim = { kind: "values-never-read", count: unread.length };
+  const headline = phrase("values-never-read", { count: unread.length });
   return buildFindings(run, "never-read", "warning", [buildCase({ headline, steps: [] })]);
 }
 
-function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): Claim | undefined {
+function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): Phrase | undefined {
   const value = findVanishedValue(earlier.values, later.values);
-  return value === undefined ? undefined : { kind: "value-vanished", node, value: historyValue(value) };
+  return value === undefined ? undefined : phrase("value-vanished", { node, value: historyValue(value) });
 }
 
 function findVanishedValue(earlier: readonly Datum[], later: readonly Datum[]): Datum | undefined {

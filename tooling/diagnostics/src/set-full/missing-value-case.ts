@@ -5,17 +5,16 @@ import { listServiceCalls } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { stateCause } from "../finding/cause.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
-import type { Claim } from "../wording/claim.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
 import { findCause } from "./causes/find-cause.ts";
-import type { Absence } from "./claims.ts";
 import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
 import { buildMissingValueWitness, listSetOperations } from "./missing-value-witness.ts";
 import type { NodeReads } from "./node-reads.ts";
-import { MAX_ELEMENT_CHARS } from "./wording.ts";
+import { type Absence, MAX_ELEMENT_CHARS } from "./wording.ts";
 
 /** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
 export function createMissingValueExplainer(
@@ -54,18 +53,16 @@ function explainFromTrace(
   const { run } = missing.flow;
   const cause = findCause(missing);
   const operations = listSetOperations(run, timeline, readsWithout);
-  const symptom: Claim = {
-    kind: "value-missing",
+  const symptom = phrase("value-missing", {
     nodes: missing.lackingNodes,
     nodeCount,
     value: String(missing.value),
     absence: classifyAbsence(missing),
     isAcknowledged: add.completion?.type === "ok",
-  };
+  });
   const built = buildCase({
     headline: symptom,
-    claims: cause.claims,
-    advice: cause.advice,
+    ...stateCause(cause),
     steps: listWitnessSteps(run, buildMissingValueWitness(missing, cause, operations)),
     label: phrase("label-given-to", {
       value: historyValue(element),
@@ -121,8 +118,8 @@ function explainFromHistory(
   const addedAt = add.invocation.time;
   const readEndedAt = Math.max(...readsWithout.map(({ completion }) => completion.time));
   return buildCase({
-    headline: { kind: "value-missing-from-history", value, isAcknowledged: add.completion?.type === "ok" },
-    claims: [{ kind: "later-read-lacks-value", value, addedAt, readEndedAt }],
+    headline: phrase("value-missing-from-history", { value, isAcknowledged: add.completion?.type === "ok" }),
+    facts: [phrase("later-read-lacks-value", { value, addedAt, readEndedAt })],
     label: phrase("label-given", { value: historyValue(element), at: addedAt }),
     at: (known ?? add.invocation).time,
     steps: listWitnessSteps(run, { operations: listSetOperations(run, timeline, readsWithout) }),

@@ -47,13 +47,12 @@ export function buildMissingValueWitness(
   }
   const otherRoutes = flow.nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? arrivals.values() : [];
   // The step of a read's reply names its client, so the requests that the cause cites need no steps.
-  const claims = cause.claims.map(({ messages: ids = [], ...claim }) => ({
-    ...claim,
-    messages: ids.filter((id) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id))),
-  }));
+  const cited = (cause.cited ?? []).filter(
+    ({ id }) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id)),
+  );
   return {
     operations: [...drops, ...operations],
-    cause: { ...cause, claims },
+    cause: { ...cause, cited },
     rootCause: cause.rootCause,
     messages: [...messages, ...listRoute(missing, cause.node), ...otherRoutes],
     describeMessage: (message) =>

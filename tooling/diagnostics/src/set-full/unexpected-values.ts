@@ -9,8 +9,8 @@ import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
-import type { UnexpectedValueKind } from "./claims.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
+import type { UnexpectedValueKind } from "./wording.ts";
 
 /** The order of the findings: the gravest first. */
 const KINDS: readonly UnexpectedValueKind[] = [
@@ -56,7 +56,7 @@ function explainValue(run: Run, { kind, value, read, add }: UnexpectedValue): Fi
   if (add?.completion?.type === "fail") steps.push(replyStep(run, add.completion));
 
   return buildCase({
-    headline: { kind: "unexpected-value", node, value: historyValue(value), reason: kind },
+    headline: phrase("unexpected-value", { node, value: historyValue(value), reason: kind }),
     at: completion.time,
     steps,
   });

@@ -33,17 +33,17 @@ function explainNeverOk(
   const wasKilled = listKillsByTest(run).length > 0 && foundNodeDown(run, first);
   const attempts = listFailures(run).filter(({ f }) => f === name);
   const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
-  const claims = [...(failure.claims ?? [])];
+  const facts = [...(failure.facts ?? [])];
   // "n0 was down" is about the first attempt, and would otherwise pass for the reason of all.
   if (wasKilled && attempts.length > 1)
-    claims.push(phrase("attempts-found-node-down", { name, count: downCount }));
+    facts.push(phrase("attempts-found-node-down", { name, count: downCount }));
   const wasMostlyDown = wasKilled && downCount > attempts.length / 2;
   return buildFindings(run, "never-ok", severity, [
     buildCase({
       // The first failure provides the steps and the evidence. The fields after it take precedence.
       ...failure,
-      headline: { kind: "never-succeeded", type: name, attemptCount: fail + info },
-      claims,
+      headline: phrase("never-succeeded", { type: name, attemptCount: fail + info }),
+      facts,
       advice: wasMostlyDown ? RESTART_SOONER : failure.advice,
     }),
   ]);

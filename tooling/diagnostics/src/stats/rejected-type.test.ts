@@ -1,6 +1,6 @@
 import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
 import { explainRejectedTypes } from "./rejected-type.ts";
 
@@ -28,7 +28,7 @@ function createRun(outcomes: Outcomes): RunBuilder {
 
 function explain({ events }: RunBuilder): readonly string[] {
   const findings = explainRejectedTypes(runOfEvents(events));
-  expect(verifyClaimsOf(findings, events)).toEqual([]);
+  expect(verifyFactsOf(findings, events)).toEqual([]);
   return summarize(findings);
 }
 

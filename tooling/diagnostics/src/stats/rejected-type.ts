@@ -78,8 +78,8 @@ function explainType(run: Run, type: string, exchanges: readonly Exchange[]): re
 
   return buildFindings(run, "rejected-type", "warning", [
     buildCase({
-      headline: { kind: "type-rejected", type, code, count: rejected.length, total: exchanges.length },
-      claims: [phrase("last-rejection", { text: quoteError(last.reply) })],
+      headline: phrase("type-rejected", { type, code, count: rejected.length, total: exchanges.length }),
+      facts: [phrase("last-rejection", { text: quoteError(last.reply) })],
       advice: isMissingKey ? phrase("advice-omit-missing-key") : undefined,
       steps: [messageStep(run, last.request), messageStep(run, last.reply, { isWrong: true })],
       at: first.request.at,

@@ -16,7 +16,6 @@ import {
 import type { CauseWithFaults } from "../causes/restart.ts";
 import { findHandling } from "../evidence/handling.ts";
 import type { Step } from "../story.ts";
-import type { Claim } from "../wording/claim.ts";
 import { phrase } from "../wording/phrase.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "./steps.ts";
@@ -47,13 +46,11 @@ export interface Witness {
 
 /** Returns the most important steps first. */
 export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
-  const { cause = { claims: [] }, messages = [] } = witness;
+  const { cause, messages = [] } = witness;
   const [leadSteps = [], ...otherSteps] = witness.operations.map((shown) => listOperationSteps(run, shown));
   const operationSteps = [...leadSteps, ...otherSteps.flat()];
-  const cited = cause.claims
-    .flatMap(({ messages: ids = [] }) => ids)
-    .flatMap((id) => run.messages.get(id) ?? []);
-  const [fault, ...laterFaults] = cause.faultSteps ?? [];
+  const cited = cause?.cited ?? [];
+  const [fault, ...laterFaults] = cause?.faultSteps ?? [];
   const rootCause = fault === undefined ? findRootCause(run, witness, cited) : undefined;
 
   function drawMessage(message: SendEvent): Step {
@@ -103,17 +100,8 @@ function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly 
 }
 
 function describeMessage(run: Run, witness: Witness, message: SendEvent): Step {
-  const overwrite = witness.cause?.claims.flatMap((claim) => describeOverwrite(claim, message) ?? [])[0];
-  return { ...quotedStep(run, message, witness.key), ...(overwrite ?? witness.describeMessage?.(message)) };
-}
-
-/** An overwrite is described by its effect, because the body of the write does not show what was lost. */
-function describeOverwrite(claim: Claim, message: SendEvent): MessageWording | undefined {
-  const isOverwrite =
-    claim.kind === "overwrote-value" ||
-    claim.kind === "overwrote-newer-value" ||
-    claim.kind === "overwrote-with-relayed-value";
-  if (!isOverwrite || message.id !== claim.messages?.at(-1)) return undefined;
-  const { node, by, value, lost } = claim;
-  return { phrase: phrase("step-overwrites", { node, by, value, lost }) };
+  const { cited, effect } = witness.cause ?? {};
+  const hasEffect = effect !== undefined && message === cited?.at(-1);
+  const wording = hasEffect ? { phrase: effect } : witness.describeMessage?.(message);
+  return { ...quotedStep(run, message, witness.key), ...wording };
 }

@@ -1,13 +1,12 @@
 /** An anomaly as the history shows it, before anything is known about its cause. */
 import type { Cycle, MicroOperation, MissedWrite, Transaction } from "@gossip-glomers/checkers";
-import type { Claim } from "../wording/claim.ts";
-import type { Advice } from "../wording/phrase.ts";
+import type { Advice, Phrase } from "../wording/phrase.ts";
 import type { Phenomenon } from "./phenomena.ts";
 
 export interface Anomaly {
   /** Null if the literature has no name for it. */
   readonly phenomenon: Phenomenon | null;
-  readonly headline: Claim;
+  readonly headline: Phrase;
   /** The rule that was broken. It is shown unless a cause has more specific advice. */
   readonly advice: Advice;
   /** The transaction whose reply the diagram marks as wrong. */

@@ -11,7 +11,7 @@ import {
   type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import { type Datum, exchangeOf, getOrAdd, lazily, type Run } from "@gossip-glomers/history";
+import { type Datum, getOrAdd, lazily, type Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 
 /** A read of a committed transaction. */
@@ -50,11 +50,6 @@ export class TransactionContext {
 
   nameClient({ completion, process }: Transaction): string {
     return this.run.operationEvents.get(completion.index)?.client ?? `process ${process}`;
-  }
-
-  /** The ids of the clients' requests. A claim cites them, so that its proof can find the transactions. */
-  citeRequests(...transactions: readonly Transaction[]): readonly number[] {
-    return transactions.flatMap(({ completion }) => exchangeOf(this.run, completion.index).request?.id ?? []);
   }
 
   /** Finds the write, committed or not, by which a client asked for `value` in the key of `step`. */

@@ -63,7 +63,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   const transactions = cycle.map(({ from }) => from);
   const unnamed: Anomaly = {
     phenomenon: namePhenomenon(cycle, misses.length),
-    headline: { kind: "txn-cycle", count: cycle.length },
+    headline: phrase("txn-cycle", { count: cycle.length }),
     advice: citeBrokenRule(misses.length),
     victim: suspect,
     others: transactions,
@@ -134,12 +134,11 @@ function describePartialRead(
   }
   return {
     phenomenon: "read-skew",
-    headline: {
-      kind: "txn-read-skew",
+    headline: phrase("txn-read-skew", {
       node: context.nameNode(reader),
       key: formatValue(seen.toStep.key),
       missedKey: formatValue(miss.toStep.key),
-    },
+    }),
     advice: phrase("advice-apply-writes-together"),
     victim: reader,
     others: [writer],
@@ -167,13 +166,12 @@ function describeLostUpdate(context: TransactionContext, { from, fromStep, to }:
   return {
     phenomenon: "lost-update",
     advice: phrase("advice-validate-reads-at-commit"),
-    headline: {
-      kind: "txn-lost-update",
+    headline: phrase("txn-lost-update", {
       client: context.nameClient(to),
       otherClient: context.nameClient(from),
       key: formatValue(fromStep.key),
       result: toReadResult(fromStep.value),
-    },
+    }),
   };
 }
 
@@ -185,12 +183,11 @@ function describeWriteSkew(
   return {
     phenomenon: "write-skew",
     advice: phrase("advice-validate-reads-at-commit"),
-    headline: {
-      kind: "txn-write-skew",
+    headline: phrase("txn-write-skew", {
       client: context.nameClient(earlier.from),
       otherClient: context.nameClient(later.from),
       key: formatValue(earlier.fromStep.key),
       otherKey: formatValue(later.fromStep.key),
-    },
+    }),
   };
 }

@@ -2,6 +2,7 @@
 import type { Transaction, Witness } from "@gossip-glomers/checkers";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { stateCause } from "../finding/cause.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { Anomaly } from "./anomaly.ts";
@@ -109,7 +110,7 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
   const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));
   const explained = buildCase({
     headline,
-    claims: cause?.claims ?? [],
+    ...stateCause(cause),
     advice: cause?.advice ?? anomaly.advice,
     steps: labelRequests(
       steps,
@@ -120,5 +121,5 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
     at: victim.completion.time,
     operations: [...others, victim].map(({ completion }) => completion.index),
   });
-  return { ...explained, hasCause: cause !== undefined, hasCommonName: headline.kind !== "txn-cycle" };
+  return { ...explained, hasCause: cause !== undefined, hasCommonName: headline.id !== "txn-cycle" };
 }

@@ -34,14 +34,13 @@ import {
 import type { Datum } from "@gossip-glomers/history";
 import { phrase } from "../wording/phrase.ts";
 import type { Anomaly, Miss } from "./anomaly.ts";
-import type { QuotedMicroOp } from "./claims.ts";
 import type { TransactionContext } from "./context.ts";
 import { toReadResult } from "./read-result.ts";
+import type { QuotedMicroOp } from "./wording.ts";
 
 /** The params that most headlines share: the node that executed a read, and the key. */
-function citeRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
-  const messages = context.citeRequests(reader);
-  return { node: context.nameNode(reader), key: formatValue(step.key), messages };
+function nameRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
+  return { node: context.nameNode(reader), key: formatValue(step.key) };
 }
 
 export function describeAbortedRead(
@@ -52,7 +51,7 @@ export function describeAbortedRead(
   const isBeforeAbort = reader.completion.index < writer.completion.index;
   return {
     phenomenon: "aborted-read",
-    headline: { kind: "txn-aborted-read", ...citeRead(context, reader, step), value: formatValue(value) },
+    headline: phrase("txn-aborted-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
     advice: phrase(isBeforeAbort ? "advice-hide-uncommitted-writes" : "advice-failed-txn-has-no-effect"),
     victim: reader,
     others: [writer],
@@ -72,12 +71,11 @@ export function describeIntermediateRead(
   }
   return {
     phenomenon: "intermediate-read",
-    headline: {
-      kind: "txn-intermediate-read",
-      ...citeRead(context, reader, step),
+    headline: phrase("txn-intermediate-read", {
+      ...nameRead(context, reader, step),
       value: formatValue(value),
       finalValue: formatValue(finalWrite.value),
-    },
+    }),
     advice: phrase(context.isList ? "advice-apply-writes-together" : "advice-expose-only-final-write"),
     victim: reader,
     others: [writer],
@@ -96,12 +94,11 @@ export function describeReorderedAppends(
 ): Anomaly {
   return {
     phenomenon: null,
-    headline: {
-      kind: "txn-reordered-appends",
-      ...citeRead(context, reader, step),
+    headline: phrase("txn-reordered-appends", {
+      ...nameRead(context, reader, step),
       first: formatValue(first),
       second: formatValue(second),
-    },
+    }),
     advice: phrase("advice-append-at-end"),
     victim: reader,
     others: [writer],
@@ -117,7 +114,7 @@ export function describeGarbageRead(
   const registerAdvice = value === 0 ? "advice-missing-key-is-not-zero" : "advice-read-returns-last-write";
   return {
     phenomenon: "garbage-read",
-    headline: { kind: "txn-garbage-read", ...citeRead(context, reader, step), value: formatValue(value) },
+    headline: phrase("txn-garbage-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
     advice: phrase(context.isList ? "advice-read-returns-list" : registerAdvice),
     victim: reader,
     others: [],
@@ -134,12 +131,11 @@ export function describeDuplicateElement(
   const count = elementsOf(step.value).filter((element) => isSameDatum(element, value)).length;
   return {
     phenomenon: "duplicate-element",
-    headline: {
-      kind: "txn-duplicate-element",
-      ...citeRead(context, reader, step),
+    headline: phrase("txn-duplicate-element", {
+      ...nameRead(context, reader, step),
       value: formatValue(value),
       count,
-    },
+    }),
     advice: phrase("advice-apply-append-once"),
     victim: reader,
     others: [append.transaction],
@@ -158,13 +154,12 @@ export function describeIncompatibleOrder(
   const missedWrites = miss !== undefined && completedBefore(miss.to, reader) ? [miss] : [];
   return {
     phenomenon: "incompatible-order",
-    headline: {
-      kind: "txn-incompatible-order",
-      ...citeRead(context, reader, step),
+    headline: phrase("txn-incompatible-order", {
+      ...nameRead(context, reader, step),
       result: toReadResult(step.value),
       otherNode: context.nameNode(other),
       otherResult: toReadResult(otherStep.value),
-    },
+    }),
     advice: phrase("advice-same-append-order"),
     victim: reader,
     others: [other],
@@ -191,13 +186,12 @@ export function describeStaleRead(context: TransactionContext, miss: MissedWrite
   const isSessionOrder = context.order === "process";
   return {
     phenomenon: "stale-read",
-    headline: {
-      kind: "txn-stale-read",
-      ...citeRead(context, reader, read),
+    headline: phrase("txn-stale-read", {
+      ...nameRead(context, reader, read),
       result: toReadResult(read.value),
       writer: context.nameNode(writer),
       value: formatValue(write.value),
-    },
+    }),
     advice: phrase(isSessionOrder ? "advice-session-sees-own-writes" : "advice-later-reads-see-write"),
     victim: reader,
     others: [writer],
@@ -215,7 +209,7 @@ export function describeInternalAnomaly(
   const earlierSteps = reader.steps
     .slice(0, reader.steps.indexOf(read))
     .filter(({ keyIdentity }) => keyIdentity === read.keyIdentity);
-  const params = { ...citeRead(context, reader, read), result: toReadResult(read.value) };
+  const params = { ...nameRead(context, reader, read), result: toReadResult(read.value) };
   const intruder = findIntruder(context, reader, read, earlierSteps);
   const evidence = { victim: reader, others: intruder === undefined ? [] : [intruder], microOps: [read] };
 
@@ -226,7 +220,7 @@ export function describeInternalAnomaly(
   if (unseen !== undefined) {
     return {
       phenomenon: "internal",
-      headline: { kind: "txn-own-write-missed", ...params, value: formatValue(unseen.value) },
+      headline: phrase("txn-own-write-missed", { ...params, value: formatValue(unseen.value) }),
       advice: phrase("advice-read-own-writes"),
       ...evidence,
     };
@@ -236,14 +230,14 @@ export function describeInternalAnomaly(
   if (followsRead && !isSameDatum(previous.value, read.value)) {
     return {
       phenomenon: "non-repeatable-read",
-      headline: { kind: "txn-non-repeatable-read", ...params, earlierResult: toReadResult(previous.value) },
+      headline: phrase("txn-non-repeatable-read", { ...params, earlierResult: toReadResult(previous.value) }),
       advice: phrase("advice-isolate-transactions"),
       ...evidence,
     };
   }
   return {
     phenomenon: "internal",
-    headline: { kind: "txn-read-contradicts-own-steps", ...params },
+    headline: phrase("txn-read-contradicts-own-steps", params),
     advice: phrase(context.isList ? "advice-list-is-read-plus-appends" : "advice-isolate-transactions"),
     ...evidence,
   };
@@ -274,7 +268,10 @@ export function findFutureRead(context: TransactionContext, txn: Transaction): A
     if (write === undefined) continue;
     return {
       phenomenon: "future-read",
-      headline: { kind: "txn-future-read", ...citeRead(context, txn, read), value: formatValue(write.value) },
+      headline: phrase("txn-future-read", {
+        ...nameRead(context, txn, read),
+        value: formatValue(write.value),
+      }),
       advice: phrase(context.isList ? "advice-reply-with-copy-of-list" : "advice-execute-steps-in-order"),
       victim: txn,
       others: [],
@@ -291,12 +288,11 @@ export function findAlteredReply(context: TransactionContext, txn: Transaction):
   const { requested, returned } = altered;
   return {
     phenomenon: null,
-    headline: {
-      kind: "txn-reply-alters-step",
+    headline: phrase("txn-reply-alters-step", {
       node: context.nameNode(txn),
       requested: quoteMicroOp(context, requested),
       returned: returned === undefined ? null : quoteMicroOp(context, returned),
-    },
+    }),
     advice: phrase("advice-repeat-every-step"),
     victim: txn,
     others: [],

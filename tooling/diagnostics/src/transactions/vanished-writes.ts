@@ -32,8 +32,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
 import { toReadResult } from "./read-result.ts";
 import { describeTransaction } from "./steps.ts";
@@ -135,26 +134,26 @@ function explainMissedWrite(context: TransactionContext, miss: MissedWrite): Fin
   const { node } = miss.register;
   const key = formatValue(read.step.key);
   const value = formatValue(write.step.value);
-  const messages = context.citeRequests(read.transaction, write.transaction);
 
-  const claims: Claim[] = [];
+  const facts: Phrase[] = [];
   if (olderWrite !== undefined) {
-    claims.push({
-      kind: "txn-writes-confirmed-in-turn",
-      node,
-      key,
-      olderValue: formatValue(olderWrite.step.value),
-      value,
-    });
+    facts.push(
+      phrase("txn-writes-confirmed-in-turn", {
+        node,
+        key,
+        olderValue: formatValue(olderWrite.step.value),
+        value,
+      }),
+    );
   }
-  claims.push({ kind: "txn-write-never-shown-again", node, key, value, messages });
+  facts.push(phrase("txn-write-never-shown-again", { node, key, value }));
 
   const accesses = olderWrite === undefined ? [write, read] : [olderWrite, write, read];
   const keys = new Set([read.step.keyIdentity]);
   const result = toReadResult(read.step.value);
   return buildCase({
-    headline: { kind: "txn-stale-read", node, writer: node, key, value, result },
-    claims,
+    headline: phrase("txn-stale-read", { node, writer: node, key, value, result }),
+    facts,
     advice: phrase("advice-own-write-replaced"),
     details: [phrase("detail-allowed-by-model")],
     steps: listWitnessSteps(context.run, {

@@ -67,7 +67,7 @@ function warnOfMissingReplication(context: TransactionContext): readonly Finding
   }
   if (askedNodes.size < 2 || !areNodesIsolated(run)) return [];
   const explained = buildCase({
-    headline: { kind: "txn-never-replicated" },
+    headline: phrase("txn-never-replicated"),
     advice: phrase("advice-replicate-writes"),
     details: [phrase("detail-allowed-by-model")],
     steps: [],

@@ -1,4 +1,5 @@
-/** The wording of advice, of steps, and of what restates a checker's result. Claims are in claims.ts. */
+/** The wording of findings about transactions. */
+import { endSentence, formatTimes, nameOrIt } from "../wording/english.ts";
 import type { HistoryValue, Phrase, Renderer } from "../wording/phrase.ts";
 import { formatOperand } from "../wording/values.ts";
 import { PHENOMENA, type Phenomenon } from "./phenomena.ts";
@@ -55,7 +56,94 @@ const WELL_KNOWN_MODELS =
 /** Twice Maelstrom's usual length of a list. The value that matters may be anywhere in it. */
 const MAX_ELEMENTS_IN_STEP = 32;
 
+/** A micro-operation as a message has it: `["append", 8, 1]`. */
+export interface QuotedMicroOp {
+  readonly f: "r" | "w" | "append";
+  readonly key: string;
+  readonly value: ReadResult;
+}
+
+interface KeyAtNode {
+  readonly node: string;
+  readonly key: string;
+}
+
+/** One value that a client wrote or appended. */
+interface ValueAtNode extends KeyAtNode {
+  readonly value: string;
+}
+
+interface ReadAtNode extends KeyAtNode {
+  readonly result: ReadResult;
+}
+
+interface TwoReads extends ReadAtNode {
+  readonly otherNode: string;
+  readonly otherResult: ReadResult;
+}
+
+interface TwoClients {
+  readonly client: string;
+  readonly otherClient: string;
+  readonly key: string;
+}
+
 export const TRANSACTION_WORDING = {
+  // Headlines
+  "txn-aborted-read": (p: ValueAtNode): string =>
+    `Aborted read: ${p.node} showed ${p.value} in key ${p.key}, which only a failed transaction wrote.`,
+  "txn-intermediate-read": (p: ValueAtNode & { finalValue: string }): string =>
+    `Intermediate read: ${p.node} showed half a transaction: key ${p.key} with ${p.value}, not ${p.finalValue}.`,
+  "txn-garbage-read": (p: ValueAtNode): string =>
+    `Garbage read: ${p.node} showed ${p.value} in key ${p.key}, which nobody had written there.`,
+  "txn-future-read": (p: ValueAtNode): string =>
+    `Future read: ${p.node} showed ${p.value} in key ${p.key}, which that transaction writes only later.`,
+  "txn-stale-read": (p: ReadAtNode & { writer: string; value: string }): string => {
+    const writer = nameOrIt(p.writer, p.node);
+    if (Array.isArray(p.result)) {
+      return `Stale read: ${p.node} showed key ${p.key} without ${p.value}, which ${writer} had confirmed.`;
+    }
+    return `Stale read: ${p.node} showed ${formatReadResult(p.result)} in key ${p.key} after ${writer} had confirmed ${p.value}.`;
+  },
+  "txn-read-skew": (p: KeyAtNode & { missedKey: string }): string =>
+    `Read skew: ${p.node} showed half a transaction, in key ${p.key} but not key ${p.missedKey}.`,
+  "txn-lost-update": (p: TwoClients & { result: ReadResult }): string =>
+    endSentence(
+      `Lost update: ${p.client} and ${p.otherClient} each changed key ${p.key} after reading ${formatReadResult(p.result)}`,
+    ),
+  "txn-write-skew": (p: TwoClients & { otherKey: string }): string =>
+    `Write skew: ${p.client} and ${p.otherClient} missed each other's writes (keys ${p.key} and ${p.otherKey}).`,
+  "txn-cycle": (p: { count: number }): string =>
+    p.count === 2
+      ? "Two transactions would each have to precede the other."
+      : `${p.count} transactions would each have to precede the next, and the last the first.`,
+  "txn-non-repeatable-read": (p: ReadAtNode & { earlierResult: ReadResult }): string =>
+    `Non-repeatable read: ${p.node} showed one transaction ${formatReadResult(p.earlierResult)}, then ${formatReadResult(p.result)} in key ${p.key}.`,
+  "txn-own-write-missed": (p: ReadAtNode & { value: string }): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, though the transaction writes ${p.value} before that read.`,
+  "txn-read-contradicts-own-steps": (p: ReadAtNode): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, which contradicts that transaction's earlier steps.`,
+  "txn-duplicate-element": (p: ValueAtNode & { count: number }): string =>
+    `${p.value} was appended to key ${p.key} once, but ${p.node} showed it ${formatTimes(p.count)}.`,
+  "txn-incompatible-order": (p: TwoReads): string =>
+    endSentence(
+      `Incompatible order: ${p.otherNode} read ${formatReadResult(p.otherResult)} from key ${p.key}, but ${p.node} read ${formatReadResult(p.result)}`,
+    ),
+  "txn-reordered-appends": (p: KeyAtNode & { first: string; second: string }): string =>
+    `${p.node} showed a transaction's ${p.second} in key ${p.key} without its ${p.first} before it.`,
+  "txn-reply-alters-step": (p: {
+    node: string;
+    requested: QuotedMicroOp;
+    returned: QuotedMicroOp | null;
+  }): string =>
+    `${p.node} answered ${formatQuotedMicroOp(p.requested)} with ${formatQuotedMicroOp(p.returned)}.`,
+  "txn-never-replicated": (): string => "The nodes never send each other anything.",
+
+  "txn-writes-confirmed-in-turn": (p: ValueAtNode & { olderValue: string }): string =>
+    `${p.node} itself had confirmed ${p.olderValue} before it was asked to write ${p.value}.`,
+  "txn-write-never-shown-again": (p: ValueAtNode): string =>
+    `No later read on ${p.node} showed ${p.value} either.`,
+
   // The rule that an anomaly breaks
   "advice-hide-uncommitted-writes": "Show nothing of a transaction before it has committed.",
   "advice-failed-txn-has-no-effect":
@@ -216,4 +304,10 @@ function formatRead({ key, result }: ReturnedRead): string {
 function formatCycle(cycle: readonly CycleStop[]): string {
   const edges = cycle.map(({ transaction, type }) => `T${transaction} -${type}-> `);
   return `${edges.join("")}T${cycle[0]?.transaction}`;
+}
+
+function formatQuotedMicroOp(microOp: QuotedMicroOp | null): string {
+  if (microOp === null) return "nothing";
+  const { f, key, value } = microOp;
+  return `["${f}", ${key}, ${value === null ? "null" : formatReadResult(value)}]`;
 }

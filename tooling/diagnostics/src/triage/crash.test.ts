@@ -3,7 +3,7 @@ import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 
 interface Exit {
   readonly code?: number | null;
@@ -20,7 +20,7 @@ function explainExit(
   arrange(script);
   script.fault(100, "n0", { fault: "exited", code, signal, stdout: ["{}"], stderr });
   const { findings } = checkNodeFaults(runOfEvents(script.events), { maelstromCompat: false });
-  expect(verifyClaimsOf(findings, script.events)).toEqual([]);
+  expect(verifyFactsOf(findings, script.events)).toEqual([]);
   const [finding] = findings;
   if (finding === undefined) throw new Error("an exit must have a finding");
   return finding;

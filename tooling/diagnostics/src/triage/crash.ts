@@ -19,15 +19,15 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  type SourceLocation,
   typeOf,
 } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import { messageStep } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
-import { type Claim, type Statement, statementToPhrase } from "../wording/claim.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
@@ -77,14 +77,14 @@ export function describeExitCause(run: Run, node: string): readonly Phrase[] {
   const event = run.nodeFaults.find((each) => each.node === node && each.fault.fault === "exited");
   if (event?.fault.fault !== "exited") return [];
   const { exit, error, unhandled } = readExit(run, node, event.fault, event.at);
-  const place = describeFrame(node, error);
+  const place = describeFrame(node, error).facts;
   if (unhandled === null && place.length === 0) return [];
   const headline =
     unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message);
-  return [headline, ...place].map(statementToPhrase);
+  return [headline, ...place];
 }
 
-export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ClaimedCase {
+export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): CaseDraft {
   const { exit, error, fatal, unhandled } = readExit(run, node, fault, at);
   const lacksType = unhandled !== null && isFromPeerWithoutType(unhandled.message);
   const circumstance = lacksType
@@ -92,6 +92,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     : describeFatalMessage(run, node, fatal, at);
   const advice = lacksType ? phrase("advice-export-fields") : adviseOnGoPanic(error);
   const frame = error?.frame ?? null;
+  const { facts, lines } = describeFrame(node, error);
   const exitStep: Step = {
     role: "killed",
     phrase: phrase("step-exits", { node }),
@@ -103,7 +104,8 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   return {
     headline:
       unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
-    claims: [...describeFrame(node, error), circumstance],
+    facts: [...facts, circumstance],
+    lines,
     advice: advice ?? phrase("advice-exit-means-no-verdict"),
     steps: fatal === null ? [exitStep] : [showMessage(run, fatal.message), exitStep],
     details: [
@@ -154,12 +156,12 @@ function findLastLine({ stderr }: Exit): string | undefined {
   return stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
 }
 
-function describeExit(node: string, exit: Exit, error: LoggedError | null): Statement {
+function describeExit(node: string, exit: Exit, error: LoggedError | null): Phrase {
   if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
   if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
   const status = exit.code ?? 0;
   const lastLine = findLastLine(exit)?.replace(LOG_TIMESTAMP, "");
-  if (lastLine === undefined) return { kind: "exited-silently", node, status };
+  if (lastLine === undefined) return phrase("exited-silently", { node, status });
   return phrase("exited-with-message", { node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) });
 }
 
@@ -176,10 +178,15 @@ export function abbreviateError({ message }: LoggedError): string {
   return firstWords(message, MAX_ERROR_WORDS);
 }
 
+interface StatedFrame {
+  readonly facts: readonly Phrase[];
+  readonly lines: readonly SourceLocation[];
+}
+
 /** Names the author's innermost frame, if the error has one. */
-export function describeFrame(node: string, error: LoggedError | null): readonly Claim[] {
-  if (error === null || error.frame === null) return [];
-  return [{ kind: "raised-at", node, ...error.frame }];
+export function describeFrame(node: string, error: LoggedError | null): StatedFrame {
+  if (error === null || error.frame === null) return { facts: [], lines: [] };
+  return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
 }
 
 /** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
@@ -193,8 +200,7 @@ export function withoutNumbers(text: string): string {
 }
 
 /** The fields of a case whose cause is an error that a node logged. */
-export interface ThrownError {
-  readonly claims: readonly Claim[];
+export interface ThrownError extends StatedFrame {
   readonly signature: string;
   readonly traits: OwnTraits | undefined;
 }
@@ -202,7 +208,7 @@ export interface ThrownError {
 export function describeThrownError(node: string, error: LoggedError): ThrownError {
   // Without a frame, the line may be an ordinary log of a timeout.
   const traits = error.frame === null ? undefined : NODE_MISTAKE;
-  return { claims: describeFrame(node, error), signature: identifyError(error), traits };
+  return { ...describeFrame(node, error), signature: identifyError(error), traits };
 }
 
 /** A library may catch a handler's exception, log it, and send its message as the text of an error reply. */
@@ -226,8 +232,8 @@ function describeFatalMessage(
   node: string,
   fatal: FatalMessage | null,
   exitAt: Nanoseconds,
-): Statement {
-  if (fatal === null) return { kind: "exited-before-any-message", node };
+): Phrase {
+  if (fatal === null) return phrase("exited-before-any-message", { node });
   const { message, awaitsReply } = fatal;
   const params = { type: typeOf(message), sender: message.src };
   if (awaitsReply) return phrase("request-open-at-exit", params);

@@ -110,15 +110,15 @@ const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(has
 function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
   const { request, first, second } = duplicate;
   const node = request.dest;
-  const claims: Phrase[] = [];
+  const facts: Phrase[] = [];
   const advice = [phrase("advice-client-keeps-first-reply")];
   if (typeOf(first) === "error" && isContradictory(duplicate)) {
-    claims.push(phrase("succeeded-after-error", { node }));
+    facts.push(phrase("succeeded-after-error", { node }));
     advice.push(phrase("advice-return-after-error"));
   }
   return buildCase({
     headline: phrase("replied-twice", { node, type: typeOf(request), client: request.src }),
-    claims,
+    facts,
     advice,
     steps: [messageStep(run, request), messageStep(run, first), secondReplyStep(node, second)],
     details: [quoteReply(first), ...quoteSecondReply(second)],

@@ -7,16 +7,16 @@
  */
 
 import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } from "@gossip-glomers/history";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";
 
 type Flood = Extract<NodeFault, { fault: "flood" }>;
 
-export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at: Nanoseconds): ClaimedCase {
+export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at: Nanoseconds): CaseDraft {
   const { stream, reason, line } = flood;
-  const explanation: ClaimedCase = {
+  const explanation: CaseDraft = {
     headline: phrase("output-limit-exceeded", { node, amount: reason, stream }),
     advice: phrase("advice-maelstrom-reads-all-output"),
     steps: [],
@@ -33,9 +33,7 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
   const sentence = phrase("step-prints-too-much", { node });
   return {
     ...explanation,
-    claims: [
-      { kind: "open-request-unanswered", name: typeOf(request), client: request.src, messages: [request.id] },
-    ],
+    facts: [phrase("open-request-unanswered", { name: typeOf(request), client: request.src })],
     steps: [
       messageStep(run, request),
       { role: "answer", phrase: sentence, at, node, isWrong: true, isGuilty: true },

@@ -35,13 +35,13 @@ export function explainStorm(run: Run): readonly Finding[] {
   const storm = findStorm(run);
   if (storm === null) return [];
   const { timeouts } = storm;
-  const { claims, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
+  const { facts, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
   const steps = shown.map((message) => quotedStep(run, message));
   const harm = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
   return buildFindings(run, "flood", "warning", [
     buildCase({
       headline: describeVolume(storm),
-      claims: [...claims, ...harm],
+      facts: [...facts, ...harm],
       advice,
       steps: steps.map((step) => (step.message === blamed?.id ? { ...step, isGuilty: true } : step)),
       node: null,
@@ -65,7 +65,7 @@ function describeVolume({ messageCount, operationCount, standstillCount }: Storm
 
 /** What drives a storm. */
 interface Cause {
-  readonly claims: readonly Phrase[];
+  readonly facts: readonly Phrase[];
   readonly advice?: Phrase | undefined;
 }
 
@@ -82,18 +82,18 @@ function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCau
     const link = { from: first.src, to: first.dest };
     const origin = Journal.of(run).requestOf(first);
     return {
-      claims: [phrase("replies-to-replies", { ...link, count: replyChain.length })],
+      facts: [phrase("replies-to-replies", { ...link, count: replyChain.length })],
       advice: phrase("advice-do-not-reply-to-replies"),
       shown: [...(origin === undefined ? [] : [origin]), ...replyChain.slice(0, 2)],
     };
   }
-  if (repetition === null) return { claims: [], shown: [] };
+  if (repetition === null) return { facts: [], shown: [] };
   const cause = explainRepetition(run, repetition);
   const failed = isCirculating(repetition) ? undefined : findFailedCall(run, repetition);
   if (failed === undefined) return { ...cause, shown: pickMessagesToShow(run, repetition) };
   const outcome = findOutcome(run, failed);
   return {
-    claims: cause.claims,
+    facts: cause.facts,
     // Pausing would not end a loop whose calls are refused.
     advice: outcome.kind === "refused" ? undefined : cause.advice,
     shown: listTurnOfLoop(run, repetition, failed),
@@ -136,15 +136,15 @@ function explainRepetition(run: Run, repetition: Repetition): Cause {
   const { first, copies, received } = repetition;
   const duration = (copies.at(-1) ?? first).at - first.at;
   const link = { from: first.src, to: first.dest };
-  const claims = [phrase("sent-repeatedly", { ...link, count: copies.length, duration })];
+  const facts = [phrase("sent-repeatedly", { ...link, count: copies.length, duration })];
   if (!isCirculating(repetition)) {
     const resending = explainResending(run, repetition);
-    return { claims: [...claims, ...resending.claims], advice: resending.advice };
+    return { facts: [...facts, ...resending.facts], advice: resending.advice };
   }
   if (received.length >= MIN_REPEATS) {
-    claims.push(phrase("received-repeatedly", { count: received.length }));
+    facts.push(phrase("received-repeatedly", { count: received.length }));
   }
-  return { claims, advice: adviseOnCirculation(repetition) };
+  return { facts, advice: adviseOnCirculation(repetition) };
 }
 
 /** A node can recognize a member of a set that it already has, but not a repeated add or transaction. */
@@ -164,7 +164,7 @@ function explainResending(run: Run, repetition: Repetition): Cause {
   const cause =
     explainMissingPause(journal, repetition, replies) ??
     explainIgnoredAcknowledgements(journal, repetition, replies);
-  return cause ?? { claims: [], advice: phrase("advice-pause-before-repeating") };
+  return cause ?? { facts: [], advice: phrase("advice-pause-before-repeating") };
 }
 
 /**
@@ -182,8 +182,8 @@ function explainMissingPause(
   );
   const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
   if (!expectsReply(first) || !isBurst(earlyCopies)) return undefined;
-  const claim = phrase("resent-without-pause", { count: earlyCopies.length });
-  return { claims: [claim], advice: phrase("advice-timeout-already-expired") };
+  const fact = phrase("resent-without-pause", { count: earlyCopies.length });
+  return { facts: [fact], advice: phrase("advice-timeout-already-expired") };
 }
 
 /**
@@ -202,8 +202,8 @@ function explainIgnoredAcknowledgements(
   const lastSent = journal.sendPosition(copies.at(-1) ?? first);
   const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
   if (acks.length < MIN_REPEATS) return undefined;
-  const claim = phrase("resent-despite-replies", { type, count: acks.length });
-  return { claims: [claim], advice: phrase("advice-recognize-acknowledgement") };
+  const fact = phrase("resent-despite-replies", { type, count: acks.length });
+  return { facts: [fact], advice: phrase("advice-recognize-acknowledgement") };
 }
 
 function expectsReply(message: SendEvent): boolean {

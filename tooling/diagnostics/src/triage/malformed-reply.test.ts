@@ -3,13 +3,13 @@ import { createRequire } from "node:module";
 import { type ExactRecord, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { checkExceptions } from "../../test/checkers-with-findings.ts";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { REPLY_SHAPES } from "./reply-shapes.ts";
 
 function explain({ events }: RunBuilder): string | undefined {
   const { findings } = checkExceptions(runOfEvents(events));
-  expect(verifyClaimsOf(findings, events)).toEqual([]);
+  expect(verifyFactsOf(findings, events)).toEqual([]);
   return findings[0]?.summary;
 }
 

@@ -64,7 +64,7 @@ function explainFromTrace(
   const marks = typeOf(request) === op.f ? {} : { phrase: sends };
   return buildCase({
     headline: describeViolation(request, reply, invalid),
-    claims: describeExtraField(invalid),
+    facts: describeExtraField(invalid),
     advice: [
       ...adviseOnViolation(invalid),
       // Only a user's own workload brings its replies along, and Maelstrom does not know that workload.

@@ -45,7 +45,6 @@ function merge(first: Finding, second: Finding): Finding {
   };
   // Two checkers may find the same on one node.
   const isNewNode = node !== first.node && !alsoAt.includes(node);
-  const claims = () => [...(first.claims?.() ?? []), ...(second.claims?.() ?? [])];
   return {
     ...first,
     severity: second.severity === "error" ? "error" : first.severity,
@@ -55,7 +54,6 @@ function merge(first: Finding, second: Finding): Finding {
       others: [...first.story.others, furtherCase],
       count: first.story.count + story.count,
     },
-    claims,
     operations: [...first.operations, ...second.operations],
     messages: [...first.messages, ...second.messages],
     details: [...first.details, ...second.details],

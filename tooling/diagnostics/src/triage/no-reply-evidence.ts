@@ -20,22 +20,21 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
-import type { ClaimedCase } from "../finding/build-case.ts";
+import type { CaseDraft } from "../finding/build-case.ts";
 import { cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { quotedStep } from "../steps/quoted-steps.ts";
 import type { Step } from "../story.ts";
-import type { Claim, Statement } from "../wording/claim.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { abbreviateError, describeThrownError } from "./crash.ts";
 import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 import type { Silence } from "./unanswered-requests.ts";
 
-export interface Evidence extends Pick<ClaimedCase, "advice" | "signature" | "traits"> {
-  readonly claims: readonly Statement[];
-  /** Set if the evidence says more than that a reply is missing. That then becomes the first claim. */
+export interface Evidence extends Pick<CaseDraft, "advice" | "lines" | "signature" | "traits"> {
+  readonly facts: readonly Phrase[];
+  /** Set if the evidence says more than that a reply is missing. That then becomes the first fact. */
   readonly headline?: Phrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
@@ -64,7 +63,7 @@ export function findErrorAfterRequest(run: Run, request: ClientRequest): Evidenc
   return {
     ...thrown,
     steps: listServiceReplies(run, request, errorAt).map((reply) => quotedStep(run, reply)),
-    claims: [phrase("logged-then", { node, text: abbreviateError(error) }), ...thrown.claims],
+    facts: [phrase("logged-then", { node, text: abbreviateError(error) }), ...thrown.facts],
     advice: phrase("advice-answer-every-request"),
     quotes: quoteError(logs, error),
   };
@@ -96,7 +95,7 @@ export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Sil
   const thrown = describeThrownError(node, error);
   return {
     ...thrown,
-    claims: [logged, ...thrown.claims],
+    facts: [logged, ...thrown.facts],
     advice: phrase("advice-main-loop-died"),
     quotes: quoteError(logs, error),
   };
@@ -129,10 +128,9 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
     // Messages without fields, such as acknowledgements, are all equal, and do not repeat a value.
     const repeatsPeerValue = original !== undefined && fields !== "{}" && isBetweenNodes(message);
     if (!repeatsPeerValue || index < lastAnswered) continue;
-    const messages = [original.id, message.id];
-    const claims: Claim[] = [{ kind: "silent-since-duplicate", node, messages }];
+    const facts: Phrase[] = [phrase("silent-since-duplicate", { node })];
     const steps = [original, message].map((copy) => quotedStep(run, copy));
-    return { claims, steps, advice: phrase("advice-lock-still-held"), traits: NODE_MISTAKE };
+    return { facts, steps, advice: phrase("advice-lock-still-held"), traits: NODE_MISTAKE };
   }
   return null;
 }
@@ -142,30 +140,26 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
  */
 export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): Evidence {
   const { node, request, at, until } = silence.first;
-  const waited = cause({
-    kind: "request-open-until-end",
-    type: typeOf(request),
-    client: request.src,
-    duration: end - at,
-    messages: [request.id],
-  });
+  const waited = cause(
+    phrase("request-open-until-end", { type: typeOf(request), client: request.src, duration: end - at }),
+  );
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
   if (rpc !== null) {
     return {
-      claims: [...waited.claims, ...rpc.claims],
+      facts: [...waited.facts, ...rpc.facts],
       steps: rpc.messages.map((message) => quotedStep(run, message)),
     };
   }
 
   const journal = Journal.of(run);
   const sent = journal.sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY);
-  if (sent.length > 0) return { claims: [...waited.claims, ...describeSending(node, sent)] };
-  const claims: Claim[] = [...waited.claims, { kind: "sent-nothing-after", node, messages: [request.id] }];
+  if (sent.length > 0) return { facts: [...waited.facts, ...describeSending(node, sent)] };
+  const facts: Phrase[] = [...waited.facts, phrase("sent-nothing-after", { node })];
   // A log line after the client has given up is about later input, so the node still reads its input.
   const isLogging = readStderr(run, node).some((log) => log.at > until);
-  if (!isLogging) return { claims };
+  if (!isLogging) return { facts };
   return {
-    claims: [...claims, phrase("still-logged", { node })],
+    facts: [...facts, phrase("still-logged", { node })],
     advice: phrase("advice-handler-blocked"),
     traits: NODE_MISTAKE,
   };
@@ -182,8 +176,8 @@ function describeSending(node: string, sent: readonly SendEvent[]): readonly Phr
 /** Says so if the node logged nothing while the client waited. Otherwise its lines are quoted. */
 export function describeLogs(run: Run, request: ClientRequest): Evidence {
   const advice = phrase("advice-answer-every-request");
-  if (listLogsWhileOpen(run, request).length > 0) return { claims: [], advice };
-  return cause({ kind: "logged-nothing-then", node: request.node, messages: [request.request.id] }, advice);
+  if (listLogsWhileOpen(run, request).length > 0) return { facts: [], advice };
+  return cause(phrase("logged-nothing-then", { node: request.node }), advice);
 }
 
 function listLogsWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEvent[] {

@@ -21,15 +21,14 @@ import {
   type Run,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase, type ClaimedCase } from "../finding/build-case.ts";
+import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { messageStep } from "../steps/steps.ts";
-import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import {
   describeActivity,
@@ -94,9 +93,10 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     describeActivity(run, silence, end);
   const sentence = phrase("step-still-silent", { node });
   return buildCase({
-    ...arrangeClaims(pattern?.headline ?? describeSilence(silence), evidence),
+    ...arrangeFacts(pattern?.headline ?? describeSilence(silence), evidence),
     advice: evidence.advice,
     signature: evidence.signature,
+    lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
     steps: [
       messageStep(run, request),
@@ -111,14 +111,14 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   });
 }
 
-function describeSilence({ node, lastReply, first, requests }: Silence): Claim {
+function describeSilence({ node, lastReply, first, requests }: Silence): Phrase {
   // If no later request came, the node may well have been able to serve one.
   if (requests.length === 1) {
-    const { id, src: client } = first.request;
-    return { kind: "request-unanswered", node, type: typeOf(first.request), client, messages: [id] };
+    const { src: client } = first.request;
+    return phrase("request-unanswered", { node, type: typeOf(first.request), client });
   }
-  if (lastReply === null) return { kind: "never-replied", node };
-  return { kind: "stopped-replying", node, count: requests.length };
+  if (lastReply === null) return phrase("never-replied", { node });
+  return phrase("stopped-replying", { node, count: requests.length });
 }
 
 function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
@@ -133,9 +133,10 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
     describeLogs(run, skipped);
   const sentence = phrase("step-gives-up", { client });
   return buildCase({
-    ...arrangeClaims(pattern?.headline ?? describeSkip(run, skipped), evidence),
+    ...arrangeFacts(pattern?.headline ?? describeSkip(run, skipped), evidence),
     advice: evidence.advice,
     signature: evidence.signature,
+    lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
     steps: [
       messageStep(run, request),
@@ -151,25 +152,18 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   });
 }
 
-function describeSkip(run: Run, { node, request, at }: ClientRequest): Claim {
+function describeSkip(run: Run, { node, request, at }: ClientRequest): Phrase {
   const type = typeOf(request);
   const isTypeServedLater = clientRequests(run).some(
     (other) =>
       other.node === node && other.at > at && other.reply !== undefined && typeOf(other.request) === type,
   );
-  return {
-    kind: "request-skipped",
-    node,
-    type,
-    client: request.src,
-    isTypeServedLater,
-    messages: [request.id],
-  };
+  return phrase("request-skipped", { node, type, client: request.src, isTypeServedLater });
 }
 
 /** The missing reply is the headline, unless the evidence has a better one. */
-function arrangeClaims(missingReply: Claim, evidence: Evidence): Pick<ClaimedCase, "headline" | "claims"> {
-  const { headline, claims } = evidence;
-  if (headline === undefined) return { headline: missingReply, claims };
-  return { headline, claims: [...claims, missingReply] };
+function arrangeFacts(missingReply: Phrase, evidence: Evidence): Pick<CaseDraft, "headline" | "facts"> {
+  const { headline, facts } = evidence;
+  if (headline === undefined) return { headline: missingReply, facts };
+  return { headline, facts: [...facts, missingReply] };
 }

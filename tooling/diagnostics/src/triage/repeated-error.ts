@@ -93,7 +93,7 @@ export function findErrorRepeatedSince(
 function describeError(
   node: string,
   { error, count }: RepeatedError,
-): Required<Pick<Evidence, "headline" | "claims" | "quotes" | "signature" | "traits">> {
+): Required<Pick<Evidence, "headline" | "facts" | "lines" | "quotes" | "signature" | "traits">> {
   const text = firstWords(error.message, MAX_ERROR_WORDS);
   return {
     headline: phrase("logged-error-repeatedly", { node, count, text }),

@@ -1,12 +1,12 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { verifyClaimsOf } from "../../test/proofs/verify-findings.ts";
+import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { explainMissingReplies } from "./no-reply.ts";
 
 function check({ events }: Script) {
   const findings = explainMissingReplies(runOfEvents(events)).filter(({ kind }) => kind === "unresponsive");
-  expect(verifyClaimsOf(findings, events)).toEqual([]);
+  expect(verifyFactsOf(findings, events)).toEqual([]);
   return findings;
 }
 

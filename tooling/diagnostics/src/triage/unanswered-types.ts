@@ -18,8 +18,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import type { Claim } from "../wording/claim.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Evidence } from "./no-reply-evidence.ts";
 import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 
@@ -27,7 +26,7 @@ import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 const MIN_REQUESTS_OF_TYPE = 2;
 
 export interface TypePattern {
-  readonly headline: Claim;
+  readonly headline: Phrase;
   readonly evidence: Evidence;
 }
 
@@ -63,8 +62,8 @@ function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePatte
   const [answeredType] = workingTypes.at(-1) ?? [];
   if (answeredType === undefined) return null;
   return {
-    headline: { kind: "type-never-answered", request: type, answered: answeredType },
-    evidence: { claims: [], advice: phrase("advice-handler-replies", { name: type }) },
+    headline: phrase("type-never-answered", { request: type, answered: answeredType }),
+    evidence: { facts: [], advice: phrase("advice-handler-replies", { name: type }) },
   };
 }
 
@@ -78,8 +77,8 @@ function findOnlyInitAnswered(run: Run, node: string, type: string): TypePattern
     .filter(({ dest }) => isClient(dest));
   if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
   return {
-    headline: { kind: "replied-only-to-init", node, type },
-    evidence: { claims: [], advice: phrase("advice-handler-or-workload") },
+    headline: phrase("replied-only-to-init", { node, type }),
+    evidence: { facts: [], advice: phrase("advice-handler-or-workload") },
   };
 }
 

@@ -31,15 +31,15 @@ function explainDuplicates(run: Run, { duplicates }: UniqueIdsAnalysis): readonl
 function findCause(run: Run, [first, second]: readonly Operation[]): CauseWithFaults | undefined {
   const node = first && run.operationEvents.get(first.index)?.node;
   if (first === undefined || second === undefined || node === undefined) return undefined;
-  if (first.value === null) return { claims: [], advice: phrase("advice-id-not-set") };
+  if (first.value === null) return { facts: [], advice: phrase("advice-id-not-set") };
   if (run.operationEvents.get(second.index)?.node !== node) {
-    return { claims: [], advice: phrase("advice-ids-differ-between-nodes") };
+    return { facts: [], advice: phrase("advice-ids-differ-between-nodes") };
   }
   const restart = explainRestart(run, node, first.time, second.time);
   if (restart !== undefined) return { ...restart, advice: phrase("advice-add-incarnation-to-id") };
   const isConcurrent = wereHandledConcurrently(run, first, second);
   return {
-    claims: [],
+    facts: [],
     advice: phrase(isConcurrent ? "advice-concurrent-requests-same-counter" : "advice-id-never-changes"),
   };
 }
@@ -53,7 +53,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[]): Finding
   const value = historyValue(operations[0]?.value ?? null);
   return buildCase({
     headline: phrase("duplicate-id", { nodes, value, count: operations.length }),
-    claims: cause?.claims ?? [],
+    facts: cause?.facts ?? [],
     advice: cause?.advice,
     // The first reply was right, and the second made the duplicate.
     steps: listWitnessSteps(run, {

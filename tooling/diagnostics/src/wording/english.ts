@@ -52,5 +52,5 @@ export function joinWithAnd(items: readonly string[]): string {
 
 /** Adds a full stop, unless the sentence ends in a node's own text that has its punctuation. */
 export function endSentence(text: string): string {
-  return /[.?!]$/.test(text) ? text : `${text}.`;
+  return /[.?!…]$/.test(text) ? text : `${text}.`;
 }

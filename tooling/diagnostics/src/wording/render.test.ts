@@ -15,13 +15,13 @@ const answersNil = phrase("step-replies", {
 test("every id is kebab-case, and is defined in exactly one file", async () => {
   const source = join(import.meta.dirname, "..");
   const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) =>
-    /(claims|wording)\.ts$/.test(file),
+    file.endsWith("wording.ts"),
   );
   const ids: string[] = [];
   for (const file of files) {
     const exports: Record<string, object> = await import(join(source, file));
     for (const [name, table] of Object.entries(exports)) {
-      if (/_(CLAIMS|WORDING)$/.test(name) && name !== "CLAIM_WORDING") ids.push(...Object.keys(table));
+      if (name.endsWith("_WORDING")) ids.push(...Object.keys(table));
     }
   }
   expect(ids.toSorted()).toEqual(Object.keys(WORDING).toSorted());
@@ -73,7 +73,7 @@ test("an empty override leaves no empty line in details or quotes", () => {
   expect(story.phrases.quotes).toEqual([]);
 });
 
-test("a claim drops its own full stop after a question mark, and none inside a quotation", () => {
+test("a sentence drops its own full stop after a question mark, and none inside a quotation", () => {
   expect(render(phrase("node-logged", { node: "n0", text: "is peer?.[0] set?" }))).toBe(
     "n0 logged: is peer?.[0] set?",
   );

@@ -2,7 +2,6 @@
 import { type Datum, readEdn } from "@gossip-glomers/history";
 import type { Finding } from "../finding.ts";
 import type { Story, StoryCase, StoryStep } from "../story.ts";
-import { CLAIM_WORDING } from "./claim.ts";
 import {
   listPhrases,
   type Params,
@@ -38,9 +37,6 @@ export function render(phrases: Phrase | readonly Phrase[], options: RenderOptio
     .join(" ");
 }
 
-/** Matches a claim's final full stop if it follows a quotation that has its own punctuation. */
-const REDUNDANT_FULL_STOP = /([…?])\.$/;
-
 function renderPhrase<Id extends PhraseId>(
   { id, params }: PhraseOf<Id>,
   overrides: Overrides,
@@ -48,8 +44,7 @@ function renderPhrase<Id extends PhraseId>(
 ): string {
   const table: { readonly [Each in PhraseId]: Entry<Each> } = WORDING;
   const entry: Entry<Id> = overrides[id] ?? table[id];
-  const text = typeof entry === "string" ? entry : entry(params, renderer);
-  return id in CLAIM_WORDING ? text.replace(REDUNDANT_FULL_STOP, "$1") : text;
+  return typeof entry === "string" ? entry : entry(params, renderer);
 }
 
 /**

@@ -23,10 +23,8 @@ import { STORED_RUN_WORDING } from "../stored/wording.ts";
 import { TRANSACTION_WORDING } from "../transactions/wording.ts";
 import { TRIAGE_WORDING } from "../triage/wording.ts";
 import { ID_WORDING } from "../unique-ids/wording.ts";
-import { CLAIM_WORDING, type ClaimWording } from "./claim.ts";
 
-export type Wording = ClaimWording &
-  typeof REPLY_WORDING &
+export type Wording = typeof REPLY_WORDING &
   typeof CAUSE_WORDING &
   typeof COUNTER_WORDING &
   typeof ECHO_WORDING &
@@ -51,7 +49,6 @@ export type Wording = ClaimWording &
   typeof ID_WORDING;
 
 export const WORDING: Wording = {
-  ...CLAIM_WORDING,
   ...REPLY_WORDING,
   ...CAUSE_WORDING,
   ...COUNTER_WORDING,

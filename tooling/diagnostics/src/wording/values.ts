@@ -13,10 +13,10 @@ import type { BodyValue, Operand, Renderer } from "./phrase.ts";
 /** The limit for a value from the history in a step, which has a line to itself. */
 export const MAX_STEP_VALUE_CHARS = 40;
 
-/** The limit for a value from the history in a claim, which shares a short paragraph with others. */
-const MAX_CLAIM_VALUE_CHARS = 20;
+/** The limit for a value from the history in a fact, which shares a short paragraph with others. */
+const MAX_FACT_VALUE_CHARS = 20;
 
-/** A part of a message body is abbreviated if its JSON is longer than this, in steps and claims alike. */
+/** A part of a message body is abbreviated if its JSON is longer than this, in steps and facts alike. */
 const MAX_JSON_CHARS = 28;
 
 /** An abbreviated list keeps at most this many elements. */
@@ -26,7 +26,7 @@ const MAX_SHOWN_ELEMENTS = 3;
 export function formatOperand(
   value: Operand | number,
   renderer: Renderer,
-  maxChars: number = MAX_CLAIM_VALUE_CHARS,
+  maxChars: number = MAX_FACT_VALUE_CHARS,
 ): string {
   return typeof value === "object" ? truncate(renderer.value(value), maxChars) : String(value);
 }

@@ -108,7 +108,7 @@ export class LogRun {
     return id;
   }
 
-  /** Returns the findings, after verifying all their claims. */
+  /** Returns the findings, after verifying all their facts. */
   diagnose(): readonly Finding[] {
     return this.builder.diagnose(checkKafka);
   }

@@ -1,7 +1,6 @@
-/** Proofs of the claims about counters. */
-import type { COUNTER_CLAIMS } from "../../src/counter/claims.ts";
-import type { ClaimOf } from "../../src/wording/claim.ts";
-import type { ProofsOf } from "./proof.ts";
+/** Proofs of the facts about counters. */
+import type { Params } from "../../src/wording/phrase.ts";
+import type { Proofs } from "./proof.ts";
 import {
   type CompletedCall,
   listCalls,
@@ -66,7 +65,7 @@ function hasSucceeded(raw: RawTrace, request: RawMessage): boolean {
   return raw.replyTo(request)?.body.type === `${request.body.type}_ok`;
 }
 
-export const COUNTER_PROOFS: Partial<ProofsOf<typeof COUNTER_CLAIMS>> = {
+export const COUNTER_PROOFS: Proofs = {
   "impossible-total": ({ node, total, min, max }, raw) =>
     listRawReads(raw).some((read) => {
       if ((read.node ?? null) !== node || String(read.value) !== total) return false;
@@ -92,7 +91,7 @@ export const COUNTER_PROOFS: Partial<ProofsOf<typeof COUNTER_CLAIMS>> = {
   "deltas-lost": proveDeltasLost,
 };
 
-function proveDeltasLost({ type, field, to, sum: lostSum }: ClaimOf<"deltas-lost">, raw: RawTrace): boolean {
+function proveDeltasLost({ type, field, to, sum: lostSum }: Params["deltas-lost"], raw: RawTrace): boolean {
   const lost = raw.to(to).filter((message) => hasType(message, type) && !wasDelivered(message));
   const acknowledged = listAdds(raw).filter((add) => hasSucceeded(raw, add));
   const isWhatIsMissing = isFinalTotal(raw, sumDeltas(acknowledged) - lostSum);

@@ -1,17 +1,14 @@
 /**
- * Mutation testing for proofs: variants of a claim in which one param is wrong.
+ * Mutation testing for proofs: variants of a fact in which one param is wrong.
  *
  * A proof that accepts all variants of a param does not check that param.
  */
-import type { Claim } from "../../src/wording/claim.ts";
 
 /** No run has this node, and none has this number as a value, count, offset or time. */
 const UNKNOWN_NODE = "n987";
 const UNKNOWN_NUMBER = 987_654_321;
 
-const NON_PARAMS: ReadonlySet<string> = new Set(["kind", "messages[]", "signature"]);
-
-/** Wrong values for one leaf of a claim's params. */
+/** Wrong values for one leaf of a fact's params. */
 interface Mutation<Value> {
   /** `node`, `wrong.found` or `nodes[]`. */
   readonly path: string;
@@ -19,13 +16,9 @@ interface Mutation<Value> {
 }
 
 /** Returns one mutation for each param, and for each field of a nested param. */
-export function falsify(claim: Claim): readonly Mutation<Claim>[] {
-  return mutateFields(claim).filter(({ path }) => !NON_PARAMS.has(path));
-}
-
-function mutateFields<Fields extends object>(fields: Fields): Mutation<Fields>[] {
+export function falsify<Fields>(fields: Fields): Mutation<Fields>[] {
   const mutations: Mutation<Fields>[] = [];
-  for (const [name, value] of Object.entries(fields)) {
+  for (const [name, value] of Object.entries(fields ?? {})) {
     for (const { path, variants } of mutate(value)) {
       mutations.push({
         path: name + path,
@@ -40,7 +33,7 @@ function mutate(value: unknown): readonly Mutation<unknown>[] {
   if (value === undefined) return [];
   if (Array.isArray(value)) return mutateList(value);
   if (typeof value === "object" && value !== null)
-    return mutateFields(value).map(({ path, variants }) => ({ path: `.${path}`, variants }));
+    return falsify(value).map(({ path, variants }) => ({ path: `.${path}`, variants }));
   return [{ path: "", variants: mutateScalar(value) }];
 }
 

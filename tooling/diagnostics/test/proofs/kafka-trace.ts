@@ -80,7 +80,7 @@ function printRawValue(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
-/** Prints the value of a claim as `RawSend` and `RawRecord` have it. */
+/** Prints the value of a fact as `RawSend` and `RawRecord` have it. */
 function printValue(value: RecordParams["value"]): string {
   return typeof value === "object" ? printRawValue(readEdn(value.edn)) : value;
 }

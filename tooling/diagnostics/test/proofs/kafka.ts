@@ -1,16 +1,10 @@
-/**
- * Proofs of the symptoms of Kafka-style logs.
- *
- * Each proof restates its claim (src/kafka/claims.ts) as a naive search of the raw trace. See proofs.ts for
- * how they are run, and kafka-trace.ts for the sends and polls that they search.
- */
-import type { KAFKA_CLAIMS } from "../../src/kafka/claims.ts";
+/** Proofs of the facts about Kafka-style logs. kafka-trace.ts has the sends and polls that they search. */
 import type { RecordParams } from "../../src/kafka/records.ts";
 import { findSend, listPolls, listSends, type RawPoll, returnsValue } from "./kafka-trace.ts";
-import type { ProofsOf } from "./proof.ts";
+import type { Proofs } from "./proof.ts";
 import { listCompletions, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
-export const KAFKA_PROOFS: Partial<ProofsOf<typeof KAFKA_CLAIMS>> = {
+export const KAFKA_PROOFS: Proofs = {
   "all-sends-got-one-offset": ({ count, offset }, raw) => {
     const acknowledged = listSends(raw).filter(({ reply }) => reply?.body.type === "send_ok");
     return acknowledged.length === count && acknowledged.every((send) => send.offset === offset);
@@ -29,18 +23,16 @@ export const KAFKA_PROOFS: Partial<ProofsOf<typeof KAFKA_CLAIMS>> = {
       records.every(({ offset, value }) => mayHaveOffset(raw, { key, value }, offset - shift)),
     ),
 
-  "record-never-polled": (claim, raw) =>
-    findSend(raw, claim)?.offset !== undefined &&
-    !listPolls(raw, claim.key).some((poll) => returnsValue(poll, claim.value) && hasSucceeded(raw, poll)),
-
-  // Some client that sought the beginning never got the record from the node.
+  "record-never-polled": (fact, raw) =>
+    findSend(raw, fact)?.offset !== undefined &&
+    !listPolls(raw, fact.key).some((poll) => returnsValue(poll, fact.value) && hasSucceeded(raw, poll)),
 
   "no-sent-record-polled": (_, raw) =>
     listSends(raw).every(({ key, value }) => !listPolls(raw, key).some((poll) => returnsValue(poll, value))),
 
-  "unsent-record-polled": (claim, raw) =>
-    findSend(raw, claim) === undefined &&
-    listPollsAnsweredBy(raw, claim).some((poll) => returnsValue(poll, claim.value)),
+  "unsent-record-polled": (fact, raw) =>
+    findSend(raw, fact) === undefined &&
+    listPollsAnsweredBy(raw, fact).some((poll) => returnsValue(poll, fact.value)),
 
   "key-always-polled-empty": ({ key }, raw) => {
     const polls = listPolls(raw, key);
@@ -53,14 +45,14 @@ export const KAFKA_PROOFS: Partial<ProofsOf<typeof KAFKA_CLAIMS>> = {
       (poll) => Object.keys(poll.reply.body.msgs).length === 0 || !hasSucceeded(raw, poll),
     ),
 
-  "commit-invented": (claim, raw) => {
-    const { reply } = raw.cited(claim, "reply");
-    const hasOffset = ({ body }: RawMessage) => body.offsets?.[claim.key] === claim.offset;
-    const commits = raw.messages.filter(
-      ({ body, sendPosition }) => body.type === "commit_offsets" && sendPosition < reply.sendPosition,
-    );
-    return reply.src === claim.node && hasOffset(reply) && !commits.some(hasOffset);
-  },
+  "commit-invented": (fact, raw, shown) =>
+    shown.some((reply) => {
+      const hasOffset = ({ body }: RawMessage) => body.offsets?.[fact.key] === fact.offset;
+      const commits = raw.messages.filter(
+        ({ body, sendPosition }) => body.type === "commit_offsets" && sendPosition < reply.sendPosition,
+      );
+      return reply.src === fact.node && hasOffset(reply) && !commits.some(hasOffset);
+    }),
 };
 
 /** Whether a record was sent, and its send returned this offset or none. */
@@ -69,8 +61,8 @@ function mayHaveOffset(raw: RawTrace, record: RecordParams, offset: number): boo
   return send !== undefined && (send.offset === undefined || send.offset === offset);
 }
 
-function listPollsAnsweredBy(raw: RawTrace, claim: { key: string; node: string | null }): readonly RawPoll[] {
-  return listPolls(raw, claim.key).filter(({ reply }) => reply.src === claim.node);
+function listPollsAnsweredBy(raw: RawTrace, fact: { key: string; node: string | null }): readonly RawPoll[] {
+  return listPolls(raw, fact.key).filter(({ reply }) => reply.src === fact.node);
 }
 
 /** A poll that got its reply still fails if the commit after it does. */

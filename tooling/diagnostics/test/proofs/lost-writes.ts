@@ -1,8 +1,7 @@
-/** Proofs of the fates of a write that a read lacks. */
-import type { LOST_WRITE_CLAIMS, WriteName } from "../../src/causes/lost-write-claims.ts";
-import { exempting, type ProofsOf } from "./proof.ts";
+/** Proofs that a write never reached the node whose read lacks it. */
+import type { WriteName } from "../../src/causes/wording.ts";
+import { exempting, type Proofs } from "./proof.ts";
 import {
-  type Citing,
   containsNumber,
   isClient,
   isNode,
@@ -14,41 +13,47 @@ import {
 } from "./raw-trace.ts";
 import { pair, pairsIn } from "./transaction-messages.ts";
 
-type Ends = WriteName & Citing & { readonly to: string; readonly origin?: string };
+type Ends = WriteName & { readonly to: string; readonly origin?: string };
 
-export const LOST_WRITE_PROOFS: Partial<ProofsOf<typeof LOST_WRITE_CLAIMS>> = {
-  "write-never-sent": (claim, raw) => {
-    const { read, write } = raw.cited(claim, "read", "write");
-    const sentInTime = raw
-      .to(claim.to)
-      .filter(({ src, sendPosition }) => isNode(src) && sendPosition < read.arrivalPosition)
-      .filter(({ sendPosition }) => sendPosition > write.arrivalPosition);
-    return citesEnds(raw, claim) && !sentInTime.some((message) => surelyCarries(raw, message, write, claim));
+export const LOST_WRITE_PROOFS: Proofs = {
+  "no-messages-between-nodes": ({ node }, raw) =>
+    raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
+
+  "write-never-sent": (fact, raw, shown) => {
+    const read = findRead(fact.to, raw, shown);
+    return listWrites(fact, shown).some((write) => {
+      const sentInTime = raw
+        .to(fact.to)
+        .filter(({ src, sendPosition }) => isNode(src) && sendPosition < (read?.arrivalPosition ?? 0))
+        .filter(({ sendPosition }) => sendPosition > write.arrivalPosition);
+      return read !== undefined && !sentInTime.some((message) => surelyCarries(raw, message, write, fact));
+    });
   },
 
-  "write-lost": exempting({ isFinal: "Without it, the claim only says less." }, (claim, raw) => {
-    const { write, last } = raw.cited(claim, "read", "write", "last");
-    const onLink = raw
-      .to(claim.to)
-      .filter((message) => message.src === claim.from && surelyCarries(raw, message, write, claim));
-    const attempts = claim.isFinal ? onLink : onLink.filter(({ id }) => id <= last.id);
-    const wereAllLost = attempts.every((message) => wasLost(raw, message, claim.reason));
-    return citesEnds(raw, claim) && attempts.length === claim.attemptCount && wereAllLost;
-  }),
-
-  "write-ignored": (claim, raw) => {
-    const { read, carrier } = raw.cited(claim, "read", "write", "carrier");
-    const isFromSender = claim.from === null ? isClient(carrier.src) : carrier.src === claim.from;
-    const isInTime = carrier.dest === claim.to && carrier.arrivalPosition < read.arrivalPosition;
-    return citesEnds(raw, claim) && isFromSender && isInTime && mentionsNumber(carrier, claim.value);
-  },
+  "write-lost": exempting({ isFinal: "Without it, the fact only says less." }, (fact, raw, shown) =>
+    listWrites(fact, shown).some((write) => {
+      const onLink = raw
+        .to(fact.to)
+        .filter((message) => message.src === fact.from && surelyCarries(raw, message, write, fact));
+      const attempts = fact.isFinal ? onLink : onLink.slice(0, fact.attemptCount);
+      const wereAllLost = attempts.every((message) => wasLost(raw, message, fact.reason));
+      return attempts.length === fact.attemptCount && wereAllLost;
+    }),
+  ),
 };
 
-/** Whether the read went to `to`, and the write to `origin`. */
-function citesEnds(raw: RawTrace, claim: Ends): boolean {
-  const { read, write } = raw.cited(claim, "read", "write");
-  const hasName = mentionsName(write, claim) && (claim.isDelta === true) === (write.body.delta !== undefined);
-  return read.dest === claim.to && write.dest === (claim.origin ?? write.dest) && hasName;
+/** A story of a set has room for the last reads of only two nodes, so the read may have no step. */
+function findRead(node: string, raw: RawTrace, shown: readonly RawMessage[]): RawMessage | undefined {
+  const isRead = ({ dest, body }: RawMessage) => dest === node && /^(read|cas|poll|txn)$/.test(body.type);
+  return shown.findLast(isRead) ?? raw.messages.findLast(isRead);
+}
+
+/** The messages of a story that ask the origin for the write. */
+function listWrites(fact: Ends, shown: readonly RawMessage[]): readonly RawMessage[] {
+  return shown.filter((write) => {
+    const hasName = mentionsName(write, fact) && (fact.isDelta === true) === (write.body.delta !== undefined);
+    return hasName && write.dest === (fact.origin ?? write.dest);
+  });
 }
 
 /** The decoders know the messages of sets, logs and transactions, but not those of counters and registers. */

@@ -21,17 +21,5 @@ export function listFaults<Kind extends NodeFault["fault"]>(
 export function readLogs(raw: RawTrace, node: string, start = 0): readonly string[] {
   return raw.events
     .slice(start)
-    .flatMap((event) => (event.kind === "log" && event.node === node ? [removeColours(event.line)] : []));
-}
-
-/** Includes the tail that was recorded with an exit. */
-export function readStderr(raw: RawTrace, node: string): readonly string[] {
-  const tail = listFaults(raw, node, "exited").flatMap(({ stderr }) => stderr);
-  return [...readLogs(raw, node), ...tail.map(removeColours)];
-}
-
-/** Quotations of stderr leave out its colour codes. */
-function removeColours(line: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: the codes start with ESC
-  return line.replaceAll(/\x1b\[[0-9;]*m/g, "");
+    .flatMap((event) => (event.kind === "log" && event.node === node ? [event.line] : []));
 }

@@ -1,23 +1,20 @@
-/** The types with which each folder's proofs are declared. See proofs.ts for how they are used. */
-import type { ClaimKind, ClaimOf } from "../../src/wording/claim.ts";
-import type { RawTrace } from "./raw-trace.ts";
+/** The types with which proofs are declared. See proofs.ts for how they are used. */
+import type { Params, PhraseId } from "../../src/wording/phrase.ts";
+import type { RawMessage, RawTrace } from "./raw-trace.ts";
 
-/** Maps the path of a param to the reason why a claim can stay true if that param changes. */
+/** Maps the path of a param to the reason why a fact can stay true if that param changes. */
 type Exemptions = { readonly [path: string]: string };
 
-/** Decides whether a claim is true of a trace. */
-export interface Proof<Kind extends ClaimKind> {
-  (claim: ClaimOf<Kind>, raw: RawTrace): boolean;
-  readonly exemptions?: Exemptions;
-}
+/** @param shown the messages of the fact's story, among which a reader looks for "the read" or "that request" */
+type Predicate<Fact> = (fact: Fact, raw: RawTrace, shown: readonly RawMessage[]) => boolean;
 
-/** One proof for each claim of a table. */
-export type ProofsOf<Claims> = { readonly [Kind in keyof Claims & ClaimKind]: Proof<Kind> };
+/** Decides whether a fact is true of a trace. */
+export type Proof<Id extends PhraseId> = Predicate<Params[Id]> & { readonly exemptions?: Exemptions };
+
+export type Proofs = { readonly [Id in PhraseId]?: Proof<Id> };
 
 /** Exempts params from falsification. Use it only for a param that states nothing by itself. */
-export function exempting<Claim>(
-  exemptions: Exemptions,
-  proof: (claim: Claim, raw: RawTrace) => boolean,
-): (claim: Claim, raw: RawTrace) => boolean {
-  return Object.assign((claim: Claim, raw: RawTrace) => proof(claim, raw), { exemptions });
+export function exempting<Fact>(exemptions: Exemptions, proof: Predicate<Fact>): Predicate<Fact> {
+  const copy: Predicate<Fact> = (fact, raw, shown) => proof(fact, raw, shown);
+  return Object.assign(copy, { exemptions });
 }

@@ -1,19 +1,20 @@
-/** Exercises the proofs of claims that no recorded run makes. */
+/** Exercises the proofs of facts that no recorded run makes. */
 
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";
-import type { Claim } from "../../src/wording/claim.ts";
+import { type Phrase, phrase } from "../../src/wording/phrase.ts";
 import { createRecordDecoder } from "./kafka-trace.ts";
-import { verifyClaims } from "./proofs.ts";
+import { verifyFact } from "./proofs.ts";
 import { readRawTrace } from "./raw-trace.ts";
 
-function expectProven({ events }: Script, ...claims: readonly Claim[]): void {
-  expect(verifyClaims(claims, readRawTrace(events, createRecordDecoder(events)))).toEqual([]);
+function expectProven({ events }: Script, ...facts: readonly Phrase[]): void {
+  const raw = readRawTrace(events, createRecordDecoder(events));
+  expect(facts.flatMap((fact) => verifyFact(fact, raw))).toEqual([]);
 }
 
 const node = "n0";
 
-test("proves claims about logs", () => {
+test("proves facts about logs", () => {
   const script = new Script();
   for (const [index, msg] of [5, 6, 7].entries())
     script.operation(10 * index, 0, node, "send", null, {
@@ -30,8 +31,8 @@ test("proves claims about logs", () => {
   });
   expectProven(
     script,
-    { kind: "no-sent-record-polled" },
-    { kind: "unsent-record-polled", node: "n1", key: "1", value: "9" },
-    { kind: "key-always-polled-empty", key: "2" },
+    phrase("no-sent-record-polled"),
+    phrase("unsent-record-polled", { node: "n1", key: "1", value: "9" }),
+    phrase("key-always-polled-empty", { key: "2" }),
   );
 });

@@ -1,4 +1,4 @@
-/** Clients' operations in a raw trace, for the proofs of claims that cite them by their requests. */
+/** Clients' operations in a raw trace, for the proofs. */
 import type { Operation } from "@gossip-glomers/history";
 import { cachePerTrace, isClient, isNode, NEVER, type RawMessage, type RawTrace } from "./raw-trace.ts";
 
@@ -38,13 +38,6 @@ function findCompletion({ events }: RawTrace, invoked: number, process: Operatio
     if (event?.kind === "op" && event.op.process === process) return position;
   }
   return NEVER;
-}
-
-/** Returns the operation that a client's request belongs to. */
-export function getOperation(raw: RawTrace, message: RawMessage): RawOperation {
-  const operation = listOperations(raw).find(({ request }) => request === message);
-  if (operation === undefined) throw new Error(`message ${message.id} is not a client's request`);
-  return operation;
 }
 
 /** Whether `node` was asked by the client, or received a message from another node before the reply. */

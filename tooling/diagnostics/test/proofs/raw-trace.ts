@@ -14,11 +14,6 @@ export type Body = any;
 /** The position of something that never happened. It compares as later than everything that did. */
 export const NEVER: number = Number.POSITIVE_INFINITY;
 
-/** A claim, which may cite messages by their ids. Each kind of claim has its own order for them. */
-export interface Citing {
-  readonly messages?: readonly number[];
-}
-
 export interface RawMessage {
   readonly id: number;
   readonly src: string;
@@ -55,12 +50,6 @@ export interface RawTrace {
   readonly reads: readonly RawRead[];
   /** The nodes to which clients sent requests. */
   readonly nodes: readonly string[];
-  /** Names the messages that a claim cites, in their order: `cited(claim, "request", "reply")`. */
-  cited<Role extends string>(claim: Citing, ...roles: readonly Role[]): Record<Role, RawMessage>;
-  /** All messages that a claim cites, for a claim whose number of them varies. */
-  allCited(claim: Citing): readonly RawMessage[];
-  /** The last message that a claim cites, however many come before it. */
-  lastCited(claim: Citing): RawMessage;
   /** All messages to an address, lost ones included. */
   to(address: string): readonly RawMessage[];
   replyTo(request: RawMessage): RawMessage | undefined;
@@ -73,19 +62,11 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
   const byId = new Map(messages.map((message) => [message.id, message]));
   const byDest = groupMessages(messages, ({ dest }) => dest);
   const byInReplyTo = groupMessages(messages, ({ body }) => body?.in_reply_to);
-  const getMessage = (id: number | undefined): RawMessage => {
-    const message = id === undefined ? undefined : byId.get(id);
-    if (message === undefined) throw new Error("the claim cites too few messages, or an unknown one");
-    return message;
-  };
   return {
     events,
     messages,
     reads: listReads(events, byId),
     nodes: [...new Set(events.flatMap((event) => (event.kind === "op" ? (event.node ?? []) : [])))],
-    cited: (claim, ...roles) => mapRoles(roles, (_, index) => getMessage(claim.messages?.[index])),
-    allCited: (claim) => (claim.messages ?? []).map(getMessage),
-    lastCited: (claim) => getMessage(claim.messages?.at(-1)),
     to: (address) => byDest.get(address) ?? [],
     replyTo({ src, dest, body, arrivalPosition }) {
       if (dest.endsWith("-kv") && (body?.msg_id ?? null) === null)
@@ -95,18 +76,6 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
     },
     timeAt: (position) => events[position]?.at ?? Number.POSITIVE_INFINITY,
   };
-}
-
-/** Returns an object with one field for each role. */
-export function mapRoles<Role extends string, Value>(
-  roles: readonly Role[],
-  getValue: (role: Role, index: number) => Value,
-): Record<Role, Value>;
-export function mapRoles(
-  roles: readonly string[],
-  getValue: (role: string, index: number) => unknown,
-): object {
-  return Object.fromEntries(roles.map((role, index) => [role, getValue(role, index)]));
 }
 
 function listMessages(events: readonly TraceEvent[], decodeValues: ValueDecoder): RawMessage[] {
@@ -169,7 +138,7 @@ function parseEmbeddedJson(body: Body): Body {
   return parsed;
 }
 
-/** Caches a function of the trace, because a hundred claims may need the same result. */
+/** Caches a function of the trace, because a hundred facts may need the same result. */
 export function cachePerTrace<Result extends object>(
   compute: (raw: RawTrace) => Result,
 ): (raw: RawTrace) => Result {
@@ -193,7 +162,7 @@ export function isOnLink(message: Pick<RawMessage, "src" | "dest">, src: string,
   return message.src === src && message.dest === dest;
 }
 
-/** A claim or a step gives the empty string for a message without a type. */
+/** A fact or a step gives the empty string for a message without a type. */
 export function hasType({ body }: RawMessage, type: string): boolean {
   return (body.type ?? "") === type;
 }
@@ -243,24 +212,4 @@ export function toJson(value: unknown): string {
 /** Whether a number occurs anywhere in a part of a message, and not merely as digits of another number. */
 export function containsNumber(part: unknown, number: unknown): boolean {
   return new RegExp(`(^|[^\\d.-])${number}(?![\\d.])`).test(toJson(part));
-}
-
-/**
- * Whether a quotation reproduces a text, apart from whitespace and enclosing quotation marks. It may leave out
- * the start or the end only where it has an ellipsis.
- */
-export function isQuotationOf(quotation: string, text: string): boolean {
-  const original = text.trim().split(/\s+/).join(" ");
-  if (matchesWithEllipses(quotation, original)) return true;
-  const isEnclosed = /^".*"$/s.test(quotation);
-  return isEnclosed && matchesWithEllipses(quotation.slice(1, -1), JSON.stringify(original).slice(1, -1));
-}
-
-function matchesWithEllipses(quotation: string, original: string): boolean {
-  const kept = quotation.replace(/^… ?|…$/g, "");
-  const isStartCut = quotation.startsWith("…");
-  const isEndCut = quotation.endsWith("…");
-  if (isStartCut && isEndCut) return kept !== "" && original.includes(kept);
-  if (isStartCut) return original.endsWith(kept);
-  return isEndCut ? original.startsWith(kept) : original === kept;
 }

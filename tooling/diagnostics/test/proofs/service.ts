@@ -1,17 +1,16 @@
-/** Proofs of the claims in src/causes/service-claims.ts. */
+/** Proofs of the facts about nodes that keep their state in a service. */
 import { readExactJson } from "@gossip-glomers/history";
-import type { Overwrite, SERVICE_CLAIMS } from "../../src/causes/service-claims.ts";
-import type { BodyValue } from "../../src/wording/phrase.ts";
-import type { ProofsOf } from "./proof.ts";
+import type { BodyValue, Params } from "../../src/wording/phrase.ts";
+import type { Proofs } from "./proof.ts";
 import { isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
-export const SERVICE_PROOFS: Partial<ProofsOf<typeof SERVICE_CLAIMS>> = {
-  // Cites the overwritten update, the reply to the last read if there was one, and the update.
-  "overwrote-value": (claim, raw) => {
-    const update = raw.lastCited(claim);
-    const isBlind = !hadReadKey(raw, update);
-    return describesUpdates(claim, findPreviousUpdate(raw, update), update) && claim.isBlind === isBlind;
-  },
+export const SERVICE_PROOFS: Proofs = {
+  // A blind write says that the node had never read the key.
+  "overwrote-value": (fact, raw, shown) =>
+    shown.some((update) => {
+      const isBlind = !hadReadKey(raw, update);
+      return describesUpdates(fact, findPreviousUpdate(raw, update), update) && fact.isBlind === isBlind;
+    }),
 
   "read-without-service-call": ({ node, service, at }, raw) =>
     raw.to(node).some((read) => {
@@ -41,18 +40,18 @@ function hadReadKey(raw: RawTrace, update: RawMessage): boolean {
     .some((reply) => reply.arrivalPosition < update.sendPosition);
 }
 
-/** Whether a claim names the senders and the values of two updates correctly. */
+/** Whether a fact names the senders and the values of two updates correctly. */
 function describesUpdates(
-  claim: Overwrite & { readonly service: string },
+  fact: Params["overwrote-value"],
   overwritten: RawMessage | undefined,
   update: RawMessage,
 ): boolean {
   return (
     overwritten !== undefined &&
-    isOnLink(overwritten, claim.by, claim.service) &&
-    equalsParam(getStoredValue(overwritten), claim.lost) &&
-    isOnLink(update, claim.node, claim.service) &&
-    equalsParam(getStoredValue(update), claim.value)
+    isOnLink(overwritten, fact.by, fact.service) &&
+    equalsParam(getStoredValue(overwritten), fact.lost) &&
+    isOnLink(update, fact.node, fact.service) &&
+    equalsParam(getStoredValue(update), fact.value)
   );
 }
 

@@ -1,8 +1,8 @@
-/** Proofs of the claims about what clients observed in a set (src/set-full/claims.ts). */
+/** Proofs of the facts about what clients observed in a set. */
+
 import { type Operation, printEdn } from "@gossip-glomers/history";
-import type { SET_CLAIMS } from "../../src/set-full/claims.ts";
-import type { ClaimOf } from "../../src/wording/claim.ts";
-import type { ProofsOf } from "./proof.ts";
+import type { Params } from "../../src/wording/phrase.ts";
+import type { Proofs } from "./proof.ts";
 import { hadValue, lastRead, type RawRead, type RawTrace } from "./raw-trace.ts";
 
 /** A successful read, as the history has it. */
@@ -14,14 +14,14 @@ interface Read {
   readonly elements: readonly string[];
 }
 
-export const SET_PROOFS: Partial<ProofsOf<typeof SET_CLAIMS>> = {
+export const SET_PROOFS: Proofs = {
   "value-missing": proveValueMissing,
 
   "unexpected-value": proveUnexpectedValue,
 };
 
-function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): boolean {
-  const { nodes, nodeCount, value, absence } = claim;
+function proveValueMissing(fact: Params["value-missing"], raw: RawTrace): boolean {
+  const { nodes, nodeCount, value, absence } = fact;
   const hasValue = ({ values }: RawRead) => values.includes(Number(value));
   const lacksItInTheEnd = (node: string) => {
     const read = lastRead(raw, node);
@@ -44,12 +44,12 @@ function proveValueMissing(claim: ClaimOf<"value-missing">, raw: RawTrace): bool
   return (
     nodes.every(lacksItInTheEnd) &&
     new Set(raw.reads.map(({ node }) => node)).size === nodeCount &&
-    isAcknowledged === claim.isAcknowledged &&
+    isAcknowledged === fact.isAcknowledged &&
     holdsByAbsence[absence]
   );
 }
 
-function proveUnexpectedValue({ node, value, reason }: ClaimOf<"unexpected-value">, raw: RawTrace): boolean {
+function proveUnexpectedValue({ node, value, reason }: Params["unexpected-value"], raw: RawTrace): boolean {
   const reads = listReads(raw).filter(
     (read) => (read.node ?? null) === node && read.elements.includes(value.edn),
   );

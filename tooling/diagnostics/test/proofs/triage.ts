@@ -1,10 +1,8 @@
-/** Proofs of the claims that a node never replied, logged nothing, or refused all requests. */
+/** Proofs of the facts that a node never replied, logged nothing, or refused all requests. */
 import { isDeepStrictEqual } from "node:util";
-import type { TRIAGE_CLAIMS } from "../../src/triage/claims.ts";
-import { listFaults, readLogs, readStderr } from "./node-output.ts";
-import type { ProofsOf } from "./proof.ts";
+import { listFaults, readLogs } from "./node-output.ts";
+import type { Proofs } from "./proof.ts";
 import {
-  type Citing,
   isClient,
   isOnLink,
   listCompletions,
@@ -16,17 +14,9 @@ import {
 /** "Then" covers at least this time. */
 const MOMENT_NS = 1e8;
 
-type RequestClaim = Citing & { readonly node: string; readonly type: string; readonly client: string };
+type RequestFact = { readonly node: string; readonly type: string; readonly client: string };
 
-export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
-  // Python writes `"node.py", line 9`, and the other languages write `main.go:12`.
-  "raised-at": ({ node, file, line }, raw) =>
-    readStderr(raw, node).some((logged) =>
-      [...logged.matchAll(/([^\s\\/("]+?)(?::|", line )(\d+)/g)].some(
-        ([, name, number]) =>
-          name === file.split("/").at(-1) && namesFolders(logged, file) && Number(number) === line,
-      ),
-    ),
+export const TRIAGE_PROOFS: Proofs = {
   "exited-silently": ({ node, status }, raw) =>
     listFaults(raw, node, "exited").some(
       ({ code, stderr }) => code === status && stderr.join("").trim() === "",
@@ -42,20 +32,26 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
     const isAnswered = (message: RawMessage) => hasReplyFromAnyNode(raw, message);
     return !ignored.some(isAnswered) && served.every(isAnswered);
   },
-  "request-skipped": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const repliedToOthersLater = listReplies(raw, claim.node).some(
-      ({ sendPosition }) => sendPosition > request.arrivalPosition,
-    );
-    const isTypeServedLater = listDeliveredRequests(raw, claim.type).some(
-      (other) =>
-        other.dest === claim.node &&
-        raw.timeAt(other.arrivalPosition) > raw.timeAt(request.arrivalPosition) &&
-        listCompletions(raw).some(({ request, reply }) => request === other.id && reply !== undefined),
-    );
-    return isUnanswered(claim, raw) && repliedToOthersLater && isTypeServedLater === claim.isTypeServedLater;
-  },
-  "request-unanswered": isUnanswered,
+  "request-skipped": (fact, raw, shown) =>
+    shown.some((request) => {
+      const repliedToOthersLater = listReplies(raw, fact.node).some(
+        ({ sendPosition }) => sendPosition > request.arrivalPosition,
+      );
+      const isTypeServedLater = listDeliveredRequests(raw, fact.type).some(
+        (other) =>
+          other.dest === fact.node &&
+          raw.timeAt(other.arrivalPosition) > raw.timeAt(request.arrivalPosition) &&
+          listCompletions(raw).some(({ request, reply }) => request === other.id && reply !== undefined),
+      );
+      return (
+        isUnanswered(fact, raw, request) &&
+        repliedToOthersLater &&
+        isTypeServedLater === fact.isTypeServedLater
+      );
+    }),
+  "request-unanswered": (fact, raw, shown) => shown.some((request) => isUnanswered(fact, raw, request)),
+  "rpc-not-answered": ({ to, type }, raw, shown) =>
+    shown.some((request) => request.dest === to && request.body.type === type && !raw.replyTo(request)),
   "never-replied": ({ node }, raw) => raw.nodes.includes(node) && listReplies(raw, node).length === 0,
   "replied-only-to-init": ({ node, type }, raw) =>
     listReplies(raw, node).every(({ body }) => body.type === "init_ok") &&
@@ -69,49 +65,36 @@ export const TRIAGE_PROOFS: ProofsOf<typeof TRIAGE_CLAIMS> = {
     // Another node may have replied to some in its place.
     return count > 1 && count <= unanswered.length;
   },
-  "request-open-until-end": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const end = raw.events.at(-1)?.at ?? 0;
-    const isOpen = isUnanswered({ ...claim, node: request.dest }, raw);
-    return isOpen && end - raw.timeAt(request.arrivalPosition) === claim.duration;
+  "request-open-until-end": (fact, raw, shown) =>
+    shown.some((request) => {
+      const end = raw.events.at(-1)?.at ?? 0;
+      const isOpen = isUnanswered({ ...fact, node: request.dest }, raw, request);
+      return isOpen && end - raw.timeAt(request.arrivalPosition) === fact.duration;
+    }),
+  "sent-nothing-after": (fact, raw, shown) =>
+    shown.some((request) => {
+      return isClient(request.src) && request.dest === fact.node && listSentAfter(raw, request).length === 0;
+    }),
+  "logged-nothing-then": (fact, raw, shown) =>
+    shown.some((request) => {
+      const start = raw.timeAt(request.arrivalPosition);
+      const events = raw.events.filter(({ at }) => at >= start && at <= start + MOMENT_NS);
+      return (
+        isClient(request.src) &&
+        request.dest === fact.node &&
+        !events.some((event) => event.kind === "log" && event.node === fact.node)
+      );
+    }),
+  "silent-since-duplicate": ({ node }, raw, shown) => {
+    const copies = shown.filter(({ dest }) => dest === node);
+    return copies.some((original) => copies.some((copy) => isSilentSinceDuplicate(raw, original, copy)));
   },
-  "sent-nothing-after": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    return request.dest === claim.node && listSentAfter(raw, request).length === 0;
-  },
-  "logged-nothing-then": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const start = raw.timeAt(request.arrivalPosition);
-    const events = raw.events.filter(({ at }) => at >= start && at <= start + MOMENT_NS);
-    return (
-      request.dest === claim.node &&
-      !events.some((event) => event.kind === "log" && event.node === claim.node)
-    );
-  },
-  "silent-since-duplicate": (claim, raw) => {
-    const { node } = claim;
-    const { original, duplicate } = raw.cited(claim, "original", "duplicate");
-    if (original.dest !== node || duplicate.dest !== node) return false;
-    // If the network made the duplicate, both are one message that arrived twice.
-    const lastArrival = duplicate.arrivalPositions.at(-1);
-    if (lastArrival === undefined || lastArrival <= original.arrivalPosition) return false;
-    const envelope = { type: null, msg_id: null, in_reply_to: null };
-    if (!isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope }))
-      return false;
-
-    const hadReplied = listReplies(raw, node).length > 0;
-    const answeredLater = raw
-      .to(node)
-      .some((message) => message.arrivalPosition > lastArrival && raw.replyTo(message) !== undefined);
-    const loggedLater = readLogs(raw, node, lastArrival).length > 0;
-    return hadReplied && !answeredLater && loggedLater;
-  },
-  "open-request-unanswered": (claim, raw) => {
-    const { request } = raw.cited(claim, "request");
-    const completion = listCompletions(raw).find((event) => event.request === request.id);
-    const isDescribed = request.src === claim.client && request.body.type === claim.name;
-    return isDescribed && completion !== undefined && completion.reply === undefined;
-  },
+  "open-request-unanswered": (fact, raw, shown) =>
+    shown.some((request) => {
+      const completion = listCompletions(raw).find((event) => event.request === request.id);
+      const isDescribed = request.src === fact.client && request.body.type === fact.name;
+      return isDescribed && completion !== undefined && completion.reply === undefined;
+    }),
   "reply-lacks-newline": ({ node, client }, raw) =>
     listFaults(raw, node, "unterminated-reply").some(
       (fault) =>
@@ -153,9 +136,8 @@ function listReplies(raw: RawTrace, node: string): readonly RawMessage[] {
   return raw.messages.filter(({ src, dest }) => src === node && isClient(dest));
 }
 
-function isUnanswered(claim: RequestClaim, raw: RawTrace): boolean {
-  const { request } = raw.cited(claim, "request");
-  const isDescribed = isOnLink(request, claim.client, claim.node) && request.body.type === claim.type;
+function isUnanswered(fact: RequestFact, raw: RawTrace, request: RawMessage): boolean {
+  const isDescribed = isOnLink(request, fact.client, fact.node) && request.body.type === fact.type;
   return isDescribed && wasDelivered(request) && raw.replyTo(request) === undefined;
 }
 
@@ -166,9 +148,18 @@ function listSentAfter(raw: RawTrace, request: RawMessage): readonly RawMessage[
   );
 }
 
-/** Node prints a path as a URL, and the JVM prints a file's folders as its package. */
-function namesFolders(logged: string, file: string): boolean {
-  const jvmPackage = file.split("/").slice(0, -1).join(".");
-  const isJvmFrame = /\.(java|kt|scala|clj)$/.test(file) && logged.includes(`${jvmPackage}.`);
-  return isJvmFrame || logged.includes(file) || logged.includes(encodeURI(file));
+function isSilentSinceDuplicate(raw: RawTrace, original: RawMessage, duplicate: RawMessage): boolean {
+  const node = duplicate.dest;
+  // If the network made the duplicate, both are one message that arrived twice.
+  const lastArrival = duplicate.arrivalPositions.at(-1);
+  if (lastArrival === undefined || lastArrival <= original.arrivalPosition) return false;
+  const envelope = { type: null, msg_id: null, in_reply_to: null };
+  if (!isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope })) return false;
+
+  const hadReplied = listReplies(raw, node).length > 0;
+  const answeredLater = raw
+    .to(node)
+    .some((message) => message.arrivalPosition > lastArrival && raw.replyTo(message) !== undefined);
+  const loggedLater = readLogs(raw, node, lastArrival).length > 0;
+  return hadReplied && !answeredLater && loggedLater;
 }

@@ -1,17 +1,30 @@
 /** The entry point for tests: verifies everything that findings say against the raw trace. */
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { Finding } from "../../src/finding.ts";
-import type { Claim } from "../../src/wording/claim.ts";
+import type { StoryStep } from "../../src/story.ts";
+import type { Phrase } from "../../src/wording/phrase.ts";
 import { findOverlongStories } from "../story-limits.ts";
-import { verifyClaims } from "./proofs.ts";
-import { type RawTrace, readRawTrace, type ValueDecoder } from "./raw-trace.ts";
+import { hasProof, verifyFact } from "./proofs.ts";
+import {
+  listCompletions,
+  type RawMessage,
+  type RawTrace,
+  readRawTrace,
+  type ValueDecoder,
+} from "./raw-trace.ts";
 import { verifySteps } from "./steps.ts";
 
 export interface Verification {
-  readonly claims: readonly Claim[];
-  readonly raw: RawTrace;
-  /** One line for each false claim, weak proof, false step or overlong story. */
+  /** The number of facts that had a proof. */
+  readonly proofCount: number;
+  /** One line for each false fact, weak proof, false step or overlong story. */
   readonly problems: readonly string[];
+}
+
+/** One case of a finding, as a reader gets it. */
+interface ToldCase {
+  readonly facts: readonly Phrase[];
+  readonly steps: readonly StoryStep[];
 }
 
 export function verifyFindings(
@@ -19,26 +32,44 @@ export function verifyFindings(
   events: readonly TraceEvent[],
   decodeValues: ValueDecoder,
 ): Verification {
-  const claims = listClaims(findings);
   const raw = readRawTrace(events, decodeValues);
-  const stories = findings.flatMap(({ story }) => [story, ...story.others]);
+  const cases = findings.flatMap(listCases);
   const problems = [
-    ...verifyClaims(claims, raw),
-    ...stories.flatMap(({ steps }) => verifySteps(steps, raw)),
+    ...cases.flatMap((told) => verifyCase(told, raw)),
+    ...cases.flatMap(({ steps }) => verifySteps(steps, raw)),
     ...findOverlongStories(findings),
   ];
-  return { claims, raw, problems };
+  return { proofCount: cases.flatMap(({ facts }) => facts).filter(hasProof).length, problems };
 }
 
-/** Verifies only the claims, in a run whose nodes pass no values to each other. */
-export function verifyClaimsOf(
+/** Verifies only the facts, in a run whose nodes pass no values to each other. */
+export function verifyFactsOf(
   findings: readonly Finding[],
   events: readonly TraceEvent[],
 ): readonly string[] {
   const raw = readRawTrace(events, () => []);
-  return verifyClaims(listClaims(findings), raw);
+  return findings.flatMap(listCases).flatMap((told) => verifyCase(told, raw));
 }
 
-function listClaims(findings: readonly Finding[]): readonly Claim[] {
-  return findings.flatMap((finding) => finding.claims?.() ?? []);
+function listCases({ story }: Finding): readonly ToldCase[] {
+  return [story, ...story.others].map(({ phrases, steps }) => {
+    // A case that was merged from another node has its headline as its label.
+    const headline = phrases.headline ?? ("label" in phrases ? phrases.label : []);
+    return { facts: [headline, phrases.because].flat(), steps };
+  });
+}
+
+function verifyCase({ facts, steps }: ToldCase, raw: RawTrace): readonly string[] {
+  const shown = facts.some(hasProof) ? listShownMessages(steps, raw) : [];
+  return facts.flatMap((fact) => verifyFact(fact, raw, shown));
+}
+
+/** The step of a reply names its client, so it stands for the request too. */
+function listShownMessages(steps: readonly StoryStep[], raw: RawTrace): readonly RawMessage[] {
+  const ids = new Set(steps.map(({ message }) => message));
+  const operations = new Set(steps.map(({ operation }) => operation));
+  for (const { op, request } of listCompletions(raw)) {
+    if (operations.has(op.index)) ids.add(request);
+  }
+  return raw.messages.filter(({ id }) => ids.has(id));
 }

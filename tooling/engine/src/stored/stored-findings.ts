@@ -8,7 +8,6 @@ import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shap
 
 const FINDINGS_FILE = "findings.json";
 
-/** Findings are JSON, but for `claims`, a function that only tests call. */
 export function toFindingsFile(findings: readonly Finding[]): SavedFile {
   return { path: FINDINGS_FILE, content: new TextEncoder().encode(`${JSON.stringify(findings)}\n`) };
 }

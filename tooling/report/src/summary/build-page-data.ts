@@ -47,8 +47,8 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
       { workload, nodeCount: nodes.length, partitionCount: partitions.length },
       results,
     ),
-    // `claims` is a function, which can neither be serialized nor posted to another thread.
-    findings: findings.map(({ claims: _claims, ...finding }) => finding),
+    // The copy evaluates the getters of a finding, so that it can be posted to another thread.
+    findings: findings.map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(header, results, run),

@@ -212,7 +212,7 @@ export function checkToJson(checked: CheckedRun): ExactRecord {
   };
 }
 
-/** Drops the fields that only tests and triage use, and puts the references to the trace last. */
+/** Drops the fields that only triage and shrinking use, and puts the references to the trace last. */
 function findingToJson(finding: Finding): ExactJson {
   const {
     at,
@@ -220,7 +220,6 @@ function findingToJson(finding: Finding): ExactJson {
     operations,
     messages,
     details,
-    claims: _claims,
     traits: _traits,
     signature: _signature,
     ...rest

@@ -1,7 +1,7 @@
 /**
  * Checks that explanations say only what the trace proves.
  *
- * A claim is a structured statement in a finding, such as "n0 never received 5". This test runs each node of
+ * A statement such as "n0 never received 5" has a proof in diagnostics/test/proofs. This test runs each node of
  * `faulty-nodes/` under random faults, and verifies every claim against the raw trace. To add a bug, see
  * `faulty-nodes/index.mjs`.
  *
@@ -75,10 +75,10 @@ describe.each(CASES)("$workload: a node that $bug", (testCase) => {
           availability: null,
           maelstromCompat: false,
         });
-        const { claims, problems } = verifyFindings(findings, trace, carriedValues);
+        const { proofCount, problems } = verifyFindings(findings, trace, carriedValues);
         // The seed is in the comparison so that a failure prints it.
         expect({ seed, problems }).toEqual({ seed, problems: [] });
-        verifiedClaimCount += claims.length;
+        verifiedClaimCount += proofCount;
       }
     }
   });

@@ -5,6 +5,7 @@
 import { isClient, isFromPeer, type Nanoseconds, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
+import { joinCauses } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { findFirstReadWithout, findLastReadWith, type MissingValue } from "../missing-value.ts";
 import { explainLostMessages } from "./lost-messages.ts";
@@ -18,11 +19,11 @@ export function findCause(missing: MissingValue): MissingValueCause {
     explainLostMessages(missing) ??
     explainNeverSent(missing) ??
     explainLateMessage(missing) ??
-    explainPossibleReceipt(missing) ?? { node: missing.origin, claims: [] }
+    explainPossibleReceipt(missing) ?? { node: missing.origin, facts: [] }
   );
 }
 
-/** Of the nodes that returned the value once, the one that kept it longest lost the last copy. */
+/** The last copy was lost by the node that kept the value longest, among those that once returned it. */
 function explainForgotten(missing: MissingValue): MissingValueCause | undefined {
   const holders = missing.lackingNodes.flatMap((node) => findLastReadWith(missing, node) ?? []);
   const lastReadWith = holders.sort((a, b) => a.completion.time - b.completion.time).at(-1);
@@ -36,7 +37,7 @@ function explainForgotten(missing: MissingValue): MissingValueCause | undefined 
   return addRestart(missing, at, {
     node,
     read,
-    claims: [{ kind: "value-read-then-lost", node, value: missing.value, at }],
+    facts: [phrase("value-read-then-lost", { node, value: missing.value, at })],
     // If the node replaces its set instead of merging, its last input shows that.
     messages: gossip.filter((message) => missing.flow.hasCarrierType(message)).slice(-1),
   });
@@ -73,7 +74,7 @@ function addRestart(
   if (restart === undefined) return cause;
   // A set has a remedy that a register lacks: any peer's copy can be merged back in.
   const advice = phrase("advice-restart-empties-memory");
-  return { ...cause, ...restart, claims: [...cause.claims, ...restart.claims], advice };
+  return { ...cause, ...restart, ...joinCauses(cause, restart), advice };
 }
 
 function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {
@@ -86,11 +87,12 @@ function explainPossibleReceipt(missing: MissingValue): MissingValueCause | unde
   const { value, lackingNodes, arrivals } = missing;
   const [message] = lackingNodes.flatMap((node) => arrivals.get(node) ?? []);
   if (message === undefined) return undefined;
-  const { id, src: from, dest: node } = message;
+  const { src: from, dest: node } = message;
   return {
     node,
     read: findFirstReadWithout(missing, node),
-    claims: [{ kind: "number-delivered", node, from, type: typeOf(message), value, messages: [id] }],
+    facts: [phrase("number-delivered", { node, from, type: typeOf(message), value })],
+    cited: [message],
     advice: phrase("advice-keeps-received-values"),
     isInternal: true,
   };

@@ -17,6 +17,7 @@ import {
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import type { Fate } from "../../evidence/write-fate.ts";
+import { joinCauses } from "../../finding/cause.ts";
 import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
@@ -41,7 +42,7 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
 
   const last = attempts.at(-1) ?? carrier;
   const kill = explainRestart(flow.run, node, last.at, last.at + MAX_RETRY_DELAY_NS);
-  if (kill !== undefined) return { ...kill, node, claims: [loss.claim, ...kill.claims] };
+  if (kill !== undefined) return { ...kill, ...joinCauses(loss.cause, kill), node };
 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
   const shown = [...attempts.slice(0, 1), ...carriers.slice(0, MAX_SHOWN_LINKS)];

@@ -9,10 +9,10 @@ export interface MissingValueCause extends CauseWithFaults {
   readonly node: string;
   /** That node's first read without the value, if it dropped it. */
   readonly read?: TracedRead | undefined;
-  /** Further messages to show. Those that the claims cite are shown anyway. */
+  /** Further messages to show. Those that are cited are shown anyway. */
   readonly messages?: readonly SendEvent[];
   /** A message that could have carried the value to a node which lacks it, and did not. */
   readonly omission?: SendEvent | undefined;
-  /** The default is the last message that the claims cite. */
+  /** The default is the last cited message. */
   readonly rootCause?: SendEvent | undefined;
 }

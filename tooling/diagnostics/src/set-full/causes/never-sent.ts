@@ -15,12 +15,11 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
-import { type Cause, cause } from "../../finding/cause.ts";
+import { type Cause, joinCauses } from "../../finding/cause.ts";
 import { describeFrame } from "../../triage/crash.ts";
 import { findLoggedError } from "../../triage/stack-trace.ts";
-import type { Claim } from "../../wording/claim.ts";
 import { firstWords } from "../../wording/excerpts.ts";
-import { phrase } from "../../wording/phrase.ts";
+import { type Phrase, phrase } from "../../wording/phrase.ts";
 import { findProcessedPosition, listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
@@ -34,9 +33,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   if (loss === undefined || neverSent.length < lackingNodes.length) return undefined;
 
   const omission = findOmission(missing);
-  const claim =
-    neverSent.find(({ claim }) => "to" in claim && claim.to === omission?.dest)?.claim ?? loss.claim;
-  const silence = explainIsolation(missing) ?? explainSilence(missing, claim);
+  const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
+  const silence = explainIsolation(missing) ?? explainSilence(missing, shownLoss.cause);
   return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
 }
 
@@ -67,24 +65,24 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
   const tellOthers = phrase("advice-tell-others", { hasList: neighbours !== undefined });
   if (neighbours === undefined)
     return { ...isolation, advice: [tellOthers, phrase("advice-init-names-nodes")] };
-  return { claims: [...isolation.claims, neighbours], advice: tellOthers };
+  return { facts: [...isolation.facts, neighbours], advice: tellOthers };
 }
 
 /** Returns undefined if the node that got the value was sent no topology. */
-function describeNeighbours({ flow, origin }: MissingValue): Claim | undefined {
+function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined {
   const delivery = flow.journal.deliveriesTo(origin).find(({ message }) => typeOf(message) === "topology");
   const topology = delivery && bodyField(delivery.message, "topology");
   const neighbours = isExactRecord(topology) ? topology[origin] : undefined;
   if (!isExactList(neighbours)) return undefined;
-  return { kind: "topology-named-neighbours", node: origin, neighbours: neighbours.map(String) };
+  return phrase("topology-named-neighbours", { node: origin, neighbours: neighbours.map(String) });
 }
 
 /** Nodes do talk, but none that had the value sent it to the lacking nodes. */
-function explainSilence(missing: MissingValue, neverSent: Claim): Cause {
+function explainSilence(missing: MissingValue, neverSent: Cause): Cause {
   const { flow, spread } = missing;
   // If values travel only in replies, it is for the lacking nodes to ask, and not for the holders to send.
   const isPushed = spread.messages.some((message) => flow.journal.requestOf(message) === undefined);
-  const silence = cause(neverSent, isPushed ? phrase("advice-send-to-all-neighbours") : undefined);
+  const silence = { ...neverSent, advice: isPushed ? phrase("advice-send-to-all-neighbours") : undefined };
   return addLoggedError(missing, silence) ?? silence;
 }
 
@@ -103,9 +101,10 @@ function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause |
   // Python begins a warning with the full path of the file.
   const withoutDirectory = error.message.replace(/^\/\S*\//, "");
   const text = firstWords(withoutDirectory, MAX_QUOTED_LOG_WORDS);
-  const logged: Claim = { kind: "node-logged", node: origin, text };
+  const { facts, lines } = describeFrame(origin, error);
+  const logged = phrase("node-logged", { node: origin, text });
   return {
-    claims: [...silence.claims, logged, ...describeFrame(origin, error)],
+    ...joinCauses(silence, { facts: [logged, ...facts], lines }),
     advice: phrase("advice-error-stops-sending"),
   };
 }

@@ -1,14 +1,7 @@
-/** The operations on registers in a raw trace, with keys and values as the strings that claims have. */
+/** The operations on registers in a raw trace, with keys and values as the strings that facts have. */
 import { type Datum, isVector } from "@gossip-glomers/history";
-import { getOperation, listOperations, type RawOperation } from "../raw-operations.ts";
-import {
-  type Citing,
-  cachePerTrace,
-  mapRoles,
-  type RawMessage,
-  type RawTrace,
-  toJson,
-} from "../raw-trace.ts";
+import { listOperations, type RawOperation } from "./raw-operations.ts";
+import { cachePerTrace, type RawTrace, toJson } from "./raw-trace.ts";
 
 export interface RawCall extends RawOperation {
   /** The result of a read, or the `from` of a cas. Null for a write. */
@@ -23,21 +16,6 @@ export interface RawCall extends RawOperation {
 export const listCalls: (raw: RawTrace) => readonly RawCall[] = cachePerTrace((raw) =>
   listOperations(raw).map(toCall),
 );
-
-/** Returns the call that a client's request belongs to. */
-export function getCall(raw: RawTrace, request: RawMessage): RawCall {
-  return toCall(getOperation(raw, request));
-}
-
-/** Names the calls whose requests a claim cites, in their order. */
-export function citedCalls<Role extends string>(
-  raw: RawTrace,
-  claim: Citing,
-  ...roles: readonly Role[]
-): Record<Role, RawCall> {
-  const requests = raw.cited(claim, ...roles);
-  return mapRoles(roles, (role) => getCall(raw, requests[role]));
-}
 
 function toCall(operation: RawOperation): RawCall {
   const isOk = operation.end.type === "ok";

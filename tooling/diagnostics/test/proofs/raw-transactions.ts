@@ -1,15 +1,8 @@
-/** The transactions of a raw trace, with keys and values as the strings that claims have. */
+/** The transactions of a raw trace, with keys and values as the strings that facts have. */
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
-import type { ReadResult } from "../../../src/transactions/read-result.ts";
-import { getOperation, listOperations, type RawOperation } from "../raw-operations.ts";
-import {
-  type Citing,
-  cachePerTrace,
-  mapRoles,
-  type RawMessage,
-  type RawTrace,
-  toJson,
-} from "../raw-trace.ts";
+import type { ReadResult } from "../../src/transactions/read-result.ts";
+import { listOperations, type RawOperation } from "./raw-operations.ts";
+import { cachePerTrace, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 
 export interface RawStep {
   readonly f: string;
@@ -36,19 +29,12 @@ export const listTransactions: (raw: RawTrace) => readonly RawTransaction[] = ca
   listOperations(raw).map(toTransaction),
 );
 
-/** Returns the transaction that a client's request belongs to. */
-function getTransaction(raw: RawTrace, request: RawMessage): RawTransaction {
-  return toTransaction(getOperation(raw, request));
-}
-
-/** Names the transactions whose requests a claim cites, in their order. */
-export function citedTransactions<Role extends string>(
+/** The transactions whose requests a story shows. */
+export function listShownTransactions(
   raw: RawTrace,
-  claim: Citing,
-  ...roles: readonly Role[]
-): Record<Role, RawTransaction> {
-  const requests = raw.cited(claim, ...roles);
-  return mapRoles(roles, (role) => getTransaction(raw, requests[role]));
+  shown: readonly RawMessage[],
+): readonly RawTransaction[] {
+  return listTransactions(raw).filter(({ request }) => shown.includes(request));
 }
 
 function toTransaction(operation: RawOperation): RawTransaction {

@@ -1,0 +1,60 @@
+/** Proofs of the facts about registers. */
+import type { Proofs } from "./proof.ts";
+import { mayHaveExecuted } from "./raw-operations.ts";
+import { listCalls, type RawCall } from "./raw-registers.ts";
+import { isClient, isNode, NEVER, type RawTrace } from "./raw-trace.ts";
+
+/** Whether `node` sent a peer a message and then heard back, between two positions. */
+function makesRoundTrip(raw: RawTrace, node: string, start: number, end: number): boolean {
+  const outgoing = raw.messages.filter(
+    ({ src, dest, sendPosition }) => src === node && isPeerOf(node, dest) && sendPosition > start,
+  );
+  const incoming = raw.to(node).filter(({ arrivalPosition }) => arrivalPosition < end);
+  return outgoing.some((out) =>
+    incoming.some((back) => back.src === out.dest && out.arrivalPosition < back.sendPosition),
+  );
+}
+
+/** Whether an address is another node or a service. */
+function isPeerOf(node: string, address: string): boolean {
+  return !isClient(address) && address !== node;
+}
+
+function isAnsweredLocally(raw: RawTrace, call: RawCall, fact: { node: string; f: string }): boolean {
+  const { request, reply } = call;
+  if (call.f !== fact.f || !mayHaveExecuted(raw, call, fact.node)) return false;
+  const end = reply?.sendPosition ?? NEVER;
+  if (request.dest === fact.node) return !makesRoundTrip(raw, fact.node, request.arrivalPosition, end);
+
+  // Behind a forwarder, the node handles the operation from some message's arrival until it next sends one.
+  const forwards = raw
+    .to(fact.node)
+    .filter(({ src }) => isNode(src))
+    .filter(
+      ({ sendPosition, arrivalPosition }) => sendPosition > request.arrivalPosition && arrivalPosition < end,
+    );
+  return forwards.some(({ arrivalPosition }) => {
+    const next = raw.messages.find(
+      ({ src, sendPosition }) => src === fact.node && sendPosition > arrivalPosition,
+    );
+    if (next === undefined || next.sendPosition > end) return false;
+    return !makesRoundTrip(raw, fact.node, arrivalPosition, next.sendPosition);
+  });
+}
+
+function isNullRead({ f, isOk, found }: RawCall): boolean {
+  return f === "read" && isOk && found === "nothing";
+}
+
+export const REGISTER_PROOFS: Proofs = {
+  "register-no-round-trip": (fact, raw, shown) =>
+    listCalls(raw).some((call) => shown.includes(call.request) && isAnsweredLocally(raw, call, fact)),
+
+  "register-null-reads": (fact, raw) => {
+    const reads = listCalls(raw).filter(({ f, isOk }) => f === "read" && isOk);
+    const nullReads = reads.filter(isNullRead).sort((a, b) => a.completed - b.completed);
+    const [first] = nullReads;
+    const areCounted = reads.length === fact.readCount && nullReads.length === fact.count;
+    return areCounted && first !== undefined && mayHaveExecuted(raw, first, fact.node);
+  },
+};

@@ -1,0 +1,45 @@
+import type { PhraseId } from "../../src/wording/phrase.ts";
+
+/** The phrases that have a word such as "no" or "only", but do not search the trace. They need no proof. */
+export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
+  // The result of a checker, which has tests of its own
+  "both-totals-are-allowed",
+  "contradictions-not-ruled-out",
+  "cycle-has-no-order",
+  "cycle-search-timeout",
+  "duplicate-stops-check",
+  "every-write-order-fails",
+  "final-commit-unlisted",
+  "final-write-unread",
+  "model-allows-only",
+  "model-error",
+  "model-search-undecided",
+  "model-several-states",
+  "model-witness",
+  "model-witness-with-earlier",
+  "no-cas-succeeded",
+  "no-client-noticed",
+  "no-dependencies-to-check",
+  "no-final-read",
+  "nothing-to-check",
+  "phantom-element",
+  "register-reply-has-no-order",
+  "search-interrupted",
+  "search-out-of-budget",
+  "too-few-succeeded",
+  "too-many-indeterminate-adds",
+  // One message, call or node fault of the model
+  "accessed-at-once",
+  "error-code-missing",
+  "exited-without-handler",
+  "replied-with-failure",
+  "sent-no-reply",
+  "sent-without-type",
+  "stdout-has-text",
+  // What Maelstrom or Elle does, in any run
+  "maelstrom-overlooks",
+  "models-unknown",
+  "models-without-anomalies",
+  "no-complete-check",
+  "null-reads-unchecked",
+]);
