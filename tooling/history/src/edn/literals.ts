@@ -27,7 +27,11 @@ const JSON_CONSTANTS: ReadonlyMap<string, Datum> = new Map<string, Datum>([
 export function parseAtom(token: string, isJson: boolean): Datum {
   const constant = (isJson ? JSON_CONSTANTS : EDN_CONSTANTS).get(token);
   if (constant !== undefined) return constant;
-  if (/^(?:[-+]?\d|##)/.test(token)) return parseNumber(token);
+  if (/^(?:[-+]?\d|##)/.test(token)) {
+    const number = parseNumber(token);
+    // JSON has one kind of number. An exporter may write 7.0 in one field and 7 in another.
+    return isJson && number instanceof Float && Number.isSafeInteger(number.value) ? number.value : number;
+  }
   if (isJson) throw new LiteralError(`${excerpt(token)} is not valid JSON`);
   return new EdnSymbol(token);
 }
