@@ -83,6 +83,12 @@ describe("a sweep", () => {
     expect(existsSync(join(path, "store"))).toBe(false);
   });
 
+  it("says once that an option has no effect on the workload", async () => {
+    const { code, err } = await sweep(createScratch().path, "gossip.mjs", "--seeds", "2", "--key-count", "3");
+    expect(err).toMatch(/^note: --key-count has no effect on a run of broadcast; [^\n]*\n?$/);
+    expect(code).toBe(exitCode.valid);
+  });
+
   it("prints each kind of warning from valid runs once", async () => {
     const { path } = createScratch();
     const { code, out } = await sweep(path, "drops-replies.mjs", "-w", "echo", "--seeds", "10");

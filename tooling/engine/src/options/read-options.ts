@@ -9,6 +9,7 @@ import {
   selectWorkload,
 } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
+import { noteOtherWorkloadsOptions, noteUnusedOptions } from "./ineffective-options.ts";
 import { getLongFlag, OptionError, type OptionReader, readTable, type ValuesOf } from "./option.ts";
 import {
   callOptions,
@@ -93,7 +94,13 @@ export function readTestOptions(
     isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
   if (options.subject.kind === "bin") assertPossibleInRealTime(options);
-  return { ...options, notes: collectNotes(reader, options) };
+  const isGiven = (flag: string): boolean => reader.spelling(flag) !== null;
+  const notes = [
+    ...collectNotes(reader, options),
+    ...noteOtherWorkloadsOptions(workload.name, isGiven),
+    ...noteUnusedOptions({ ...options, notes: [] }, workload, isGiven),
+  ];
+  return { ...options, notes };
 }
 
 /** A process cannot be stopped in the middle of a handler. */

@@ -51,3 +51,27 @@ test("a scripted link to a node that does not exist gets a note, and one to a se
     "there is no node n9, so the script's faults on its links have no effect",
   ]);
 });
+
+test.each([
+  ["-w g-set --consistency-models linearizable", "--consistency-models has no effect on a run of g-set"],
+  ["-w g-set --topology line", "--topology has no effect on a run of g-set; it is only for broadcast"],
+  ["-w kafka --max-txn-length 2", "--max-txn-length has no effect"],
+  ["-w queue --key-count 2", "--key-count has no effect"],
+  ["-w echo --max-writes-per-key 2", "--max-writes-per-key has no effect"],
+  ["-w echo --recovery 2", "--recovery has no effect on echo without --final-phase"],
+  ["-w echo --nemesis-interval 2", "--nemesis-interval has no effect without --nemesis"],
+  ["-w echo --latency-dist uniform", "--latency-dist has no effect without a --latency"],
+  ["-w echo --nodes a,b --node-count 3", "--nodes has no effect with --node-count"],
+])("%s is accepted, with a note", (line, note) => {
+  expect(parseTestArguments(["--bin", "node", ...line.split(" ")]).notes).toEqual([
+    expect.stringContaining(note),
+  ]);
+});
+
+test.each([
+  "-w broadcast --topology line --recovery 2 --nemesis partition --nemesis-interval 2",
+  "-w kafka --key-count 2 --max-writes-per-key 2 --latency 5 --latency-dist uniform",
+  "-w txn-rw-register --consistency-models read-committed --max-txn-length 2 --final-phase --recovery 2",
+])("%s gets no note, since each option has an effect", (line) => {
+  expect(parseTestArguments(["--bin", "node", ...line.split(" ")]).notes).toEqual([]);
+});

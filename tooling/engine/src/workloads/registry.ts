@@ -37,6 +37,10 @@ export function isTransactional(name: string): boolean {
   return name === "txn-list-append" || name === "txn-rw-register";
 }
 
+export function isSetOrCounter(name: string): boolean {
+  return ["broadcast", "g-set", "g-counter", "pn-counter"].includes(name);
+}
+
 /** Whether the value of `-w` is a path. Names contain neither slashes nor dots. */
 export function isWorkloadFile(reference: string): boolean {
   return /[/\\]|\.[cm]?[jt]s$/.test(reference);

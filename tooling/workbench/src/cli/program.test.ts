@@ -127,7 +127,7 @@ describe("the options of test", () => {
         notes: [expect.stringMatching(/^red-committed is not a known consistency model, .* will be unknown/)],
       },
     ],
-    ["-w echo --consistency-models red-committed", { notes: [] }],
+    ["-w echo --consistency-models red-committed", { notes: [expect.stringContaining("has no effect")] }],
     ["--node a --node b", { nodes: ["a", "b"] }],
     ["--nodes a,b", { nodes: ["a", "b"] }],
     ["--nodes-file hosts.txt --nodes d -n e", { nodes: ["alpha", "beta", "d", "e"] }],

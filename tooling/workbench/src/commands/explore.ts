@@ -12,7 +12,12 @@ import {
 import { defineCommand } from "../cli/command.ts";
 import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
-import { forwardedArguments, forwardedOptions, workloadOption } from "../sweep/shared-options.ts";
+import {
+  forwardedArguments,
+  forwardedOptions,
+  noteIgnoredArguments,
+  workloadOption,
+} from "../sweep/shared-options.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 export const explore = defineCommand({
@@ -88,5 +93,8 @@ Exit codes:
     testArguments.push(...forwardedArguments(reader));
     return { ...values, workload, subject: readSubject(reader, programArgs), testArguments };
   },
-  run: exploreAndReport,
+  run(options, context) {
+    noteIgnoredArguments(options.workload.name, options.testArguments, context);
+    return exploreAndReport(options, context);
+  },
 });

@@ -19,7 +19,12 @@ import { resultOptions } from "../result/options.ts";
 import type { ChosenProgram } from "../subject/choose-program.ts";
 import { announceProgram, buildSubject, nameProgram } from "../subject/prepare-program.ts";
 import { readProgramFlags, requireProgram } from "../subject/program-options.ts";
-import { forwardedArguments, forwardedOptions, workloadOption } from "../sweep/shared-options.ts";
+import {
+  forwardedArguments,
+  forwardedOptions,
+  noteIgnoredArguments,
+  workloadOption,
+} from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
 
@@ -182,6 +187,7 @@ Exit codes:
   },
   async run(options, context) {
     announceProgram(options, context);
+    noteIgnoredArguments(options.workload, options.testArguments, context);
     await buildSubject(options.subject, context);
     return runSweep(options, nameProgram(options, context));
   },

@@ -1,12 +1,14 @@
 /** The command-line options that `sweep` and `explore` have in common. */
 import {
   getLongFlag,
+  noteOtherWorkloadsOptions,
   type OptionEntry,
   type OptionReader,
   option,
   parseWorkloadReference,
   testOptions,
 } from "@gossip-glomers/engine";
+import type { Context } from "../cli/context.ts";
 
 export const workloadOption = option({
   flags: "-w, --workload <name>",
@@ -39,4 +41,15 @@ export function forwardedArguments(reader: OptionReader): readonly string[] {
     const value = reader.optional(flag, String);
     return value === null ? [] : [flag, value];
   });
+}
+
+/** Prints a note for each forwarded option that the workload does not read. */
+export function noteIgnoredArguments(
+  workload: string,
+  testArguments: readonly string[],
+  { output }: Pick<Context, "output">,
+): void {
+  for (const note of noteOtherWorkloadsOptions(workload, (flag) => testArguments.includes(flag))) {
+    output.printError(`note: ${note}`);
+  }
 }

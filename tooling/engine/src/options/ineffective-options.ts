@@ -1,0 +1,74 @@
+/**
+ * Finds the options of a test that have no effect on it. They get a note and not an error, because Maelstrom
+ * accepts them too, and its command lines must work here.
+ */
+import { isSetOrCounter, isTransactional } from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
+import type { TestOptions } from "./read-options.ts";
+
+interface Scope {
+  readonly appliesTo: (workload: string) => boolean;
+  /** Completes "only for …". */
+  readonly description: string;
+}
+
+const TRANSACTIONS: Scope = {
+  appliesTo: isTransactional,
+  description: "txn-list-append and txn-rw-register",
+};
+
+const KEY_POOLS: Scope = {
+  appliesTo: (workload) => isTransactional(workload) || workload === "kafka",
+  description: "kafka, txn-list-append and txn-rw-register",
+};
+
+const SCOPES_BY_FLAG: { readonly [flag: string]: Scope } = {
+  "--topology": { appliesTo: (workload) => workload === "broadcast", description: "broadcast" },
+  "--consistency-models": TRANSACTIONS,
+  "--max-txn-length": TRANSACTIONS,
+  "--key-count": KEY_POOLS,
+  "--max-writes-per-key": KEY_POOLS,
+};
+
+/** Returns a note for each given option that only other workloads read. */
+export function noteOtherWorkloadsOptions(
+  workload: string,
+  isGiven: (flag: string) => boolean,
+): readonly string[] {
+  const notes: string[] = [];
+  for (const [flag, { appliesTo, description }] of Object.entries(SCOPES_BY_FLAG)) {
+    if (!isGiven(flag) || appliesTo(workload)) continue;
+    const isOptionOfCheck = flag === "--consistency-models" && isSetOrCounter(workload);
+    const advice = isOptionOfCheck
+      ? ". To forbid stale reads, pass linearizable to glomers check afterwards"
+      : "";
+    notes.push(`${flag} has no effect on a run of ${workload}; it is only for ${description}${advice}`);
+  }
+  return notes;
+}
+
+/** Returns a note for each given option that needs another which is absent, or that another overrides. */
+export function noteUnusedOptions(
+  options: TestOptions,
+  workload: Workload,
+  isGiven: (flag: string) => boolean,
+): readonly string[] {
+  const hasRandomFaults = options.nemesis.length > 0 || options.faults.length > 0;
+  const notes: string[] = [];
+  function noteIf(flag: string, isUnused: boolean, condition: string): void {
+    if (isUnused && isGiven(flag)) notes.push(`${flag} has no effect ${condition}`);
+  }
+  noteIf("--nemesis-interval", !hasRandomFaults, "without --nemesis or --faults");
+  noteIf("--aim", !hasRandomFaults, "without --nemesis or --faults");
+  noteIf("--latency-dist", options.latencyMs === 0, "without a --latency above 0");
+  for (const flag of ["--node", "--nodes", "--nodes-file"])
+    noteIf(flag, isGiven("--node-count"), "with --node-count");
+  // The recovery also limits how long a straggler is held back.
+  const needsRecovery =
+    options.finalPhase || options.aim || options.faults.includes("straggle") || options.script !== null;
+  if (isGiven("--recovery") && !needsRecovery) {
+    const lacksFinalOperations = workload.createClients(options).finalGenerator === undefined;
+    noteIf("--recovery", lacksFinalOperations, `on ${workload.name} without --final-phase`);
+  }
+  return notes;
+}
