@@ -4,7 +4,7 @@ export { type AvailabilityAnalysis, checkAvailability } from "./availability/ava
 export { type CounterAnalysis, checkCounter } from "./counter/counter.ts";
 export type { BoundedRead, JudgedRead } from "./counter/reads.ts";
 export { isPossibleSum } from "./counter/sums.ts";
-export { deltaOf, isInteger, totalOf } from "./counter/values.ts";
+export { deltaOf, deltaOfCall, isInteger, totalOf } from "./counter/values.ts";
 export { abbreviate, formatValue } from "./datum/format.ts";
 export { type Identity, identityOf, isSameDatum } from "./datum/identity.ts";
 export { type CompletedCall, checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
@@ -58,6 +58,15 @@ export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node
 export { checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
 export { readQuotedMessage } from "./node-faults/quoted-message.ts";
 export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";
+export { isEmptyDequeue } from "./queue/calls.ts";
+export {
+  checkDelivery,
+  checkEmptyDequeues,
+  DELIVERY_GUARANTEES,
+  type MissingElement,
+  type QueueAnalysis,
+  type UnexpectedElement,
+} from "./queue/delivery.ts";
 export type { AnyAnalysis, WorkloadAnalysis } from "./results/analysis.ts";
 export {
   type Checker,

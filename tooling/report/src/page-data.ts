@@ -14,6 +14,8 @@ export type PageData = {
   readonly valid: Validity;
   /** The headline to show if the run is valid. */
   readonly success: Headline;
+  /** Set if the history has no times, so that the page shows none. */
+  readonly isUntimed?: true;
   /** The most important finding comes first. */
   readonly findings: readonly Finding[];
   readonly partitions: readonly Partition[];

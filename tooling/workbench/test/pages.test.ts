@@ -136,6 +136,8 @@ describe.runIf(hasBrowser)("the page", () => {
     writeFileSync(`${file}.html`, renderRunPage(file, toJudgedRun(checked)));
     await open(pathToFileURL(`${file}.html`).href);
 
+    // The history has no times.
+    expect(await page.locator("body").innerText()).not.toMatch(/\d\s(s|ms|µs|ns)\b|0\.000/);
     const rows = page.locator(".linearization tr.linearized");
     expect(await rows.count()).toBe(8);
     expect(await rows.last().locator("td").last().textContent()).toBe(`"${markup}29"`);

@@ -11,6 +11,7 @@ import {
   type Datum,
   type DatumRecord,
   EdnList,
+  followCalls,
   isMarkedFinal,
   type Operation,
   pairCalls,
@@ -30,7 +31,7 @@ import {
   sumFinalAdds,
 } from "./reads.ts";
 import { isPossibleSum, type Sums } from "./sums.ts";
-import { deltaOf, isInteger, totalOf } from "./values.ts";
+import { deltaOfCall, isInteger, totalOf } from "./values.ts";
 
 export interface CounterAnalysis {
   readonly kind: "counter";
@@ -45,6 +46,8 @@ export interface CounterAnalysis {
   readonly impossible: readonly BoundedRead[];
   /** Reads that lack acknowledged adds, in a history that is judged by Jepsen's bounds. */
   readonly stale: readonly BoundedRead[];
+  /** Whether the caller asked for those bounds. Otherwise they apply for lack of final reads. */
+  readonly forbidsStaleReads: boolean;
   /** Whether any read had to count the acknowledged adds. */
   readonly isChecked: boolean;
   /** Whether `impossible` and `isChecked` decide the verdict. They do not decide Maelstrom's. */
@@ -57,14 +60,17 @@ export interface CounterAnalysis {
  */
 export function checkCounter(
   run: Run,
-  { maelstromCompat = false, isBareHistory = false }: Partial<CheckOptions> = {},
+  { maelstromCompat = false, isBareHistory = false, forbidsStaleReads = false }: Partial<CheckOptions> = {},
 ): Verdict<CounterAnalysis> {
-  const definition = judgeByDefinition(run.history, isBareHistory);
+  const definition = judgeByDefinition(run.history, { isBareHistory, forbidsStaleReads });
   const maelstrom = judgeAsMaelstrom(run.history, definition.analysis);
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
-function judgeByDefinition(history: readonly Operation[], isBareHistory: boolean): Verdict<CounterAnalysis> {
+function judgeByDefinition(
+  history: readonly Operation[],
+  { isBareHistory, forbidsStaleReads }: Required<Pick<CheckOptions, "isBareHistory" | "forbidsStaleReads">>,
+): Verdict<CounterAnalysis> {
   const calls = pairCalls(history);
   const adds = listPossibleAdds(calls);
   const readCalls = calls.filter(({ invocation }) => invocation.f === "read");
@@ -74,7 +80,8 @@ function judgeByDefinition(history: readonly Operation[], isBareHistory: boolean
   const impossible = findImpossibleReads(adds, earlierReads);
 
   // Jepsen's tests have no final reads. A run of ours or Maelstrom's lacks them only if it was cut short.
-  const boundedReads = isBareHistory && finalCalls.length === 0 ? earlierReads : [];
+  const isJepsenTest = isBareHistory && finalCalls.length === 0;
+  const boundedReads = forbidsStaleReads || isJepsenTest ? earlierReads : [];
   const refuted = new Set(impossible.map(({ read }) => read));
   const stale = findStaleReads(adds, boundedReads).filter(({ read }) => !refuted.has(read));
   const isChecked =
@@ -99,6 +106,7 @@ function judgeByDefinition(history: readonly Operation[], isBareHistory: boolean
       indeterminate,
       impossible,
       stale,
+      forbidsStaleReads,
       isChecked,
       isByDefinition: true,
     },
@@ -144,12 +152,22 @@ function sumCompletedAdds(history: readonly Operation[]): {
 } {
   let acknowledged = 0;
   const indeterminate: Operation[] = [];
-  for (const operation of history) {
-    const { f, type } = operation;
-    if (f === "add" && type === "ok") acknowledged += deltaOf(operation);
-    if (f === "add" && type === "info") indeterminate.push(operation);
-  }
-  return { indeterminate, sums: sumFinalAdds(acknowledged, indeterminate.map(deltaOf)) };
+  const optionalDeltas: number[] = [];
+  followCalls(
+    history,
+    (invocation) => invocation,
+    (completion, invocation = completion) => {
+      if (completion.f !== "add" || completion.type === "fail") return;
+      const delta = deltaOfCall({ invocation, completion });
+      if (completion.type === "ok") {
+        acknowledged += delta;
+      } else {
+        indeterminate.push(completion);
+        optionalDeltas.push(delta);
+      }
+    },
+  );
+  return { indeterminate, sums: sumFinalAdds(acknowledged, optionalDeltas) };
 }
 
 function buildResult(

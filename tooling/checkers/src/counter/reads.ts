@@ -11,7 +11,7 @@ import { type Call, countBefore, getOrAdd, type Operation } from "@gossip-glomer
 import type { Validity } from "../verdict.ts";
 import type { IntegerRange } from "./ranges.ts";
 import { addToSums, isPossibleSum, type Sums, startSums } from "./sums.ts";
-import { deltaOf, isInteger, totalOf } from "./values.ts";
+import { deltaOfCall, isInteger, totalOf } from "./values.ts";
 
 /**
  * Maelstrom's small deltas never come near this limit. Deltas such as 1, 10, 100, … from another client would
@@ -54,7 +54,11 @@ export function listPossibleAdds(calls: readonly Call[]): readonly PossibleAdd[]
   for (const { invocation, completion } of calls) {
     if (invocation.f !== "add" || completion?.type === "fail") continue;
     const acknowledgedAt = completion?.type === "ok" ? completion.index : Number.POSITIVE_INFINITY;
-    adds.push({ delta: deltaOf(completion ?? invocation), invokedAt: invocation.index, acknowledgedAt });
+    adds.push({
+      delta: deltaOfCall({ invocation, completion }),
+      invokedAt: invocation.index,
+      acknowledgedAt,
+    });
   }
   return adds;
 }

@@ -9,6 +9,7 @@ import type { LinearizabilityAnalysis } from "../maelstrom/lin-kv.ts";
 import type { SpecificationAnalysis } from "../model/check-specification.ts";
 import type { ModelError } from "../model/model-error.ts";
 import type { NodeFaultsAnalysis } from "../node-faults/node-faults.ts";
+import type { QueueAnalysis } from "../queue/delivery.ts";
 import type { MalformedOperationError } from "../run/malformed-operation.ts";
 import type { SetAnalysis } from "../set-full/set-full.ts";
 import type { StatsAnalysis } from "../stats/stats.ts";
@@ -20,6 +21,7 @@ export type WorkloadAnalysis =
   | EchoAnalysis
   | KafkaAnalysis
   | LinearizabilityAnalysis
+  | QueueAnalysis
   | SetAnalysis
   | SpecificationAnalysis
   | TransactionAnalysis

@@ -7,6 +7,8 @@ export interface CheckOptions {
   readonly maelstromCompat: boolean;
   /** The input is only a history, as Jepsen's checkers take it, and not a run of glomers or Maelstrom. */
   readonly isBareHistory?: boolean;
+  /** Every read of a set or a counter must show the adds that were acknowledged before it began. */
+  readonly forbidsStaleReads?: boolean;
   /** The longest delay of the workbench's own timers, if the run was in real time. */
   readonly lateness?: Nanoseconds;
   readonly monitor?: SearchMonitor;

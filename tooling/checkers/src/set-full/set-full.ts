@@ -39,6 +39,10 @@ export interface SetAnalysis {
   /** One outcome for each element that was added, under the selected verdict. */
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
+  /** The elements that a read lacks although they were known when it began, and that no final read lacks. */
+  readonly stale: readonly ElementTimeline[];
+  /** Whether `stale` decides the verdict, as with Jepsen's `:linearizable? true`. */
+  readonly forbidsStaleReads: boolean;
   /** Whether the anomalies in `convergence` decide the verdict. They do not decide Maelstrom's. */
   readonly isByDefinition: boolean;
 }
@@ -49,15 +53,32 @@ export interface SetAnalysis {
  */
 export function checkSetFull(
   run: Run,
-  { maelstromCompat = false }: Partial<CheckOptions> = {},
+  { maelstromCompat = false, forbidsStaleReads = false }: Partial<CheckOptions> = {},
 ): Verdict<SetAnalysis> {
   const calls = pairCalls(run.history);
   const history = buildSetHistory(calls);
   const convergence = checkConvergence(calls, history.reads, findFinalReads(run.history, calls));
   const outcomes = history.elements.map(classifyElement);
-  const analysis: SetAnalysis = { kind: "set-full", history, outcomes, convergence, isByDefinition: false };
+  const stale = history.elements.filter(
+    (timeline) => hasStaleRead(timeline) && !convergence.missing.has(identityOf(timeline.element)),
+  );
+  const analysis: SetAnalysis = {
+    kind: "set-full",
+    history,
+    outcomes,
+    convergence,
+    stale,
+    forbidsStaleReads: false,
+    isByDefinition: false,
+  };
   const maelstrom = { valid: decideAsJepsen(outcomes), result: buildResult(outcomes), analysis };
-  return selectVerdict({ definition: judgeByDefinition(analysis), maelstrom }, maelstromCompat);
+  const definition = judgeByDefinition({ ...analysis, forbidsStaleReads });
+  return selectVerdict({ definition, maelstrom }, maelstromCompat);
+}
+
+/** Jepsen compares whole milliseconds. The order of the history is exact, and needs no times. */
+function hasStaleRead({ known, lastAbsent }: ElementTimeline): boolean {
+  return known !== null && lastAbsent !== null && known.index < lastAbsent.invocation.index;
 }
 
 function decideAsJepsen(outcomes: readonly ElementOutcome[]): Validity {
@@ -66,7 +87,9 @@ function decideAsJepsen(outcomes: readonly ElementOutcome[]): Validity {
 }
 
 function judgeByDefinition(analysis: SetAnalysis): Verdict<SetAnalysis> {
-  const { valid, missing, impossible } = analysis.convergence;
+  const { convergence, stale, forbidsStaleReads } = analysis;
+  const { missing, impossible } = convergence;
+  const valid = forbidsStaleReads && stale.length > 0 ? false : convergence.valid;
   const outcomes = analysis.outcomes.map((asJepsen): ElementOutcome => {
     const absence = missing.get(identityOf(asJepsen.timeline.element));
     if (absence !== undefined) {
@@ -77,7 +100,12 @@ function judgeByDefinition(analysis: SetAnalysis): Verdict<SetAnalysis> {
     return asJepsen.outcome === "lost" ? { ...asJepsen, outcome: "never-read", latency: null } : asJepsen;
   });
   const unexpected = new EdnList(impossible.map(({ value }) => value));
-  const result = { ...buildResult(outcomes), ...(impossible.length > 0 && { unexpected }) };
+  const staleElements = new EdnList(stale.map(({ element }) => element));
+  const result = {
+    ...buildResult(outcomes),
+    ...(impossible.length > 0 && { unexpected }),
+    ...(forbidsStaleReads && { "stale-count": stale.length, stale: staleElements }),
+  };
   return { valid, result, analysis: { ...analysis, outcomes, isByDefinition: true } };
 }
 

@@ -1,5 +1,5 @@
 /** The adds of a run, as the nodes saw them. */
-import { deltaOf } from "@gossip-glomers/checkers";
+import { deltaOf, deltaOfCall } from "@gossip-glomers/checkers";
 import {
   exchangeOf,
   Journal,
@@ -56,7 +56,7 @@ export function boundPartialSums(run: Run): { readonly min: number; readonly max
   let max = 0;
   for (const { invocation, completion } of pairCalls(run.history)) {
     if (invocation.f !== "add" || completion?.type === "fail") continue;
-    const delta = deltaOf(completion ?? invocation);
+    const delta = deltaOfCall({ invocation, completion });
     min += Math.min(delta, 0);
     max += Math.max(delta, 0);
   }

@@ -64,13 +64,14 @@ function mayBePartialSum(run: Run, total: number | bigint): boolean {
 
 function explainEarlierReads(
   run: Run,
-  { impossible, stale, isByDefinition }: CounterAnalysis,
+  { impossible, stale, forbidsStaleReads, isByDefinition }: CounterAnalysis,
 ): readonly Finding[] {
   const impossibleCases = impossible.map((read) => () => buildBoundedCase(run, "impossible-total", read));
   const staleCases = stale.map((read) => () => buildBoundedCase(run, "stale-total", read));
+  const advice = forbidsStaleReads ? [] : phrase("advice-mark-final-reads");
   return [
     ...buildFindings(run, "impossible-read", isByDefinition ? "error" : "warning", impossibleCases),
-    ...buildFindings(run, "stale-total", "error", staleCases, { advice: phrase("advice-mark-final-reads") }),
+    ...buildFindings(run, "stale-total", "error", staleCases, { advice }),
   ];
 }
 

@@ -28,6 +28,7 @@ type OwnKind =
   | "disagreement"
   | "diverged-replicas"
   | "done-yet-refused"
+  | "duplicate-delivery"
   | "duplicate-id"
   | "duplicate-in-read"
   | "duplicate-reply"

@@ -133,7 +133,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "duplicate-id": PLAIN,
   "incomparable-ids": PLAIN,
 
-  // Sets and counters.
+  // Sets, counters and queues.
   "lost-element": MISSING_UPDATE,
   "wrong-total": MISSING_UPDATE,
   "stale-element": { ...MISSING_UPDATE, isRoutineWarning: true },
@@ -143,6 +143,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "read-before-sent": PLAIN,
   "failed-but-read": PLAIN,
   "duplicate-in-read": PLAIN,
+  "duplicate-delivery": PLAIN,
   disagreement: PLAIN,
   "impossible-read": PLAIN,
   "never-read": NOTHING_CHECKED,

@@ -145,14 +145,19 @@ function labelLeadConflict(register: RegisterResult, explained: FindingCase): Fi
 
 /** A search that ran out of its budget found no fault of the nodes, so this is only a warning. */
 function explainUndecided(run: Run, registers: readonly RegisterResult[]): readonly Finding[] {
-  const cases = registers.filter(({ valid }) => valid === "unknown").map(describeUndecided);
+  const cases = registers
+    .filter(({ valid }) => valid === "unknown")
+    .map((register) => describeUndecided(run, register));
   return buildFindings(run, "undecided", "warning", cases);
 }
 
-function describeUndecided({ key, firstUnlinearizable }: RegisterResult): FindingCase {
+function describeUndecided(run: Run, { key, firstUnlinearizable }: RegisterResult): FindingCase {
   const headline = phrase("key-undecided", { key: formatValue(key) });
   const because = [phrase("contradictions-not-ruled-out"), phrase("advice-less-concurrency")];
   if (firstUnlinearizable === null) return { headline, because };
   const { time: at, index } = firstUnlinearizable.end;
-  return { headline, because: [phrase("linearizable-until", { at }), ...because], at, operations: [index] };
+  const until = run.isUntimed
+    ? phrase("linearizable-until-operation", { index })
+    : phrase("linearizable-until", { at });
+  return { headline, because: [until, ...because], at, operations: [index] };
 }

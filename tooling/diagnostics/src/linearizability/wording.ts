@@ -91,6 +91,7 @@ export const REGISTER_WORDING = {
     `Key ${p.key} is not linearizable, but in this run it is sequentially consistent: one order explains all successful operations if their times are ignored.`,
   "key-undecided": (p: { key: string }): string =>
     `Whether key ${p.key} is linearizable was not decided: too many operations overlap.`,
+  "linearizable-until-operation": (p: { index: number }): string => `It is until operation ${p.index}.`,
   "linearizable-until": (p: { at: Nanoseconds }): string => `It is until ${formatTime(p.at)}.`,
   "contradictions-not-ruled-out":
     "Nobody found an unwritten or surely overwritten value, but from then on, replies that contradict each other are not ruled out.",

@@ -13,6 +13,7 @@ import { explainKafka } from "../kafka/findings.ts";
 import { explainLinearizability } from "../linearizability/findings.ts";
 import { explainModelError, explainSpecification } from "../model/findings.ts";
 import { explainNodeFaults } from "../node-faults/findings.ts";
+import { explainQueue } from "../queue/findings.ts";
 import { explainSet } from "../set-full/findings.ts";
 import { explainStats } from "../stats/findings.ts";
 import { explainTransactions } from "../transactions/findings.ts";
@@ -45,6 +46,8 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
       return explainModelError(run, analysis.error);
     case "node-faults":
       return [...explainConcurrencyFaults(run, analysis), ...explainNodeFaults(run, analysis)];
+    case "queue":
+      return explainQueue(run, analysis);
     case "set-full":
       return explainSet(run, analysis);
     case "specification":

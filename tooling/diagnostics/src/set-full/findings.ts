@@ -15,6 +15,7 @@ import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
+import { explainStaleReads } from "./stale-reads.ts";
 import { explainUnexpectedValues } from "./unexpected-values.ts";
 
 /** Tracing a value takes time, and one bug can lose thousands. Further values are only counted. */
@@ -28,10 +29,12 @@ export function explainSet(run: Run, analysis: SetAnalysis): readonly Finding[] 
     ({ outcome, timeline }) => outcome !== "lost" && convergence.missing.has(identityOf(timeline.element)),
   );
   const missing = new Set([...lost, ...stale].map(({ timeline }) => identityOf(timeline.element)));
-  const isCorrect = missing.size === 0 && convergence.impossible.length === 0;
+  const staleReads = analysis.forbidsStaleReads ? explainStaleReads(run, analysis) : [];
+  const isCorrect = missing.size === 0 && convergence.impossible.length === 0 && staleReads.length === 0;
   return [
     ...explainMissingValues(run, history.reads, lost, stale),
     ...explainUnexpectedValues(run, analysis, missing),
+    ...staleReads,
     ...(isCorrect ? warnOfUnchecked(run, analysis) : []),
     ...(isCorrect ? warnOfNonmonotonicReads(run, history.reads, describeVanishedValue) : []),
   ];

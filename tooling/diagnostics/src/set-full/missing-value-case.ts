@@ -119,8 +119,10 @@ function explainFromHistory(
   const readEndedAt = Math.max(...readsWithout.map(({ completion }) => completion.time));
   return buildCase({
     headline: phrase("value-missing-from-history", { value, isAcknowledged: add.completion?.type === "ok" }),
-    facts: [phrase("later-read-lacks-value", { value, addedAt, readEndedAt })],
-    label: phrase("label-given", { value: historyValue(element), at: addedAt }),
+    facts: run.isUntimed ? [] : [phrase("later-read-lacks-value", { value, addedAt, readEndedAt })],
+    label: run.isUntimed
+      ? phrase("label-element", { value })
+      : phrase("label-given", { value: historyValue(element), at: addedAt }),
     at: (known ?? add.invocation).time,
     steps: listWitnessSteps(run, { operations: listSetOperations(run, timeline, readsWithout) }),
   });

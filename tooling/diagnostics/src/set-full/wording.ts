@@ -85,6 +85,9 @@ export const SET_WORDING = {
   "node-logged": (p: { node: string; text: string }): string => endSentence(`${p.node} logged: ${p.text}`),
 
   "nothing-to-check": "Nothing could be checked: no value was acknowledged and read afterwards.",
+  "stale-set-read": (p: { value: string; isAcknowledged: boolean }): string =>
+    `A read lacks ${p.value}, although it began after ${p.value} ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
+  "label-element": (p: { value: string }): string => p.value,
   "label-given": (p: { value: HistoryValue; at: Nanoseconds }, renderer: Renderer): string =>
     `${formatOperand(p.value, renderer)}, given at ${formatTime(p.at)}`,
   "label-given-to": (p: { value: HistoryValue; node: string; at: Nanoseconds }, renderer: Renderer): string =>

@@ -1,5 +1,5 @@
 /** Turns the values of operations into phrases: `change key 0 from 3 to 2` for a cas of `[0 [3 2]]`. */
-import { printCall } from "@gossip-glomers/checkers";
+import { printCall, toJson } from "@gossip-glomers/checkers";
 import { type Datum, isRecord, isVector, Keyword, type Operation } from "@gossip-glomers/history";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { historyValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
@@ -58,7 +58,7 @@ function describeMicroOps(value: Datum, isThirdPerson: boolean): Phrase | undefi
 function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): Phrase {
   // Named arguments come from a workload file. Its operations read the same in every finding.
   if (isRecord(value))
-    return phrase("request-call", { call: truncateLine(printCall(f, value)), isThirdPerson });
+    return phrase("request-call", { call: truncateLine(printCall(f, toJson(value))), isThirdPerson });
   if (f === "generate" && value === null) return phrase("request-generate", { isThirdPerson });
   return phrase("request-other", { f, value: value === null ? null : historyValue(value), isThirdPerson });
 }

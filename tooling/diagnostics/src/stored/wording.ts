@@ -9,6 +9,13 @@ interface InitialValue {
   readonly initialValue: HistoryValue;
 }
 
+interface InferredTotal {
+  readonly total: number;
+  readonly agreeingCount: number;
+  readonly readCount: number;
+  readonly isBeforeTransfers: boolean;
+}
+
 export const STORED_RUN_WORDING = {
   "run-incomplete": "The run is incomplete.",
   "no-results-file": "There is no results.edn, so it was killed or is still in progress.",
@@ -57,6 +64,18 @@ export const STORED_RUN_WORDING = {
   "assumed-models": ({ models }: { readonly models: readonly string[] }): string =>
     `The run does not contain its consistency models, so it was checked against ${models.join(", ")}, Maelstrom's default.`,
   "advice-set-models": "To change this, use --consistency-models.",
+  "assumed-total": (p: InferredTotal): string =>
+    `The bank's total was assumed to be ${p.total}, as in ${p.agreeingCount} of ${pluralize(p.readCount, "read")}${p.isBeforeTransfers ? " before the first transfer" : ""}.`,
+  "advice-set-total": "To set it, use --total.",
+  "assumed-total-queue":
+    "The history has a :drain, so it was checked as by Jepsen's total-queue: elements may come out twice, and in any order.",
+  "advice-forbid-duplicates": "To forbid duplicates, use --consistency-models at-least-once,at-most-once.",
+  "assumed-fifo-queue": "The queue was assumed to be linearizable: first in, first out.",
+  "advice-set-delivery-guarantee":
+    "For Jepsen's total-queue, use --consistency-models at-least-once, and for its unordered queue, at-most-once.",
+  "assumed-eventual-set": (p: { count: number }): string =>
+    `Stale reads lack ${pluralize(p.count, "element")}. The set was assumed to be eventually consistent, which allows that.`,
+  "advice-forbid-stale-reads": "To forbid it, use --consistency-models linearizable.",
   "assumed-availability":
     "The stored verdict says that too few operations succeeded, but not how many were required, so this was checked with --availability total.",
 

@@ -13,6 +13,7 @@ import { REGISTER_WORDING } from "../linearizability/wording.ts";
 import { MODEL_WORDING } from "../model/wording.ts";
 import { FAULT_WORDING } from "../node-faults/wording.ts";
 import { PERFORMANCE_WORDING } from "../performance/wording.ts";
+import { QUEUE_WORDING } from "../queue/wording.ts";
 import { REPLY_WORDING } from "../replies/wording.ts";
 import { RESULT_WORDING } from "../results/wording.ts";
 import { SET_WORDING } from "../set-full/wording.ts";
@@ -43,6 +44,7 @@ export type Wording = typeof REPLY_WORDING &
   typeof EXPERIMENT_WORDING &
   typeof RESULT_WORDING &
   typeof SET_WORDING &
+  typeof QUEUE_WORDING &
   typeof STATS_WORDING &
   typeof STORED_RUN_WORDING &
   typeof TRANSACTION_WORDING &
@@ -68,6 +70,7 @@ export const WORDING: Wording = {
   ...EXPERIMENT_WORDING,
   ...RESULT_WORDING,
   ...SET_WORDING,
+  ...QUEUE_WORDING,
   ...STATS_WORDING,
   ...STORED_RUN_WORDING,
   ...TRANSACTION_WORDING,

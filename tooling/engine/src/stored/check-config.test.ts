@@ -123,6 +123,7 @@ test("readSettings ignores invalid values, and takes a flag's last value", () =>
     consistencyModels: null,
     availability: null,
     maelstromCompat: false,
+    total: null,
   });
   expect(readSettings(["-w", "echo", "-w", "kafka"]).workload).toBe("kafka");
   expect(readSettings(["-w", "echo", "-wkafka"]).workload).toBe("kafka");

@@ -22,6 +22,8 @@ import {
   isTransactional,
 } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
+import { configureWorkload } from "./configure-workload.ts";
+import { assertOptionsApply } from "./inapplicable-options.ts";
 import { inferWorkload } from "./infer-workload.ts";
 import { UnknownWorkloadError } from "./workload-errors.ts";
 
@@ -32,6 +34,8 @@ export interface CheckSettings {
   readonly consistencyModels: readonly string[] | null;
   readonly availability: number | "total" | null;
   readonly maelstromCompat: boolean;
+  /** The sum of a bank's balances. */
+  readonly total: number | null;
 }
 
 /** Checks a run with the settings that it recorded. */
@@ -40,6 +44,7 @@ export const NO_OVERRIDES: CheckSettings = {
   consistencyModels: null,
   availability: null,
   maelstromCompat: false,
+  total: null,
 };
 
 /** The settings that a run is checked with, merged from all sources. */
@@ -67,12 +72,14 @@ export interface CheckConfig {
 
 const DEFAULT_MODELS: readonly string[] = ["strict-serializable"];
 
-/** @throws {OptionError} if the workload cannot be determined */
+/** @throws {OptionError} if the workload cannot be determined, or an override does not apply to it */
 export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
   const recorded = readRecordedSettings(run);
   const { workload, definition } = resolveWorkload(run, overrides.workload, recorded?.workload ?? null);
+  assertOptionsApply(run, definition, overrides);
+  const configured = definition === null ? null : configureWorkload(run, definition, overrides);
 
-  const assumed: PlainContent[] = [];
+  const assumed = [...(configured?.assumed ?? [])];
   const consistencyModels = overrides.consistencyModels ?? recorded?.consistencyModels ?? null;
   if (consistencyModels === null && recorded === null && isTransactional(workload)) {
     assumed.push({
@@ -88,7 +95,7 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   const { script, recovery, "final-phase": finalPhase } = run.trace?.header.options ?? {};
   return {
     workload,
-    definition,
+    definition: configured?.workload ?? null,
     consistencyModels: consistencyModels ?? DEFAULT_MODELS,
     availability,
     maelstromCompat: overrides.maelstromCompat || recorded?.maelstromCompat === true,
@@ -122,7 +129,9 @@ function createMissingWorkloadError({ directory, history }: StoredRun): OptionEr
   const unsupported = history.find(({ process, f }) => process !== "nemesis" && !knownFunctions.has(f));
   if (unsupported === undefined) return new UnknownWorkloadError(directory);
   const problem = `none of Maelstrom's workloads has the function ${unsupported.f}`;
-  const example = findExample(history.filter(({ process }) => process !== "nemesis").map(({ f }) => f));
+  const functions = history.filter(({ process }) => process !== "nemesis").map(({ f }) => f);
+  // A drain is a run of dequeues, which only histories have.
+  const example = findExample(functions.map((f) => (f === "drain" ? "dequeue" : f)));
   if (example !== null) return new OptionError(`${directory}: ${problem}; use -w ${example.name}`);
   return new OptionError(`${directory}: ${problem}; set -w to one of ${describeWorkloadChoices()}`);
 }
@@ -137,6 +146,7 @@ function readRecordedSettings({ trace, arguments: argv }: StoredRun): CheckSetti
       consistencyModels: Array.isArray(models) ? models.map(String) : null,
       availability: typeof availability === "number" || availability === "total" ? availability : null,
       maelstromCompat: options["maelstrom-compat"] === true,
+      total: null,
     };
   }
   if (argv === null) return null;
@@ -165,13 +175,19 @@ export function readSettings(argv: readonly string[]): CheckSettings {
   const hasWorkloadFlag = testArguments.some((argument) =>
     WORKLOAD_FLAGS.some((flag) => argument.startsWith(flag)),
   );
+  const workload = hasWorkloadFlag
+    ? parseStoredFlag(testArguments, WORKLOAD_FLAGS, oneOf(workloadNames))
+    : MAELSTROM_DEFAULT_WORKLOAD;
+  // Maelstrom accepts models for every workload, but only its transactions have any.
+  const hasModels = workload === null || isTransactional(workload);
   return {
-    workload: hasWorkloadFlag
-      ? parseStoredFlag(testArguments, WORKLOAD_FLAGS, oneOf(workloadNames))
-      : MAELSTROM_DEFAULT_WORKLOAD,
-    consistencyModels: parseStoredFlag(testArguments, ["--consistency-models"], parseModels),
+    workload,
+    consistencyModels: hasModels
+      ? parseStoredFlag(testArguments, ["--consistency-models"], parseModels)
+      : null,
     availability: parseStoredFlag(testArguments, ["--availability"], parseAvailability),
     maelstromCompat: false,
+    total: null,
   };
 }
 

@@ -57,6 +57,7 @@ import {
   type ExpectedDifference,
   withoutDurations,
 } from "./compare-results.ts";
+import { noteDefaultModel } from "./configure-workload.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import { findWorkloadFile, type RecordedOptions, readRecordedOptions } from "./recorded-options.ts";
@@ -143,7 +144,8 @@ export function checkRun(
   const options = { ...config, isBareHistory, monitor };
   const verdict = judgeWithWorkload(run, workload, options);
   // To `judge`, a malformed operation makes the verdict unknown. In a user's file it is an input error.
-  const analysis = verdict.parts.get("workload")?.analysis;
+  const workloadVerdict = verdict.parts.get("workload");
+  const analysis = workloadVerdict?.analysis;
   if (analysis?.kind === "malformed-operation") {
     const position = run.history.findIndex(({ index }) => index === analysis.error.operation.index);
     throw operationError(directory, position, "value", analysis.error, files);
@@ -174,6 +176,10 @@ export function checkRun(
   // In a history file, an exception is the user's own client reporting an ordinary `:info`.
   const isRelevant = (finding: Finding): boolean =>
     !isSuperseded(finding) && !(isBareHistory && finding.kind === "unexpected-exception");
+  const hasDefaultModel = isBareHistory && overrides.consistencyModels === null && !config.maelstromCompat;
+  const assumed = [...config.assumed];
+  if (hasDefaultModel && workloadVerdict !== undefined)
+    assumed.push(...noteDefaultModel(workload, workloadVerdict));
   // Findings are lazy, because the table for a folder of runs shows only verdicts.
   const triaged = lazily(() =>
     triage(run, [
@@ -183,7 +189,7 @@ export function checkRun(
       ...silent,
       ...(stored.trace === null ? findIdlePartitions(stored, run) : []),
       ...warnOfIgnoredFields(stored),
-      ...config.assumed.map((content) => plainFinding("assumed", "warning", content)),
+      ...assumed.map((content) => plainFinding("assumed", "warning", content)),
       ...(stored.timed || isBareHistory
         ? []
         : [plainFinding("no-times", "warning", { headline: phrase("no-times") })]),
@@ -200,7 +206,7 @@ export function checkRun(
     directory,
     isBareHistory,
     isTimed: stored.timed,
-    config,
+    config: { ...config, assumed },
     valid,
     crashed: unfinished?.crashed === true || run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
     results: stored.timed ? datum : withoutDurations(datum),
@@ -304,11 +310,12 @@ function findFaultyNodes({ nodeFaults }: Run, crash: TestCrash | null): Readonly
  * Builds the checkers' input. Maelstrom records node faults only in its log. They are added here, so that
  * they are reported as in one of our runs.
  */
-function buildRun({ trace, history, journal }: StoredRun, log: RunLog | null): Run {
+function buildRun({ trace, history, journal, timed }: StoredRun, log: RunLog | null): Run {
   if (trace !== null) return runOfEvents(trace.events);
   const faults = log?.faults ?? [];
   // A run without events gets no message counts, which is better than counts of zero.
-  if (journal === null) return { ...runOfHistory(history), nodeFaults: faults };
+  if (journal === null)
+    return { ...runOfHistory(history), nodeFaults: faults, ...(!timed && { isUntimed: true }) };
   return runOfEvents([...reconstructTrace(history, journal), ...faults]);
 }
 

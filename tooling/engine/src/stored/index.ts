@@ -7,6 +7,7 @@
 export { type CheckSettings, NO_OVERRIDES, parseStoredFlag, readSettings } from "./check-config.ts";
 export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatencies } from "./check-run.ts";
 export type { Difference } from "./compare-results.ts";
+export { InapplicableOptionError } from "./inapplicable-options.ts";
 export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";
 export { type RecordedOptions, readRecordedOptions, toRecordedOptions } from "./recorded-options.ts";
 export { isRunCode } from "./stored-code.ts";

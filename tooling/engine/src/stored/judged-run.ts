@@ -24,7 +24,8 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     run,
     valid,
     results,
-    findings: findings.filter(isAboutRun),
+    // A history file records no settings, so its verdict cannot be read without what was assumed.
+    findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
     again,
     workloadFile,
     // Our traces already contain the logs, with timestamps.

@@ -44,6 +44,7 @@ function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
     functions: functions ?? Object.keys(examples),
     createClients,
     createChecker,
+    checksLinearizability: name === "lin-kv",
     finalPhase,
     ...(parts.isRefusal && { isRefusal: parts.isRefusal }),
     validateOperation: (f, value) => validateByExample(name, examples, f, value),

@@ -17,6 +17,8 @@ export interface Workload {
   /** Creates the simulator's part: generators of operations, and clients that turn them into requests. */
   createClients(options: TestOptions): Clients;
   createChecker(options: Pick<TestOptions, "consistencyModels">): Checker;
+  /** Whether that checker requires linearizability. */
+  readonly checksLinearizability: boolean;
   /** With `--final-phase`, this replaces the final operations of `createClients`. */
   readonly finalPhase: FinalPhase;
   /**

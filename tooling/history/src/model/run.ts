@@ -42,6 +42,8 @@ export interface Run {
   readonly nodeFaults: readonly NodeFaultEvent[];
   /** The lines that each node wrote to stderr. */
   readonly logs: ReadonlyMap<string, readonly LogEvent[]>;
+  /** Set if the history has an order but no times. Each `time` is then a position, which no report may show. */
+  readonly isUntimed?: true;
   /** Only for explanations, and only if the workload is not one of Maelstrom's. */
   readonly replies?: ReplyContract;
 }

@@ -70,8 +70,11 @@ export function RunExplorer(props: Props): JSX.Element {
     <>
       <section id="run">
         <h2>The whole run</h2>
-        {tracks.extent.to === 0 ? (
-          <p class="lead">There is no diagram, because the run's messages were not recorded.</p>
+        {tracks.extent.to === 0 || data.isUntimed ? (
+          <p class="lead">
+            There is no diagram, because{" "}
+            {data.isUntimed ? "the history has no times" : "the run's messages were not recorded"}.
+          </p>
         ) : (
           <>
             <Toolbar

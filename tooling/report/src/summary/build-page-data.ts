@@ -47,6 +47,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
       { workload, nodeCount: nodes.length, partitionCount: partitions.length },
       results,
     ),
+    ...(run.isUntimed && { isUntimed: true }),
     // The copy evaluates the getters of a finding, so that it can be posted to another thread.
     findings: findings.map((finding) => ({ ...finding })),
     partitions,
@@ -106,7 +107,7 @@ function buildMetrics(header: TraceHeader, results: DatumRecord, run: Run): Metr
   const hasLimits = rows.some(({ limit }) => limit !== undefined);
   const { ok, total } = countOperations(results);
   rows.push({ label: "Successful operations", text: `${groupDigits(ok)} of ${groupDigits(total)}` });
-  rows.push(...buildLatencyMetrics(run));
+  if (!run.isUntimed) rows.push(...buildLatencyMetrics(run));
   return { challenge: hasLimits && challenge !== null ? challenge.id : null, rows };
 }
 

@@ -8,6 +8,8 @@ import {
   type DatumRecord,
   type ExactJson,
   type ExactRecord,
+  isExactList,
+  isExactRecord,
   printEdn,
   type RunCode,
   wireJson,
@@ -198,11 +200,12 @@ function summarizeRows(rows: readonly CheckRow[]): string {
 /** Returns what `--json` prints for one run. Users depend on these fields. */
 export function checkToJson(checked: CheckedRun): ExactRecord {
   const { verdicts, workload } = checked.results;
+  const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
   return {
     valid: checked.valid,
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
-    workload: wireJson(workload ?? null),
-    findings: checked.findings.map(findingToJson),
+    workload: omitInventedTimes(wireJson(workload ?? null)),
+    findings: checked.findings.map(findingToJson).map(omitInventedTimes),
     agrees: agreesWithStored(checked),
     differences: (checked.comparison?.differences ?? []).map(({ field, ours, stored }) => ({
       field,
@@ -210,6 +213,16 @@ export function checkToJson(checked: CheckedRun): ExactRecord {
       stored: wireJson(stored),
     })),
   };
+}
+
+/** Drops the `at` of findings and steps, and the `time` of operations. A `value` is the user's, and stays whole. */
+function omitTimes(json: ExactJson): ExactJson {
+  if (isExactList(json)) return json.map(omitTimes);
+  if (!isExactRecord(json)) return json;
+  const fields = Object.entries(json).filter(([name]) => name !== "at" && name !== "time");
+  return Object.fromEntries(
+    fields.map(([name, field = null]) => [name, name === "value" ? field : omitTimes(field)]),
+  );
 }
 
 /** Drops the fields that only triage and shrinking use, and puts the references to the trace last. */

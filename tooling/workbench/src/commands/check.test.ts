@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
@@ -24,9 +25,8 @@ async function check(
   directory = SAMPLE,
 ) {
   const output = createRecordedOutput();
-  const defaults = { workload: null, consistencyModels: null, availability: null, maelstromCompat: false };
   const code = await checkCommand(
-    { paths, settings: { ...defaults, ...settings }, page: false, json },
+    { paths, settings: { ...NO_OVERRIDES, ...settings }, page: false, json },
     { output, directory },
   );
   return { code, out: output.printed.join("\n"), err: output.errors.join("\n") };
@@ -288,7 +288,7 @@ describe("a history file", () => {
 
   test("gets a page next to it, with all its operations", async () => {
     await checkFile("register.edn", REGISTER);
-    const settings = { workload: null, consistencyModels: null, availability: null, maelstromCompat: false };
+    const settings = NO_OVERRIDES;
     const options: CheckOptions = { paths: ["register.edn"], settings, page: true, json: false };
     await checkCommand(options, { output: createRecordedOutput(), directory: store });
     const page = readFileSync(join(store, "register.edn.html"), "utf8");
@@ -373,7 +373,47 @@ describe("a history file", () => {
   });
 });
 
+describe("a history without times", () => {
+  const runs = [
+    "g-set/drops-every-tenth",
+    "kafka/hides-every-fifth",
+    "lin-kv/016",
+    "txn-list-append/not-isolated",
+    "unique-ids/counts-alone",
+    "defects/pn-counter--lost-adds",
+  ];
+
+  test.each(runs)("gets a report without any: %s", async (run) => {
+    cpSync(join(SAMPLE, "../../../checkers/test/corpus", run, "history.edn"), join(store, "history.edn"));
+    edit("history.edn", (text) => text.replaceAll(/:time \d+/g, ""));
+    for (const json of [false, true]) {
+      const { code, out } = await check(["history.edn"], {}, json, store);
+      expect([exitCode.invalid, exitCode.unknown]).toContain(code);
+      expect(out).not.toMatch(/\d (s|ms|µs|ns)\b|0\.000|"(at|time)":/);
+    }
+  });
+});
+
 describe("several runs", () => {
+  test("each get the options that apply to them, with a note on the others", async () => {
+    const { code, err } = await check(["echo/012", "lin-kv/016"], { consistencyModels: ["linearizable"] });
+    expect(err).toMatch(/^note: echo\/012: --consistency-models does not apply: [^\n]*$/);
+    expect(code).not.toBe(exitCode.badArguments);
+  });
+
+  test("refuse an option that applies to none of them", async () => {
+    const { code, err } = await check(["echo"], { total: 5 });
+    expect(err).toMatch(/^note: 2 runs: --total does not apply: .*\n--total applies to none of these runs$/);
+    expect(code).toBe(exitCode.badArguments);
+  });
+
+  test("get a note on what was assumed for them", async () => {
+    const lines = ["invoke", "ok"].map((type) => `{:process 0, :type :${type}, :f :read, :value [3 4]}`);
+    for (const file of ["a.edn", "b.edn"]) writeFileSync(join(store, file), lines.join("\n"));
+    const { err } = await check(["a.edn", "b.edn"], { workload: "bank" }, false, store);
+    expect(err).toMatch(/^note: 2 runs: The bank's total was assumed to be 7,/);
+  });
+
   test("are printed as a table, and the worst decides the exit code", async () => {
     const { code, out } = await check(["echo", "broadcast"]);
     expect(code).toBe(exitCode.invalid);

@@ -1,8 +1,10 @@
 /** `glomers check`: judges stored runs and history files, and compares with any stored verdict. */
 
 import { resolve } from "node:path";
+import { render } from "@gossip-glomers/diagnostics";
 import {
   flag,
+  numberThat,
   OptionError,
   option,
   parseAvailability,
@@ -10,8 +12,13 @@ import {
   parseWorkloadReference,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
-import { type CheckSettings, checkRun, toJudgedRun } from "@gossip-glomers/engine/stored";
-import { printExactJson, StoreError } from "@gossip-glomers/history";
+import {
+  type CheckSettings,
+  checkRun,
+  type InapplicableOptionError,
+  toJudgedRun,
+} from "@gossip-glomers/engine/stored";
+import { getOrAdd, printExactJson, StoreError } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import {
   buildCheckRow,
@@ -27,6 +34,7 @@ import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
 import { searchProgress } from "../run/search-progress.ts";
+import { checkWithApplicableOptions, findUnusedOptions } from "../store/check-with-options.ts";
 import { findRunsOrHistories } from "../store/find-runs.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
@@ -52,7 +60,13 @@ export const check = defineCommand({
     consistencyModels: option({
       flags: "--consistency-models <models>",
       parse: parseModels,
-      description: "comma-separated consistency models for transactions, if the folder does not contain them",
+      description:
+        "comma-separated models to check: Elle's for transactions; linearizable for sets and counters; linearizable, at-least-once or at-most-once for queue",
+    }),
+    total: option({
+      flags: "--total <n>",
+      parse: numberThat(Number.isSafeInteger, "Must be an integer"),
+      description: "the sum of all balances, for -w bank; by default inferred from the reads",
     }),
     availability: option({
       flags: "--availability <a>",
@@ -122,12 +136,24 @@ export async function checkCommand(
   const tableRows: CheckRow[] = [];
   const pageUrls: string[] = [];
   const codes = new Set<ExitCode>();
+  const refusals: InapplicableOptionError[] = [];
+  const namesByNote = new Map<string, string[]>();
+  let checkedCount = 0;
   for (const path of runPaths) {
-    const run = collectInputError(errors, () =>
-      checkRun(path, { ...settings, workload }, disk, searchProgress(output)),
+    const overrides = { ...settings, workload };
+    const monitor = searchProgress(output);
+    const checked = collectInputError(errors, () =>
+      isSingleRun
+        ? { run: checkRun(path, overrides, disk, monitor), refusals: [] }
+        : checkWithApplicableOptions(path, overrides, monitor),
     );
-    if (run === null) continue;
+    if (checked === null) continue;
+    const { run } = checked;
     const name = displayPath(path, directory);
+    const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
+    checkedCount++;
+    refusals.push(...checked.refusals);
+    for (const { problem } of checked.refusals) addNote(problem);
     codes.add(run.crashed ? exitCode.crashed : exitCodeForVerdict(run.valid));
     if (json) {
       const result = checkToJson(run);
@@ -138,6 +164,7 @@ export async function checkCommand(
       output.print(renderCheck({ name, run }, { colours, columns, debugCommand, code }));
     } else {
       tableRows.push(buildCheckRow({ name, run }, colours));
+      for (const { headline, because = [] } of run.config.assumed) addNote(render([headline, ...because]));
     }
     if (writePage !== null) {
       const url = writePage(run.directory, toJudgedRun(run));
@@ -153,6 +180,11 @@ export async function checkCommand(
     if (tableRows.length > 0) output.print(renderCheckTable(tableRows, colours));
     for (const url of pageUrls) output.print(url);
   }
+  for (const [note, names] of namesByNote) {
+    output.printError(`note: ${names.length === 1 ? names[0] : `${names.length} runs`}: ${note}`);
+  }
+  for (const unused of findUnusedOptions(refusals, checkedCount))
+    errors.push(`${unused.flag} applies to none of these runs`);
   for (const error of errors) output.printError(error);
   if (errors.length > 0) codes.add(exitCode.badArguments);
   return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;

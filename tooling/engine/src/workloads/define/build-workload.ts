@@ -26,6 +26,7 @@ export function buildWorkload(input: unknown, locate: Locate): Workload {
     functions: [...messages.keys()],
     createClients: ({ latencyMs }) => createClients(definition, latencyMs),
     createChecker: () => createChecker(definition),
+    checksLinearizability: model !== null,
     finalPhase: createFinalPhase(definition),
     validateOperation: (f, value) => validateOperation(definition, f, value),
     listConflictingOperations: (nodeCount) => listConflictingOperations(definition, nodeCount),

@@ -10,6 +10,7 @@
  *
  * Jepsen's independent keys wrap a value as `[key value]`, so `[key [from to]]` is read as three fields.
  * The only field of a request may also be bare if it is a number, a string or a boolean, as in `add 2`.
+ * As in Clojure, a vector may stand for a map from its positions: the balances `[95 5]` are `{0 95, 1 5}`.
  * Maps are written, because they explain themselves.
  */
 import { toJson } from "@gossip-glomers/checkers";
@@ -70,7 +71,8 @@ export function decodeJson(message: Message, side: "request" | "reply", json: Js
   const names = isBareArgument ? requestNames : listFieldNames(message);
   const payload: { [field: string]: Json } = {};
   for (const [name, schema] of Object.entries(message[side])) {
-    const field = findField(names, name, json);
+    const found = findField(names, name, json);
+    const field = schema.kind === "record" && Array.isArray(found) ? indexByPosition(found) : found;
     if (field !== undefined && findViolation(schema, field) === null) {
       payload[name] = field;
       continue;
@@ -80,6 +82,10 @@ export function decodeJson(message: Message, side: "request" | "reply", json: Js
     if (!isAbsent || schema.kind !== "optional") return null;
   }
   return payload;
+}
+
+function indexByPosition(items: readonly Json[]): Json {
+  return Object.fromEntries(items.entries());
 }
 
 function findField(names: readonly string[], name: string, json: Json): Json | undefined {

@@ -9,44 +9,50 @@ const TOTAL = 100;
 const MAX_AMOUNT = 5;
 const ALLOWS_OVERDRAFT = false;
 
-export default defineWorkload({
-  name: "bank",
-  messages: {
-    transfer: {
-      request: { from: t.integer, to: t.integer, amount: t.integer },
-      errors: { "insufficient-funds": 22 },
+export default defineBank(TOTAL);
+
+export function defineBank(expectedTotal: number) {
+  return defineWorkload({
+    name: "bank",
+    messages: {
+      transfer: {
+        // Histories from other tools may name their accounts.
+        request: { from: t.json, to: t.json, amount: t.integer },
+        errors: { "insufficient-funds": 22 },
+      },
+      read: { reply: { balances: t.record(t.nullable(t.integer)) }, readOnly: true },
     },
-    read: { reply: { balances: t.record(t.nullable(t.integer)) }, readOnly: true },
-  },
-  generate({ random, index }) {
-    if (random.float() < 0.5) return { type: "read" };
-    // Early transfers come from the first accounts, since the others are still empty.
-    const from = random.integer(Math.min(ACCOUNTS.length, 1 + Math.floor(index / 10)));
-    const to = random.choice(ACCOUNTS.filter((account) => account !== from));
-    return { type: "transfer", from, to, amount: 1 + random.integer(MAX_AMOUNT) };
-  },
-  final: () => [{ type: "read" }],
-  *invariant(history) {
-    const reads = history.filter((call) => call.type === "read").filter((call) => call.outcome === "ok");
-    // Other tools start with other totals. Their histories lack our final reads, and the first read has to tell.
-    const first = history.some(({ isFinal }) => isFinal) ? undefined : reads[0];
-    const expected = first === undefined ? TOTAL : sum(first.reply.balances);
-    for (const read of reads) {
-      const { balances } = read.reply;
-      for (const [account, balance] of Object.entries(balances)) {
-        if (balance === null) {
-          yield { name: "missing-balance", message: `Account ${account} has no balance.`, calls: [read] };
-        } else if (balance < 0 && !ALLOWS_OVERDRAFT) {
-          yield { name: "overdraft", message: `Account ${account} is overdrawn: ${balance}.`, calls: [read] };
+    generate({ random, index }) {
+      if (random.float() < 0.5) return { type: "read" };
+      // Early transfers come from the first accounts, since the others are still empty.
+      const from = random.integer(Math.min(ACCOUNTS.length, 1 + Math.floor(index / 10)));
+      const to = random.choice(ACCOUNTS.filter((account) => account !== from));
+      return { type: "transfer", from, to, amount: 1 + random.integer(MAX_AMOUNT) };
+    },
+    final: () => [{ type: "read" }],
+    *invariant(history) {
+      const reads = history.filter((call) => call.type === "read").filter((call) => call.outcome === "ok");
+      for (const read of reads) {
+        const { balances } = read.reply;
+        for (const [account, balance] of Object.entries(balances)) {
+          if (balance === null) {
+            yield { name: "missing-balance", message: `Account ${account} has no balance.`, calls: [read] };
+          } else if (balance < 0 && !ALLOWS_OVERDRAFT) {
+            yield {
+              name: "overdraft",
+              message: `Account ${account} is overdrawn: ${balance}.`,
+              calls: [read],
+            };
+          }
         }
+        const total = sum(balances);
+        if (total === expectedTotal) continue;
+        const message = `The balances add up to ${total}, not ${expectedTotal}.`;
+        yield { name: "wrong-total", message, calls: [read] };
       }
-      const total = sum(balances);
-      if (total === expected) continue;
-      const calls = first === undefined ? [read] : [first, read];
-      yield { name: "wrong-total", message: `The balances add up to ${total}, not ${expected}.`, calls };
-    }
-  },
-});
+    },
+  });
+}
 
 function sum(balances: { readonly [account: string]: number | null }): number {
   let total = 0;

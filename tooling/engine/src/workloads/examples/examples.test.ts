@@ -116,13 +116,6 @@ describe("on a history from another tool", () => {
     return checker(runOfHistory(history), { maelstromCompat: false }).valid;
   }
 
-  test("the bank takes its total from the first read, and forbids overdrafts", () => {
-    const read = (...balances: readonly number[]): Line => ["read", null, "ok", new Map(balances.entries())];
-    expect(check("bank", read(20, 10), read(5, 25))).toBe(true);
-    expect(check("bank", read(20, 10), read(5, 24))).toBe(false);
-    expect(check("bank", read(20, 10), read(-1, 31))).toBe(false);
-  });
-
   test("the queue ignores only those unanswered enqueues whose values nobody got", () => {
     const timeouts = Array.from({ length: 30 }, (_, value): Line => ["enqueue", value, "info"]);
     const dequeue: Line = ["dequeue", null, "ok", 7];

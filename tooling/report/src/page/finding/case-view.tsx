@@ -88,7 +88,7 @@ export function CaseView(props: Props): JSX.Element {
           />
           {/* Screen readers announce the details while the reader moves through steps, not on a new case. */}
           <div class="beside" aria-live={activeIndex === keyIndex ? "off" : "polite"}>
-            <StepDetails step={activeStep} run={run} />
+            {!data.isUntimed && <StepDetails step={activeStep} run={run} />}
             {data.code !== undefined && activeLine !== undefined && (
               <SourceView code={data.code} source={activeLine} />
             )}

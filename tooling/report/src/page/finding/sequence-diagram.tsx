@@ -61,7 +61,7 @@ export function SequenceDiagram(props: Props): JSX.Element {
             >
               <span style={isNarrow ? "" : `left:${text.x}px;width:${text.width}px`}>{sentence}</span>
             </button>
-            {timeLabel !== "" && (
+            {timeLabel !== "" && !data.isUntimed && (
               <button
                 type="button"
                 class="time"

@@ -1,0 +1,46 @@
+/** A history does not record how much money its bank began with, so the reads have to tell. */
+import { toJson } from "@gossip-glomers/checkers";
+import { groupBy, type Operation } from "@gossip-glomers/history";
+
+export interface InferredTotal {
+  readonly total: number;
+  /** The number of reads that have this total. */
+  readonly agreeingCount: number;
+  /** The number of reads that were asked. */
+  readonly readCount: number;
+  /** Whether only the reads before the first transfer were asked. */
+  readonly isBeforeTransfers: boolean;
+}
+
+/**
+ * Returns the most frequent total, and of equally frequent ones the earliest. Reads that end before the first
+ * transfer begins overrule all others, because no transfer can have torn them or lost money by then.
+ *
+ * @returns null if no read has balances
+ */
+export function inferTotal(history: readonly Operation[]): InferredTotal | null {
+  const firstTransfer = history.findIndex(({ f }) => f === "transfer");
+  const initialTotals = firstTransfer < 0 ? [] : listTotals(history.slice(0, firstTransfer));
+  const isBeforeTransfers = initialTotals.length > 0;
+  const totals = isBeforeTransfers ? initialTotals : listTotals(history);
+  let best: InferredTotal | null = null;
+  for (const [total, agreeing] of groupBy(totals, (each) => each)) {
+    if (best !== null && agreeing.length <= best.agreeingCount) continue;
+    best = { total, agreeingCount: agreeing.length, readCount: totals.length, isBeforeTransfers };
+  }
+  return best;
+}
+
+/** Leaves out the reads without accounts or with a missing balance, which say nothing about the total. */
+function listTotals(history: readonly Operation[]): readonly number[] {
+  const totals: number[] = [];
+  for (const { type, f, value } of history) {
+    if (type !== "ok" || f !== "read") continue;
+    const json = toJson(value);
+    const balances = typeof json === "object" && json !== null ? Object.values(json) : [];
+    const amounts = balances.filter((balance) => typeof balance === "number");
+    if (amounts.length === 0 || amounts.length < balances.length) continue;
+    totals.push(amounts.reduce((sum, amount) => sum + amount, 0));
+  }
+  return totals;
+}

@@ -1,0 +1,118 @@
+/**
+ * Gives a workload the checker that the options of `glomers check` ask for. Jepsen's tests choose theirs in
+ * code, and a history records neither that choice nor a bank's total. So what the options leave open is
+ * assumed, and reported.
+ */
+import {
+  type Checker,
+  checkDelivery,
+  checkEmptyDequeues,
+  DELIVERY_GUARANTEES,
+  isEmptyDequeue,
+  type PartVerdict,
+} from "@gossip-glomers/checkers";
+import { type PlainContent, phrase } from "@gossip-glomers/diagnostics";
+import { keyword, type Operation, type StoredRun } from "@gossip-glomers/history";
+import bank, { defineBank } from "../workloads/examples/bank.ts";
+import queue from "../workloads/examples/queue.ts";
+import { isSetOrCounter } from "../workloads/registry.ts";
+import type { Workload } from "../workloads/workload.ts";
+import { inferTotal } from "./bank-total.ts";
+import type { CheckSettings } from "./check-config.ts";
+import { isLinearizable } from "./inapplicable-options.ts";
+
+export interface ConfiguredWorkload {
+  readonly workload: Workload;
+  readonly assumed: readonly PlainContent[];
+}
+
+export function configureWorkload(
+  run: StoredRun,
+  workload: Workload,
+  settings: CheckSettings,
+): ConfiguredWorkload {
+  const { consistencyModels, total } = settings;
+  if (workload === bank) return configureBank(run, total);
+  if (workload === queue) return configureQueue(run, consistencyModels);
+  if (isSetOrCounter(workload.name) && consistencyModels?.some(isLinearizable)) {
+    return { workload: forbidStaleReads(workload), assumed: [] };
+  }
+  return { workload, assumed: [] };
+}
+
+function forbidStaleReads(workload: Workload): Workload {
+  return {
+    ...workload,
+    createChecker(checkerOptions) {
+      const check = workload.createChecker(checkerOptions);
+      return (run, options) => check(run, { ...options, forbidsStaleReads: true });
+    },
+  };
+}
+
+function configureBank({ trace, history }: StoredRun, total: number | null): ConfiguredWorkload {
+  if (total !== null) return { workload: defineBank(total), assumed: [] };
+  // A run of ours began with the example's own total.
+  const inferred = trace === null ? inferTotal(history) : null;
+  if (inferred === null) return { workload: bank, assumed: [] };
+  const assumption = { headline: phrase("assumed-total", inferred), because: [phrase("advice-set-total")] };
+  return { workload: defineBank(inferred.total), assumed: [assumption] };
+}
+
+function configureQueue({ trace, history }: StoredRun, models: readonly string[] | null): ConfiguredWorkload {
+  if (models !== null) return { workload: buildQueue(models), assumed: [] };
+  if (trace !== null) return { workload: queue, assumed: [] };
+  if (!history.some(({ f }) => f === "drain")) return { workload: buildQueue(["linearizable"]), assumed: [] };
+  // Of Jepsen's checkers, only `total-queue` reads a drain.
+  const assumption = {
+    headline: phrase("assumed-total-queue"),
+    because: [phrase("advice-forbid-duplicates")],
+  };
+  return { workload: buildQueue(["at-least-once"]), assumed: [assumption] };
+}
+
+function buildQueue(models: readonly string[]): Workload {
+  const guarantees = DELIVERY_GUARANTEES.filter((guarantee) => models.includes(guarantee));
+  return {
+    ...queue,
+    functions: [...queue.functions, "drain"],
+    isAnswer: isEmptyDequeue,
+    createChecker: (checkerOptions) => (run, options) => {
+      const delivery = guarantees.length > 0 ? checkDelivery(run, guarantees) : null;
+      const isDecided = delivery !== null && (delivery.valid === false || !models.some(isLinearizable));
+      return isDecided ? delivery : adaptToJepsen(queue.createChecker(checkerOptions))(run, options);
+    },
+  };
+}
+
+/** The example's model knows one name for an empty queue, and cannot say which element is lost. */
+function adaptToJepsen(checkModel: Checker): Checker {
+  const renameError = (op: Operation): Operation =>
+    isEmptyDequeue(op) ? { ...op, error: keyword("empty") } : op;
+  return (run, options) => {
+    const losses = checkEmptyDequeues(run);
+    return losses.valid === false
+      ? losses
+      : checkModel({ ...run, history: run.history.map(renameError) }, options);
+  };
+}
+
+/** Reports a default model if the verdict depends on it, and Jepsen's tests often have another. */
+export function noteDefaultModel(
+  workload: Workload,
+  { valid, analysis }: PartVerdict,
+): readonly PlainContent[] {
+  if (analysis?.kind === "set-full" && valid === true && analysis.stale.length > 0) {
+    const headline = phrase("assumed-eventual-set", { count: analysis.stale.length });
+    return [{ headline, because: [phrase("advice-forbid-stale-reads")] }];
+  }
+  if (
+    workload.functions.includes("drain") &&
+    workload.name === queue.name &&
+    analysis?.kind === "specification" &&
+    valid !== true
+  ) {
+    return [{ headline: phrase("assumed-fifo-queue"), because: [phrase("advice-set-delivery-guarantee")] }];
+  }
+  return [];
+}
