@@ -30,7 +30,7 @@ export {
   schemaView,
   withField,
 } from "./exact-json.ts";
-export { operationDatum } from "./history-file/operation-datum.ts";
+export { operationDatum, toName } from "./history-file/operation-datum.ts";
 export {
   classifyAddress,
   involvesClient,
@@ -113,6 +113,7 @@ export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
 export { isRun, operationError, readStoredRun, type StoredRun } from "./run-store/read-run.ts";
+export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export { decodeText, excerpt } from "./text.ts";
 export type {

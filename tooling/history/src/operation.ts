@@ -31,6 +31,8 @@ export interface Operation {
   readonly final?: true;
   /** Set on a kafka `assign` after which polls start at offset 0 (MAELSTROM.md 10.7). */
   readonly seekToBeginning?: true;
+  /** The rebalances of a Kafka consumer during this operation: `[{:keys [1 2]} …]`. */
+  readonly rebalanceLog?: Datum;
 }
 
 /** A Java exception's class name and message. */

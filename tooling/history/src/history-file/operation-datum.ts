@@ -30,6 +30,7 @@ export function operationDatum(op: Operation): DatumRecord {
     value: op.value,
     "final?": op.final,
     "seek-to-beginning?": op.seekToBeginning,
+    "rebalance-log": op.rebalanceLog,
     exception: op.exception === undefined ? undefined : exceptionDatum(op.exception),
     error: op.error,
   };
@@ -69,6 +70,7 @@ export function parseOperation(fields: DatumRecord, position: number): MutableOp
   if (isRecord(fields.exception)) op.exception = parseException(fields.exception);
   if (fields["final?"] === true) op.final = true;
   if (fields["seek-to-beginning?"] === true) op.seekToBeginning = true;
+  if (!isAbsent(fields["rebalance-log"])) op.rebalanceLog = fields["rebalance-log"];
   return op;
 }
 

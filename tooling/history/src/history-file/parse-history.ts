@@ -101,6 +101,7 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set([
   "exception",
   "final?",
   "seek-to-beginning?",
+  "rebalance-log",
   "node",
   "debug",
   "unseen",

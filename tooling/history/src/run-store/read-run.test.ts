@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { readEdn } from "../edn/read.ts";
 import { disk, findRuns, readStoredRun } from "../store.ts";
 import { operationError } from "./read-run.ts";
 
@@ -40,6 +41,26 @@ describe("a stored run", () => {
     const run = readStoredRun(createFolder("run", { "history.txt": "0\t:invoke\t:echo\t1\n" }));
     expect(run).toMatchObject({ timed: false, results: null, journal: null, trace: null });
     expect(run.history).toHaveLength(1);
+  });
+
+  describe("whose history.edn lacks the results of its final polls", () => {
+    const edn = `
+      {:time 10, :type :invoke, :process 0, :f :poll, :value [[:poll]]}
+      {:time 20, :type :ok, :process 0, :f :poll, :value [[:poll]]}`;
+    const text = '0\t:invoke\t:poll\t[[:poll]]\n0\t:ok\t:poll\t[[:poll {"3" [[0 8]]}]]\n';
+    const readPoll = (historyText: string) =>
+      readStoredRun(createFolder("run", { "history.edn": edn, "history.txt": historyText })).history[1];
+
+    test("takes them from history.txt, and keeps its times", () => {
+      expect(readPoll(text)).toMatchObject({ time: 20, value: readEdn('[[:poll {"3" [[0 8]]}]]') });
+    });
+
+    test.each([
+      ["of another run", text.replaceAll("0\t", "1\t")],
+      ["cut off", text.slice(0, -6)],
+    ])("ignores a history.txt that is %s", (_, other) => {
+      expect(readPoll(other)?.value).toStrictEqual(readEdn("[[:poll]]"));
+    });
   });
 
   test("is untimed if any operation lacks a time", () => {

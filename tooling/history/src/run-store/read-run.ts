@@ -11,6 +11,7 @@ import { parseTrace, type Trace } from "../trace/read.ts";
 import { splitShellWords } from "./argv.ts";
 import { type Files, findFirstFile, findTraceFile, joinPath, readUtf8, TRACE_FILE } from "./files.ts";
 import { type JournalEvent, readJournal } from "./read-journal.ts";
+import { restorePollResults } from "./restore-polls.ts";
 import { StoreError, withStoreError } from "./store-error.ts";
 
 export interface StoredRun extends ParsedHistory {
@@ -50,6 +51,7 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
   return {
     directory,
     ...parsed,
+    history: restorePollResults(parsed.history, directory, files),
     results: hasResults ? readResults(directory, files) : null,
     trace,
     journal: readJournal(directory, files),
