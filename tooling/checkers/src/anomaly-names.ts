@@ -27,8 +27,11 @@ export type LogAnomalyName =
   | "empty-transaction-graph"
   | "inconsistent-offsets"
   | "int-nonmonotonic-poll"
+  | "int-nonmonotonic-send"
   | "int-poll-skip"
+  | "int-send-skip"
   | "lost-write"
   | "nonmonotonic-poll"
   | "nonmonotonic-send"
-  | "poll-skip";
+  | "poll-skip"
+  | "precommitted-read";

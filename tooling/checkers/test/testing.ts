@@ -5,11 +5,15 @@ export { echoRun } from "./echo/examples.ts";
 export { exceptionally, MALFORMED } from "./exceptions/examples.ts";
 export { generateSmallHistory, toOperations } from "./isolation/small-histories.ts";
 export {
-  EARLY_MAELSTROM_LOG,
   editedLog,
   LAST_POLL,
   LOG_EDITS,
+  MUTUAL_READS,
+  PRECOMMITTED_READ,
+  SHARED_LOG,
+  SWAPPED_IN_TRANSACTION,
   SWAPPED_OFFSETS,
+  UNRECORDED_POLLS_LOG,
   VALID_LOG,
 } from "./kafka/examples.ts";
 export { HOPELESS_SEARCH, VALID_REGISTER, withError } from "./linearizability/examples.ts";

@@ -1,6 +1,7 @@
 /** Indexes of a kafka history that the searches for anomalies share. The names are Jepsen's. */
 import { getOrAdd, type Operation, type Run } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
+import { collectKeys, type IdentifyKey } from "./keys.ts";
 import { isLogFunction, type LogOperation, type MessagesByKey, parseLogOperation } from "./messages.ts";
 import { type VersionOrders, versionOrders } from "./version-order.ts";
 
@@ -15,6 +16,7 @@ export interface LogAnalysis {
   readonly completed: readonly LogOperation[];
   /** `completed` by the operation's index. */
   readonly logOperationAt: ReadonlyMap<number, LogOperation>;
+  readonly identifyKey: IdentifyKey;
   readonly orders: VersionOrders;
   /** The operation that sent each message. If several did, this is the last. */
   readonly writerOf: ByMessage<LogOperation>;
@@ -40,9 +42,9 @@ interface MessageIndex {
  */
 export function analyse(run: Run, operations: readonly Operation[] = run.history): LogAnalysis {
   const history = operations.filter(({ process }) => process !== "nemesis");
-  const completed = history
-    .filter(({ type, f }) => type !== "invoke" && isLogFunction(f))
-    .map(parseLogOperation);
+  const completions = history.filter(({ type, f }) => type !== "invoke" && isLogFunction(f));
+  const identifyKey = collectKeys(completions);
+  const completed = completions.map((operation) => parseLogOperation(operation, identifyKey));
   const logOperationAt = new Map(completed.map((parsed) => [parsed.operation.index, parsed]));
 
   const index: MessageIndex = { writerOf: new Map(), readersOf: new Map(), acknowledgedReads: new Map() };
@@ -51,7 +53,7 @@ export function analyse(run: Run, operations: readonly Operation[] = run.history
   const mustHaveCommitted = ({ operation, sends }: LogOperation): boolean =>
     operation.type === "ok" || (operation.type === "info" && isAnyRead(sends, index.acknowledgedReads));
   const orders = versionOrders(completed, mustHaveCommitted);
-  return { run, history, completed, logOperationAt, orders, ...index, mustHaveCommitted };
+  return { run, history, completed, logOperationAt, identifyKey, orders, ...index, mustHaveCommitted };
 }
 
 // Not inlined into its loop, because V8 recompiles a loop over a whole history in the middle of each history.

@@ -12,13 +12,14 @@ import type { CasesByType, LogCase } from "./cases.ts";
 import { cycleCases } from "./cycles.ts";
 import { duplicateCases, inconsistentOffsetCases } from "./offset-conflicts.ts";
 import { externalOrderCases, internalOrderCases } from "./skips.ts";
-import { g1aCases, lostWriteCases } from "./visibility.ts";
+import { g1aCases, lostWriteCases, precommittedReadCases } from "./visibility.ts";
 
 /**
  * Returns the cases of each type that occurs, by Jepsen's names. `unseen` has another shape and is separate.
  */
 export function findAnomalies(analysis: LogAnalysis): CasesByType {
-  const withinPolls = internalOrderCases(analysis);
+  const withinPolls = internalOrderCases(analysis, "polls");
+  const withinSends = internalOrderCases(analysis, "sends");
   const betweenPolls = externalOrderCases(analysis, "polls");
   const betweenSends = externalOrderCases(analysis, "sends");
   const byType: readonly (readonly [LogAnomalyName, readonly LogCase[]])[] = [
@@ -26,12 +27,26 @@ export function findAnomalies(analysis: LogAnalysis): CasesByType {
     ["inconsistent-offsets", inconsistentOffsetCases(analysis)],
     ["int-poll-skip", withinPolls.skips],
     ["int-nonmonotonic-poll", withinPolls.nonmonotonic],
+    ["int-send-skip", withinSends.skips],
+    ["int-nonmonotonic-send", withinSends.nonmonotonic],
     ["poll-skip", betweenPolls.skips],
     ["nonmonotonic-poll", betweenPolls.nonmonotonic],
     ["nonmonotonic-send", betweenSends.nonmonotonic],
     ["G1a", g1aCases(analysis)],
+    ["precommitted-read", precommittedReadCases(analysis)],
     ["lost-write", lostWriteCases(analysis)],
     ...cycleCases(analysis),
   ];
   return new Map(byType.filter(([, cases]) => cases.length > 0));
+}
+
+/**
+ * Returns the types that a correct system shows too, as Jepsen's `allowed-error-types` does.
+ *
+ * Kafka does not isolate writes, so the sends of transactions interleave. And if consumers subscribe, a key may
+ * move to another consumer and back between two polls, which a history does not record.
+ */
+export function listAllowedTypes({ history }: LogAnalysis): ReadonlySet<LogAnomalyName> {
+  const hasSubscribers = history.some(({ f }) => f === "subscribe");
+  return new Set(hasSubscribers ? ["int-send-skip", "poll-skip", "nonmonotonic-poll"] : ["int-send-skip"]);
 }

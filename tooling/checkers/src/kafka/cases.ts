@@ -1,5 +1,5 @@
 /** The shape that all anomalies of logs share. */
-import { type Datum, type DatumRecord, EdnSymbol, type Operation } from "@gossip-glomers/history";
+import { type Datum, type DatumRecord, EdnSymbol, keyword, type Operation } from "@gossip-glomers/history";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import { type Identity, identityText } from "../datum/identity.ts";
 import type { LogAnalysis } from "./analysis.ts";
@@ -26,7 +26,8 @@ export type CasesByType = ReadonlyMap<LogAnomalyName, readonly LogCase[]>;
 export function datumOf(identity: Identity | undefined): Datum {
   if (identity === undefined) return null;
   const text = identityText(identity);
-  return text === null ? identity : new EdnSymbol(text);
+  if (text === null) return identity;
+  return text.startsWith(":") ? keyword(text.slice(1)) : new EdnSymbol(text);
 }
 
 /**

@@ -6,7 +6,7 @@
  * As in Maelstrom, there are no write-write edges. Kafka does not isolate writes, so the order of two
  * messages in a log says nothing about their senders.
  */
-import { type DatumRecord, getOrAdd, keyword, type Operation } from "@gossip-glomers/history";
+import { type DatumRecord, getOrAdd, itemsOf, keyword, type Operation } from "@gossip-glomers/history";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { Identity } from "../datum/identity.ts";
 import { clientOrderRecord, cycleExistsRecord, cycleRecord } from "../transactions/elle/cycle-records.ts";
@@ -17,7 +17,7 @@ import { REALTIME, WR } from "../transactions/elle/graph/relation.ts";
 import { readCalls } from "../transactions/transaction.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { type CasesByType, datumOf, type LogCase } from "./cases.ts";
-import { isLogFunction, messagesOf } from "./messages.ts";
+import { isLogFunction, messagesOf, parseLogOperation } from "./messages.ts";
 
 /** The number of edges that the search for one type of cycle in one component may visit. */
 const CYCLE_SEARCH_BUDGET_EDGES = 5_000_000;
@@ -75,15 +75,28 @@ function addWriteReadEdges(
 }
 
 function writeReadRecord(analysis: LogAnalysis, writer: Operation, reader: Operation): DatumRecord {
-  const { key, value } = findSharedMessage(analysis, writer, reader) ?? {};
-  // Each of Maelstrom's operations has a single micro-operation.
+  const { key = null, value = null } = findSharedMessage(analysis, writer, reader) ?? {};
   return {
     type: keyword("wr"),
     key: datumOf(key),
     value: datumOf(value),
-    "a-mop-index": 0,
-    "b-mop-index": 0,
+    "a-mop-index": findMicroOp(analysis, writer, "sends", key, value),
+    "b-mop-index": findMicroOp(analysis, reader, "polls", key, value),
   };
+}
+
+/** Returns the position of the micro-operation that sent or polled a message. */
+function findMicroOp(
+  { identifyKey }: LogAnalysis,
+  operation: Operation,
+  side: "polls" | "sends",
+  key: Identity,
+  value: Identity,
+): number {
+  return (itemsOf(operation.value) ?? []).findIndex((microOp) => {
+    const parsed = parseLogOperation({ ...operation, value: [microOp] }, identifyKey);
+    return messagesOf(parsed[side], key)?.some((message) => message.value === value);
+  });
 }
 
 /** Returns the first message that `writer` sent and `reader` polled. */

@@ -7,11 +7,18 @@
  * A poll may return any number of messages, so a slow consumer may simply run out of time. A message therefore
  * counts only if the consumer got past its offset, or has stalled.
  */
-import { getOrAdd, itemsOf, type Nanoseconds, type Operation, type Process } from "@gossip-glomers/history";
-import { type Identity, identityOf } from "../datum/identity.ts";
+import {
+  getOrAdd,
+  lacksPollResult,
+  type Nanoseconds,
+  type Operation,
+  type Process,
+} from "@gossip-glomers/history";
+import type { Identity } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, type LogCase } from "./cases.ts";
+import { listKeys } from "./keys.ts";
 import { type LogOperation, type Message, messagesOf } from "./messages.ts";
 
 /** A consumer has stalled if its polls were empty for this long: half of the final phase. */
@@ -44,7 +51,7 @@ function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly 
     const poll = logOperationAt.get(index);
     if (type === "ok" && f === "assign" && seekToBeginning === true) {
       consumers.set(process, { assign: operation, polls: [] });
-    } else if (type === "ok" && f === "poll" && poll !== undefined) {
+    } else if (type === "ok" && f === "poll" && poll !== undefined && !lacksPollResult(operation)) {
       consumers.get(process)?.polls.push(poll);
     } else {
       // A poll whose commit fails has moved the consumer past messages that the history does not show.
@@ -59,7 +66,7 @@ function findMissedMessages(analysis: LogAnalysis, { assign, polls }: Consumer):
   const progressByKey = measureProgress(polls);
   const stalledPoll = findStalledPoll(polls);
   const cases: LogCase[] = [];
-  for (const key of (itemsOf(assign.value) ?? []).map(identityOf)) {
+  for (const key of listKeys(assign.value, analysis.identifyKey)) {
     const progress = progressByKey.get(key);
     for (const { offset, values } of orders.get(key)?.log ?? []) {
       const [value = null] = values;

@@ -4,10 +4,21 @@
  *     [[:send "7" [12 1]]]                      message 1 is at offset 12 of key "7"
  *     [[:send "7" 1]]                           the same send while its offset is unknown
  *     [[:poll {"7" [[12 1] [13 2]], "8" []}]]   the messages that one poll returned
+ *
+ * A transaction lists several of these. In JSON, the names `send` and `poll` are strings.
  */
-import { type Datum, isRecord, itemsOf, Keyword, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  getOrAdd,
+  isRecord,
+  itemsOf,
+  keyword,
+  type Operation,
+  toName,
+} from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
+import type { IdentifyKey } from "./keys.ts";
 
 export interface Message {
   /** Null for a send that was not acknowledged. */
@@ -29,10 +40,8 @@ export interface LogOperation {
   readonly operation: Operation;
   readonly sends: MessagesByKey;
   readonly polls: MessagesByKey;
-}
-
-interface MutableKeyMessages extends KeyMessages {
-  readonly messages: Message[];
+  /** Whether it polled, even if that returned no key. */
+  readonly hasPoll: boolean;
 }
 
 const LOG_FUNCTIONS: ReadonlySet<string> = new Set(["send", "poll", "txn"]);
@@ -51,30 +60,31 @@ export function isLogFunction(f: string): boolean {
 /**
  * @throws {MalformedOperationError} if the value has another shape, or an offset is not an integer below 2^53
  */
-export function parseLogOperation(operation: Operation): LogOperation {
-  const sends: MutableKeyMessages[] = [];
-  const polls: MutableKeyMessages[] = [];
+export function parseLogOperation(operation: Operation, identifyKey: IdentifyKey): LogOperation {
+  const sends: KeyMessages[] = [];
+  const polls: KeyMessages[] = [];
   const microOps = itemsOf(operation.value) ?? throwMalformed(operation);
-  // A key can repeat only in an operation with several micro-operations, which Maelstrom never generates.
-  const mayRepeatKeys = microOps.length > 1;
+  let hasPoll = false;
   for (const microOp of microOps) {
     const [f, first, second = null] = itemsOf(microOp) ?? throwMalformed(operation);
-    const name = f instanceof Keyword ? f.name : null;
+    const name = toName(f);
     if (name === "send" && first !== undefined) {
-      addMessages(sends, identityOf(first), [parseSentMessage(operation, second)], mayRepeatKeys);
+      sends.push({ key: identifyKey(first), messages: [parseSentMessage(operation, second)] });
     } else if (name === "poll") {
+      hasPoll = true;
       for (const [key, pairs] of pollEntries(operation, first ?? null)) {
-        addMessages(polls, identityOf(key), parsePolledMessages(operation, pairs), mayRepeatKeys);
+        polls.push({ key: identifyKey(key), messages: parsePolledMessages(operation, pairs) });
       }
     } else {
       throwMalformed(operation);
     }
   }
-  return {
-    operation,
-    sends: sends.length === 0 ? NO_MESSAGES : sends,
-    polls: polls.length === 0 ? NO_MESSAGES : polls,
-  };
+  function groupByKey(entries: readonly KeyMessages[]): MessagesByKey {
+    if (entries.length === 0) return NO_MESSAGES;
+    // A key can repeat only in an operation with several micro-operations, which Maelstrom never generates.
+    return microOps.length > 1 && entries.length > 1 ? mergeKeys(entries) : entries;
+  }
+  return { operation, sends: groupByKey(sends), polls: groupByKey(polls), hasPoll };
 }
 
 function parseSentMessage(operation: Operation, datum: Datum): Message {
@@ -101,22 +111,18 @@ function parsePair(operation: Operation, datum: Datum): Message {
 function pollEntries(operation: Operation, datum: Datum): Iterable<readonly [Datum, Datum]> {
   if (datum === null) return [];
   if (datum instanceof Map) return datum;
-  if (isRecord(datum)) return Object.entries(datum).map(([key, value]) => [key, value ?? null]);
+  if (isRecord(datum)) return Object.entries(datum).map(([key, value]) => [keyword(key), value ?? null]);
   return throwMalformed(operation);
 }
 
-function addMessages(
-  byKey: MutableKeyMessages[],
-  key: Identity,
-  messages: Message[],
-  mayRepeatKeys: boolean,
-): void {
-  const existing = mayRepeatKeys ? byKey.find((entry) => entry.key === key) : undefined;
-  if (existing === undefined) {
-    byKey.push({ key, messages });
-    return;
+/** Joins the entries of each key. */
+function mergeKeys(entries: readonly KeyMessages[]): MessagesByKey {
+  const messagesByKey = new Map<Identity, Message[]>();
+  for (const { key, messages } of entries) {
+    const merged = getOrAdd(messagesByKey, key, (): Message[] => []);
+    for (const message of messages) merged.push(message);
   }
-  for (const message of messages) existing.messages.push(message);
+  return Array.from(messagesByKey, ([key, messages]) => ({ key, messages }));
 }
 
 function throwMalformed(operation: Operation, detail = ""): never {

@@ -14,10 +14,11 @@ import { type Unseen, unseenRecord } from "./unseen.ts";
 const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
   [/^(duplicate|inconsistent-offsets)$/, 32],
   [/^(phantom|unseen-at-end|invented-commit)$/, 8],
-  [/^G1c(-process|-realtime)?$|^(int-)?nonmonotonic-(poll|send)$|^(int-)?poll-skip$/, 8],
+  [/^G1c(-process|-realtime)?$|^(int-)?nonmonotonic-(poll|send)$|^(int-)?(poll|send)-skip$/, 8],
 ];
 
 /**
+ * @param allowedTypes are listed in `error-types`, but not in `bad-error-types`
  * @returns `worst-realtime-lag` in seconds, `bad-error-types`, `error-types`, `info-txn-causes`, and
  * `{count, errs}` for each type that was found
  */
@@ -26,6 +27,7 @@ export function kafkaResult(
   anomalies: ReadonlyMap<string, readonly LogCase[]>,
   unseen: Unseen | null,
   worstLag: Lag | null,
+  allowedTypes: ReadonlySet<string>,
 ): DatumRecord {
   const errors = new Map<string, DatumRecord>();
   for (const [type, cases] of anomalies) errors.set(type, casesRecord(type, cases));
@@ -33,8 +35,7 @@ export function kafkaResult(
   const types = [...errors.keys()].sort();
   return {
     "worst-realtime-lag": lagRecord(worstLag),
-    // Jepsen allows some types, but Maelstrom's clients cannot cause any of those.
-    "bad-error-types": new EdnList(types.map(keyword)),
+    "bad-error-types": new EdnList(types.filter((type) => !allowedTypes.has(type)).map(keyword)),
     "error-types": new EdnList(types.map(keyword)),
     "info-txn-causes": new EdnList(indeterminateCauses(analysis)),
     ...Object.fromEntries(types.map((type) => [type, errors.get(type)])),

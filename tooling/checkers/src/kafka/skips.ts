@@ -9,14 +9,16 @@ import {
   type DatumRecord,
   EdnList,
   getOrAdd,
+  isRecord,
   itemsOf,
   type Operation,
   type Process,
 } from "@gossip-glomers/history";
-import { type Identity, identityOf } from "../datum/identity.ts";
+import type { Identity } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, type LogCase } from "./cases.ts";
+import { listKeys } from "./keys.ts";
 import type { VersionOrder } from "./version-order.ts";
 
 export interface OrderCases {
@@ -41,15 +43,14 @@ interface Position {
   readonly value: Identity | undefined;
 }
 
-/**
- * `int-poll-skip` and `int-nonmonotonic-poll`. Sends have no internal cases, as Maelstrom sends one message
- * each.
- */
-export function internalOrderCases({ completed, orders }: LogAnalysis): OrderCases {
+/** `int-poll-skip` and `int-nonmonotonic-poll`, or the same for the sends of one transaction. */
+export function internalOrderCases(analysis: LogAnalysis, side: "polls" | "sends"): OrderCases {
   const cases: OrderCases = { skips: [], nonmonotonic: [] };
-  for (const { operation, polls } of completed) {
-    for (const { key, messages } of polls) {
-      const order = orders.get(key);
+  for (const logOperation of analysis.completed) {
+    const { operation } = logOperation;
+    for (const { key, messages } of logOperation[side]) {
+      if (messages.length < 2 || (side === "polls" && wasRebalanced(analysis, operation, key))) continue;
+      const order = analysis.orders.get(key);
       let first: Identity | undefined;
       for (const { value: second } of messages) {
         if (first !== undefined) checkPair(cases, order, { key, first, second, operations: [operation] });
@@ -60,6 +61,20 @@ export function internalOrderCases({ completed, orders }: LogAnalysis): OrderCas
   return cases;
 }
 
+/** A consumer that loses or gains a key during an operation may continue at any offset. */
+function wasRebalanced({ identifyKey }: LogAnalysis, { rebalanceLog }: Operation, key: Identity): boolean {
+  for (const rebalance of itemsOf(rebalanceLog) ?? []) {
+    if (listKeys(readKeysField(rebalance), identifyKey).includes(key)) return true;
+  }
+  return false;
+}
+
+/** In JSON, the name of the field is a string. */
+function readKeysField(rebalance: Datum): Datum | undefined {
+  if (rebalance instanceof Map) return rebalance.get("keys");
+  return isRecord(rebalance) ? rebalance.keys : undefined;
+}
+
 /**
  * `poll-skip` and `nonmonotonic-poll`, or `nonmonotonic-send`.
  *
@@ -67,7 +82,7 @@ export function internalOrderCases({ completed, orders }: LogAnalysis): OrderCas
  * acknowledged ones set the position, and one that is empty for the key clears it.
  */
 export function externalOrderCases(
-  { history, logOperationAt, orders }: LogAnalysis,
+  { history, logOperationAt, identifyKey, orders }: LogAnalysis,
   side: "polls" | "sends",
 ): OrderCases {
   const cases: OrderCases = { skips: [], nonmonotonic: [] };
@@ -76,7 +91,8 @@ export function externalOrderCases(
     const { type, f, process, value } = operation;
     if (type === "invoke") continue;
     const positions = getOrAdd(positionsByProcess, process, () => new Map<Identity, Position>());
-    if ((f === "assign" || f === "subscribe") && type !== "fail") retainKeys(positions, value);
+    if ((f === "assign" || f === "subscribe") && type !== "fail")
+      retainKeys(positions, listKeys(value, identifyKey));
     if (side === "sends" && type === "fail") continue;
 
     for (const { key, messages } of logOperationAt.get(operation.index)?.[side] ?? []) {
@@ -92,8 +108,8 @@ export function externalOrderCases(
   return cases;
 }
 
-function retainKeys(positions: Map<Identity, Position>, keys: Datum): void {
-  const retained = new Set((itemsOf(keys) ?? []).map(identityOf));
+function retainKeys(positions: Map<Identity, Position>, keys: readonly Identity[]): void {
+  const retained = new Set(keys);
   for (const key of positions.keys()) {
     if (!retained.has(key)) positions.delete(key);
   }

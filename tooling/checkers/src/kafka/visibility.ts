@@ -4,6 +4,7 @@ import type { Identity } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf, type LogCase } from "./cases.ts";
+import { messagesOf } from "./messages.ts";
 import type { VersionOrder } from "./version-order.ts";
 
 /** `G1a`, or aborted read: an acknowledged poll returned a message whose send failed. */
@@ -33,6 +34,26 @@ function g1aCase(key: Identity, value: Identity, writer: Operation, reader: Oper
     reader: operationRecord(reader),
   });
   return { record, size: 1, key, values: [value], operations: [writer, reader] };
+}
+
+/**
+ * `precommitted-read`: a transaction polled a message that it had sent itself. Kafka shows a message to no
+ * consumer before its transaction commits. As in Jepsen, a transaction has at most one case.
+ */
+export function precommittedReadCases({ completed }: LogAnalysis): LogCase[] {
+  const cases: LogCase[] = [];
+  for (const { operation, sends, polls } of completed) {
+    if (polls.length === 0) continue;
+    for (const { key, messages } of sends) {
+      const polledValues = new Set(messagesOf(polls, key)?.map(({ value }) => value));
+      const own = messages.find(({ value }) => polledValues.has(value));
+      if (own === undefined) continue;
+      const record = () => ({ op: operationRecord(operation), key: datumOf(key), value: datumOf(own.value) });
+      cases.push({ record, size: 1, key, values: [own.value], operations: [operation] });
+      break;
+    }
+  }
+  return cases;
 }
 
 /** `lost-write`: no acknowledged poll returned a committed message, although polls got past its offset. */

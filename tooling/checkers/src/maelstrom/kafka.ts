@@ -3,9 +3,16 @@
  * messages that nobody sent, messages that the final polls of some node lack, and offsets that nobody
  * committed. Maelstrom's is unknown wherever its analysis throws, which decides nothing here.
  */
-import { completeOpenCalls, itemsOf, type Operation, type Run } from "@gossip-glomers/history";
+import {
+  completeOpenCalls,
+  type DatumRecord,
+  itemsOf,
+  lacksPollResult,
+  type Operation,
+  type Run,
+} from "@gossip-glomers/history";
 import { analyse, type LogAnalysis } from "../kafka/analysis.ts";
-import { findAnomalies } from "../kafka/anomalies.ts";
+import { findAnomalies, listAllowedTypes } from "../kafka/anomalies.ts";
 import type { CasesByType, LogCase } from "../kafka/cases.ts";
 import { findInventedCommits, type InventedCommit, inventedCommitCase } from "../kafka/commits.ts";
 import { findUnseenAtEnd } from "../kafka/final-polls.ts";
@@ -16,14 +23,19 @@ import type { CheckOptions } from "../run/check-options.ts";
 import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
 import { FAILURE_ERRORS, findMaelstromFailure, type MaelstromFailure } from "./kafka-failures.ts";
 
+/** No poll succeeded, or the history lacks the results of the final polls. */
+type BlindSpot = "no-poll" | "unrecorded-polls";
+
 export interface KafkaAnalysis {
   readonly kind: "kafka";
   readonly log: LogAnalysis;
-  /** The cases of each of Jepsen's types of anomaly that was found, except `unseen`. */
+  /** The cases of each of Jepsen's types of anomaly that was found and is not allowed, except `unseen`. */
   readonly anomalies: CasesByType;
+  /** The cases of the types that a correct system shows too. */
+  readonly allowed: CasesByType;
   readonly unseen: Unseen | null;
-  /** Whether unseen messages count against the verdict. Early versions of Maelstrom ignored them. */
-  readonly isUnseenCounted: boolean;
+  /** Why the history cannot show that a message was never polled. Unseen messages then do not count. */
+  readonly blindSpot: BlindSpot | null;
   readonly unseenAtEnd: readonly LogCase[];
   readonly inventedCommits: readonly InventedCommit[];
   /** Whether `unseenAtEnd` and `inventedCommits` decide the verdict. They do not decide Maelstrom's. */
@@ -53,31 +65,37 @@ export function checkKafka(
 
 function analyseHistory(run: Run, history: readonly Operation[]): KafkaAnalysis {
   const log = analyse(run, history);
-  const unseen = findUnseen(log);
+  const found = [...findAnomalies(log)];
+  const allowedTypes = listAllowedTypes(log);
   const worstLag = worstRealtimeLag(log);
+  const blindSpot = findBlindSpot(log);
   return {
     kind: "kafka",
     log,
-    anomalies: findAnomalies(log),
-    unseen,
-    isUnseenCounted: unseen !== null && !isFromEarlyMaelstrom(log),
+    anomalies: new Map(found.filter(([type]) => !allowedTypes.has(type))),
+    allowed: new Map(found.filter(([type]) => allowedTypes.has(type))),
+    unseen: findUnseen(log),
+    blindSpot,
     unseenAtEnd: findUnseenAtEnd(log),
     inventedCommits: findInventedCommits(log),
     isByDefinition: false,
     worstLag,
-    failure: findMaelstromFailure(log, worstLag !== null),
+    failure: findMaelstromFailure(log, worstLag !== null || blindSpot === "unrecorded-polls"),
   };
 }
 
-function judgeAsMaelstrom(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
-  const { log, anomalies, unseen, isUnseenCounted, worstLag, failure } = analysis;
-  const result = kafkaResult(log, anomalies, isUnseenCounted ? unseen : null, worstLag);
-  if (failure === undefined) return { valid: anomalies.size === 0 && !isUnseenCounted, result, analysis };
+function judgeAsMaelstrom(recorded: KafkaAnalysis): Verdict<KafkaAnalysis> {
+  // Jepsen counts unseen messages even if nobody polled.
+  const analysis = recorded.blindSpot === "no-poll" ? { ...recorded, blindSpot: null } : recorded;
+  const { anomalies, failure } = analysis;
+  const result = buildResult(analysis, anomalies);
+  const valid = anomalies.size === 0 && !isUnseenCounted(analysis);
+  if (failure === undefined) return { valid, result, analysis };
   return { valid: "unknown", result: { error: FAILURE_ERRORS[failure.kind], ...result }, analysis };
 }
 
 function judgeByDefinition(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
-  const { log, unseen, isUnseenCounted, unseenAtEnd, inventedCommits, worstLag, failure } = analysis;
+  const { log, unseenAtEnd, inventedCommits, failure } = analysis;
   // Elle rejects a history without dependencies, although nothing in it is wrong.
   const anomalies = new Map([...analysis.anomalies].filter(([type]) => type !== "empty-transaction-graph"));
   const all = new Map<string, readonly LogCase[]>(anomalies);
@@ -85,20 +103,44 @@ function judgeByDefinition(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
   if (unseenAtEnd.length > 0) all.set("unseen-at-end", unseenAtEnd);
   if (inventedCommits.length > 0) all.set("invented-commit", inventedCommits.map(inventedCommitCase));
 
-  let valid: Validity = all.size === 0 && !isUnseenCounted;
+  let valid: Validity = all.size === 0 && !isUnseenCounted(analysis);
   const wasAnyMessagePolled = [...log.acknowledgedReads.values()].some((values) => values.size > 0);
   if (valid && !wasAnyMessagePolled) valid = "unknown";
-  const result = kafkaResult(log, all, isUnseenCounted ? unseen : null, worstLag);
+  const result = buildResult(analysis, all);
   return { valid, result, analysis: { ...analysis, anomalies, isByDefinition: true } };
 }
 
+function isUnseenCounted({ unseen, blindSpot }: KafkaAnalysis): boolean {
+  return unseen !== null && blindSpot === null;
+}
+
+function buildResult(
+  analysis: KafkaAnalysis,
+  anomalies: ReadonlyMap<string, readonly LogCase[]>,
+): DatumRecord {
+  const { log, allowed, unseen, blindSpot, worstLag } = analysis;
+  const allowedTypes = new Set<string>(allowed.keys());
+  if (blindSpot === "no-poll") allowedTypes.add("unseen");
+  // The unrecorded polls may have returned every message.
+  const knownUnseen = blindSpot === "unrecorded-polls" ? null : unseen;
+  return kafkaResult(log, new Map([...anomalies, ...allowed]), knownUnseen, worstLag, allowedTypes);
+}
+
+function findBlindSpot(log: LogAnalysis): BlindSpot | null {
+  if (!log.completed.some(({ operation, hasPoll }) => hasPoll && operation.type === "ok")) return "no-poll";
+  return hasUnrecordedPolls(log) ? "unrecorded-polls" : null;
+}
+
 /**
- * Recognizes a history of Maelstrom 0.2.2 or earlier, as far as stored runs show. Its final assigns name keys
- * by integers, although keys are strings everywhere else, so its final polls read nothing. Its checker did
- * not look for unseen messages; otherwise no node could have passed.
+ * Recognizes a history.edn of Maelstrom 0.2.3 that came without its history.txt (MAELSTROM.md 10.7): its final
+ * polls lack their results, and its final assigns have integers for keys that are strings. In any other history,
+ * a poll without a result returned nothing, as in Jepsen.
  */
-function isFromEarlyMaelstrom({ history, orders }: LogAnalysis): boolean {
+function hasUnrecordedPolls({ history, identifyKey }: LogAnalysis): boolean {
   const lastAssign = history.findLast(({ f }) => f === "assign");
   const keys = itemsOf(lastAssign?.value ?? null) ?? [];
-  return keys.length > 0 && keys.every((key) => typeof key === "number" && !orders.has(key));
+  const hasIntegerForString = keys.some(
+    (key) => typeof key === "number" && typeof identifyKey(key) === "string",
+  );
+  return hasIntegerForString && history.some(lacksPollResult);
 }

@@ -69,12 +69,46 @@ export const SWAPPED_OFFSETS = `
         1 invoke poll [[:poll]]
         1 ok     poll [[:poll {"7" [[0 2] [3 1]]}]]`;
 
-/** A history of an early Maelstrom, whose final assign names its key by an integer. */
-export const EARLY_MAELSTROM_LOG: string = `${VALID_LOG.slice(0, VALID_LOG.indexOf("13 invoke poll"))}
+/** The history.edn of Maelstrom 0.2.3: the final assign has an integer for its key, and the poll no result. */
+export const UNRECORDED_POLLS_LOG: string = `${VALID_LOG.slice(0, VALID_LOG.indexOf("13 invoke poll"))}
     14 invoke assign [7]
     14 ok     assign [7]
     14 invoke poll [[:poll]]
-    14 ok     poll [[:poll {}]]`;
+    14 ok     poll [[:poll]]`;
+
+/** Process 1 polls the first and the third message, and process 2 the second. */
+export const SHARED_LOG = `
+  0 invoke send [[:send 7 1] [:send 7 2] [:send 7 3]]
+  0 ok     send [[:send 7 [0 1]] [:send 7 [1 2]] [:send 7 [2 3]]]
+  1 invoke subscribe [7]
+  1 ok     subscribe [7]
+  2 invoke subscribe [7]
+  2 ok     subscribe [7]
+  1 invoke poll [[:poll]]
+  1 ok     poll [[:poll {7 [[0 1]]}]]
+  2 invoke poll [[:poll]]
+  2 ok     poll [[:poll {7 [[1 2]]}]]
+  1 invoke poll [[:poll]]
+  1 ok     poll [[:poll {7 [[2 3]]}]]`;
+
+/** A transaction polls its own message. */
+export const PRECOMMITTED_READ = `
+  0 invoke txn [[:send :a 5] [:poll]]
+  0 ok     txn [[:send :a [0 5]] [:poll {:a [[0 5]]}]]`;
+
+/** The second send of a transaction gets the lower offset. */
+export const SWAPPED_IN_TRANSACTION = `
+  0 invoke send [[:send :a 5] [:send :a 6]]
+  0 ok     send [[:send :a [1 5]] [:send :a [0 6]]]
+  1 invoke poll [[:poll]]
+  1 ok     poll [[:poll {:a [[0 6] [1 5]]}]]`;
+
+/** Two transactions poll each other's messages. */
+export const MUTUAL_READS = `
+  0 invoke txn [[:send "a" 1] [:poll]]
+  1 invoke txn [[:send "b" 1] [:poll]]
+  0 ok     txn [[:send "a" [0 1]] [:poll {"b" [[0 1]]}]]
+  1 ok     txn [[:send "b" [0 1]] [:poll {"a" [[0 1]]}]]`;
 
 /** The valid history, with the first occurrence of a text replaced. */
 export function editedLog(from: string, to: string): readonly Operation[] {

@@ -4,11 +4,11 @@ import { checkKafka } from "../../src/maelstrom/kafka.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
 import { historyOf } from "../script-lines.ts";
 import {
-  EARLY_MAELSTROM_LOG,
   editedLog,
   LAST_POLL,
   LOG_EDITS,
   SWAPPED_OFFSETS,
+  UNRECORDED_POLLS_LOG,
   VALID_LOG,
 } from "./examples.ts";
 
@@ -123,19 +123,14 @@ describe("by the definition", () => {
     const lines = "0 invoke poll [[:poll]]\n0 ok poll [[:poll {}]]";
     expect(judge(lines).definition).toBe("unknown");
   });
-});
 
-/** Maelstrom's operations hold one message; histories of transactions may hold more. */
-describe("several sends and polls in one operation", () => {
-  test("two transactions that poll each other's messages form a G1c cycle", () => {
-    const circular = check(
-      historyOf(`
-      0 invoke txn []
-      1 invoke txn []
-      0 ok txn [[:send "a" [0 1]] [:poll {"b" [[0 1]]}]]
-      1 ok txn [[:send "b" [0 1]] [:poll {"a" [[0 1]]}]]`),
-    );
-    expect(circular.errorTypes).toStrictEqual(["G1c", "PL-2-cycle-exists"]);
+  test.each([
+    ["nobody polls", "", "unknown"],
+    ["the only poll times out", "1 invoke poll [[:poll]]\n1 info poll [[:poll]]", "unknown"],
+    ["the only poll returns nothing", "1 invoke poll [[:poll]]\n1 ok poll [[:poll {}]]", false],
+  ])("an acknowledged message is missed only if a poll succeeded: %s", (_, polls, expected) => {
+    const send = '0 invoke send [[:send "7" 1]]\n0 ok send [[:send "7" [0 1]]]';
+    expect(judge(`${send}\n${polls}`).definition).toBe(expected);
   });
 });
 
@@ -210,13 +205,29 @@ test("a history without dependencies is invalid, as in Maelstrom", () => {
   expect(result).toMatchObject({ valid: false, errorTypes: ["empty-transaction-graph"] });
 });
 
-test("unseen messages do not count in a history of an early Maelstrom", () => {
-  const result = check(historyOf(EARLY_MAELSTROM_LOG));
+test("unseen messages do not count if the history lacks the results of the final polls", () => {
+  const result = check(historyOf(UNRECORDED_POLLS_LOG));
   expect(result).toMatchObject({ valid: true, errorTypes: [] });
   expect(result.verdict.analysis).toMatchObject({
     unseen: { messages: new Map([["7", [5]]]) },
-    isUnseenCounted: false,
+    blindSpot: "unrecorded-polls",
   });
+});
+
+test("if only the unrecorded polls had keys, Maelstrom's analysis did not throw", () => {
+  const lines = `
+    0 invoke send [[:send "7" 1]]
+    0 ok     send [[:send "7" [0 1]]]
+    1 invoke assign [7]
+    1 ok     assign [7]
+    1 invoke poll [[:poll]]
+    1 ok     poll [[:poll]]`;
+  expect(check(historyOf(lines)).verdict).toMatchObject({ valid: true, other: { valid: "unknown" } });
+});
+
+test("in any other history, a poll without a result returned nothing", () => {
+  const lines = UNRECORDED_POLLS_LOG.replaceAll("assign [7]", 'assign ["7"]');
+  expect(check(historyOf(lines))).toMatchObject({ valid: false, errorTypes: ["unseen"] });
 });
 
 test.each([

@@ -8,8 +8,9 @@ import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checke
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
+import { nameReplier } from "./log-steps.ts";
 import { explainOmission } from "./missing-records.ts";
-import { buildRecordCase, nameReplier } from "./record-case.ts";
+import { buildRecordCase } from "./record-case.ts";
 import { recordParams } from "./records.ts";
 
 export function explainUnseenAtEnd({ log, unseenAtEnd, isByDefinition }: KafkaAnalysis): readonly Finding[] {

@@ -31,9 +31,11 @@ import {
   explainDependencyGraph,
   explainNonmonotonicPoll,
   explainNonmonotonicSend,
+  explainPrecommittedRead,
 } from "./ordering.ts";
 import { findPollPattern } from "./poll-patterns.ts";
 import { wasPolled } from "./records.ts";
+import { explainAllowedJumps, explainBlindSpot } from "./unchecked.ts";
 
 /** Each explanation searches the trace, and nobody reads more than these. Further cases are only counted. */
 const MAX_EXPLAINED_CASES = 20;
@@ -41,22 +43,29 @@ const MAX_EXPLAINED_CASES = 20;
 /** The cases of one finding. They are explained on demand. */
 interface CaseGroup {
   readonly kind: FindingKind;
-  readonly severity: Finding["severity"];
   readonly cases: readonly { readonly key: Identity; readonly explain: () => FindingCase }[];
 }
 
 export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
-  const { log: analysis, anomalies, unseen, failure } = kafka;
+  const { log: analysis, anomalies, blindSpot } = kafka;
+  const unseen = blindSpot === null ? kafka.unseen : null;
   const hasAnomalies = anomalies.size > 0 || unseen !== null;
-  const findings = [
-    ...(failure === undefined ? [] : explainMaelstromFailure(analysis, failure)),
-    ...(hasAnomalies ? explainAnomalies(kafka) : explainUncheckedPolls(kafka)),
-  ];
+  const symptoms = hasAnomalies ? explainAnomalies({ ...kafka, unseen }) : explainUncheckedPolls(kafka);
+  const findings = [...explainFailure(kafka, hasAnomalies), ...symptoms, ...explainBlindSpot(kafka)];
   return [
     ...replaceSymptomsByPattern(analysis.run, findings),
     ...explainInventedCommits(kafka),
     ...explainHugeOffsets(analysis),
+    ...explainAllowedJumps(kafka),
   ];
+}
+
+function explainFailure(kafka: KafkaAnalysis, hasAnomalies: boolean): readonly Finding[] {
+  const { log, failure, blindSpot, isByDefinition } = kafka;
+  if (failure === undefined) return [];
+  // "Nothing was checked" would contradict an anomaly, and repeat a blind spot.
+  const isSuperseded = isByDefinition && (hasAnomalies || blindSpot !== null);
+  return failure.kind === "nothing-polled" && isSuperseded ? [] : explainMaelstromFailure(log, failure);
 }
 
 /** If every poll has the same mistake, one finding says so. It takes over the kind of the first error. */
@@ -82,21 +91,22 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
     [groupAnomalies(kafka, ["int-nonmonotonic-poll", "nonmonotonic-poll"], explainNonmonotonicPoll)],
     groupMissingRecords(kafka),
     [groupAnomalies(kafka, ["G1a"], explainAbortedRead)],
-    [groupAnomalies(kafka, ["nonmonotonic-send"], explainNonmonotonicSend)],
+    [groupAnomalies(kafka, ["precommitted-read"], explainPrecommittedRead)],
+    [groupAnomalies(kafka, ["int-nonmonotonic-send", "nonmonotonic-send"], explainNonmonotonicSend)],
   ];
 
   const findings: Finding[] = [];
   const reportedKeys = new Set<Identity>();
   for (const tier of tiers) {
     const keysOfEarlierTiers = new Set(reportedKeys);
-    for (const { kind, severity, cases } of tier) {
+    for (const { kind, cases } of tier) {
       const addsKey = cases.some(({ key }) => !reportedKeys.has(key));
       if (!addsKey) continue;
       // In a key with a more fundamental anomaly, this one is probably its symptom.
       const ownCases = cases.filter(({ key }) => !keysOfEarlierTiers.has(key));
       const explained = ownCases.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
       const omittedCount = ownCases.length - explained.length;
-      findings.push(...buildFindings(analysis.run, kind, severity, explained, { omittedCount }));
+      findings.push(...buildFindings(analysis.run, kind, "error", explained, { omittedCount }));
       for (const { key } of ownCases) reportedKeys.add(key);
     }
   }
@@ -115,7 +125,6 @@ function groupAnomalies(
   const cases = types.flatMap((type) => anomalies.get(type) ?? []).sort((a, b) => getTime(a) - getTime(b));
   return {
     kind: types.find((type) => anomalies.has(type)) ?? types[0],
-    severity: "error",
     cases: cases.map((logCase) => ({ key: logCase.key, explain: () => explainCase(analysis, logCase) })),
   };
 }
@@ -125,7 +134,7 @@ function groupAnomalies(
  * true of both. The group of the first missing record comes first.
  */
 function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
-  const { log: analysis, anomalies, unseen, isUnseenCounted } = kafka;
+  const { log: analysis, anomalies, unseen } = kafka;
   const missing = listMissingRecords(analysis, anomalies, unseen);
   const skipped = missing.filter((record) => wasPolled(analysis, record));
   const neverPolled = missing.filter((record) => !wasPolled(analysis, record));
@@ -136,8 +145,6 @@ function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
     const type = records[0]?.anomalyType ?? "unseen";
     return {
       kind: isNothingPolled ? "nothing-polled" : type,
-      // Early versions of Maelstrom tolerated unseen records.
-      severity: type === "unseen" && !isUnseenCounted ? "warning" : "error",
       cases: records.map((record) => ({
         key: record.key,
         explain: () => explainMissingRecord(analysis, record),

@@ -21,7 +21,8 @@ import {
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { buildRecordCase, nameReplier } from "./record-case.ts";
+import { nameReplier } from "./log-steps.ts";
+import { buildRecordCase } from "./record-case.ts";
 import { keyParam, type LogRecord, recordParams } from "./records.ts";
 
 interface FailureReport {

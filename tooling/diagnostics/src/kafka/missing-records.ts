@@ -16,21 +16,35 @@ import {
   messagesOf,
   type Unseen,
 } from "@gossip-glomers/checkers";
-import { getOrAdd, type Operation, type Run } from "@gossip-glomers/history";
+import { getOrAdd, type Nanoseconds, type Operation, type Run } from "@gossip-glomers/history";
 import { explainMissedWrite } from "../causes/missed-write.ts";
 import type { CauseWithFaults } from "../causes/restart.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findPoll, listPolls, readOffset } from "./exchanges.ts";
-import { buildRecordCase, nameClient } from "./record-case.ts";
+import { nameClient, nameReplier } from "./log-steps.ts";
+import { buildRecordCase } from "./record-case.ts";
 import { findSentRecord, type LogRecord, recordParams, type SentRecord, wasPolled } from "./records.ts";
 
-export interface MissingRecord extends SentRecord {
+/** A record that was sent. An acknowledged send in Jepsen's histories need not have an offset. */
+interface DueRecord extends Omit<SentRecord, "offset"> {
+  readonly offset: number | null;
+  /** The poll that skipped the record, if an anomaly names one. */
+  readonly skippingPoll?: Operation | undefined;
+  /** For a lost write, a poll that returned a later record. */
+  readonly laterPoll?: Operation | undefined;
+}
+
+export interface MissingRecord extends DueRecord {
   /** Maelstrom's name for the first anomaly that has the record. */
   readonly anomalyType: LogAnomalyName | "unseen";
-  /** The poll that skipped the record, if the anomaly names one. */
-  readonly skippingPoll: Operation | undefined;
+}
+
+/** A poll that shows that a send took effect, and the record by which it does. */
+interface Evidence {
+  readonly poll: Operation;
+  readonly record: LogRecord;
 }
 
 /** Failed polls may be the reason why no client saw a record, so a story shows the first few. */
@@ -43,17 +57,23 @@ export function listMissingRecords(
   unseen: Unseen | null,
 ): readonly MissingRecord[] {
   const missing = new Map<string, MissingRecord>();
-  function add(anomalyType: MissingRecord["anomalyType"], record: LogRecord, skippingPoll?: Operation): void {
-    const sent = findSentRecord(analysis, record);
-    if (sent === undefined) return;
-    getOrAdd(missing, `${record.key} ${record.value}`, () => ({ ...sent, anomalyType, skippingPoll }));
+  function add(anomalyType: MissingRecord["anomalyType"], record: LogRecord, poll?: Operation): void {
+    const send = analysis.writerOf.get(record.key)?.get(record.value)?.operation;
+    if (send === undefined) return;
+    const offset = findSentRecord(analysis, record)?.offset ?? null;
+    const polls = anomalyType === "lost-write" ? { laterPoll: poll } : { skippingPoll: poll };
+    getOrAdd(missing, `${record.key} ${record.value}`, () => ({
+      ...record,
+      send,
+      offset,
+      anomalyType,
+      ...polls,
+    }));
   }
 
   for (const type of ["int-poll-skip", "poll-skip", "lost-write"] as const) {
     for (const { key, values, operations } of anomalies.get(type) ?? []) {
-      // A skip ends with the poll that skipped. A lost write names no such poll.
-      const skippingPoll = type === "lost-write" ? undefined : operations.at(-1);
-      add(type, { key, value: values[0] ?? null }, skippingPoll);
+      add(type, { key, value: values[0] ?? null }, type === "lost-write" ? operations[1] : operations.at(-1));
     }
   }
   for (const [key, values] of unseen?.messages ?? []) {
@@ -81,25 +101,54 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
   return buildFindings(analysis.run, "poll-skips-first", "warning", cases, { advice });
 }
 
-export function explainMissingRecord(
-  analysis: LogAnalysis,
-  record: SentRecord & Partial<MissingRecord>,
-): FindingCase {
+export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const omittingPoll = findOmittingPoll(analysis, record);
   // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
-  const poll = omittingPoll ?? record.skippingPoll;
+  const hasTrace = nameReplier(analysis, record.send) !== null;
+  const poll = omittingPoll ?? record.skippingPoll ?? (hasTrace ? undefined : record.laterPoll);
   if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
 
-  const headline = wasPolled(analysis, record)
-    ? phrase("record-skipped", { ...recordParams(record), client: nameClient(analysis, poll) })
-    : phrase("record-never-polled", recordParams(record));
-  return buildRecordCase(analysis, {
-    headline,
+  const skipped = phrase("record-skipped", { ...recordParams(record), client: nameClient(analysis, poll) });
+  const anomaly = {
     record,
     operations: [record.send, poll],
     cause: omittingPoll && explainOmission(analysis.run, record, omittingPoll),
-    at: record.send.time,
+    at: poll === record.laterPoll ? findEndTime(analysis, record) : record.send.time,
+  };
+  if (wasPolled(analysis, record)) return buildRecordCase(analysis, { ...anomaly, headline: skipped });
+  if (record.send.type === "ok")
+    return buildRecordCase(analysis, {
+      ...anomaly,
+      headline: phrase("record-never-polled", recordParams(record)),
+    });
+
+  // The send was not acknowledged, so the story must show how it is known to be in the log.
+  const sibling = findPolledSibling(analysis, record);
+  if (sibling === undefined) {
+    const failedPoll = analysis.readersOf.get(record.key)?.get(record.value)?.[0]?.operation;
+    const operations = [...new Set([record.send, failedPoll ?? poll, poll])];
+    return buildRecordCase(analysis, { ...anomaly, headline: skipped, operations });
+  }
+  return buildRecordCase(analysis, {
+    ...anomaly,
+    headline: phrase("committed-record-never-polled", recordParams(record)),
+    operations: [...new Set([record.send, sibling.poll, poll])],
+    focusOf: new Map([[sibling.poll, sibling.record]]),
+    cause: { facts: [phrase("sibling-record-polled", recordParams(sibling.record))] },
   });
+}
+
+/** Finds another record of an indeterminate transaction that a successful poll returned. */
+function findPolledSibling(analysis: LogAnalysis, { send }: DueRecord): Evidence | undefined {
+  if (send.type !== "info") return undefined;
+  for (const { key, messages } of analysis.logOperationAt.get(send.index)?.sends ?? []) {
+    for (const { value } of messages) {
+      const readers = analysis.readersOf.get(key)?.get(value) ?? [];
+      const reader = readers.find(({ operation }) => operation.type === "ok");
+      if (reader !== undefined) return { poll: reader.operation, record: { key, value } };
+    }
+  }
+  return undefined;
 }
 
 export function explainOmission(
@@ -116,34 +165,40 @@ export function explainOmission(
 }
 
 /** No successful poll is known to have asked for the record. */
-function explainRecordWithoutPoll(analysis: LogAnalysis, record: SentRecord): FindingCase {
+function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const { history } = analysis.run;
   const failedPolls = history.filter(({ type, f }) => type === "info" && f === "poll");
   return buildRecordCase(analysis, {
     headline: phrase("record-never-polled", recordParams(record)),
     record,
     operations: [record.send, ...failedPolls.slice(0, MAX_SHOWN_FAILED_POLLS)],
-    // Only the end of the run shows that no client got the record.
-    at: history.at(-1)?.time ?? record.send.time,
+    at: findEndTime(analysis, record),
   });
+}
+
+/** Unless a poll is known to have omitted a record, only the end of the run shows that no client got it. */
+function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
+  return run.history.at(-1)?.time ?? send.time;
 }
 
 /**
  * Finds the first poll that went past a record, because its client never asks for that offset again. If there
  * is none, finds the last poll that asked for the record after it was acknowledged.
  */
-function findOmittingPoll({ run, completed }: LogAnalysis, record: SentRecord): Operation | undefined {
+function findOmittingPoll({ run, completed }: LogAnalysis, record: DueRecord): Operation | undefined {
+  const { offset: dueOffset } = record;
+  if (dueOffset === null) return undefined;
   let lastPoll: Operation | undefined;
   for (const { operation: poll, polls } of completed) {
     // The history does not have what a failed poll returned.
     if (poll.type !== "ok") continue;
     const exchange = findPoll(run, poll.index, String(record.key));
-    const asksForRecord = exchange !== undefined && (exchange.offset ?? 0) <= record.offset;
+    const asksForRecord = exchange !== undefined && (exchange.offset ?? 0) <= dueOffset;
     if (!asksForRecord) continue;
     const polled = messagesOf(polls, record.key) ?? [];
     if (polled.some(({ value }) => value === record.value)) continue;
 
-    if (polled.some(({ offset }) => offset !== null && offset > record.offset)) return poll;
+    if (polled.some(({ offset }) => offset !== null && offset > dueOffset)) return poll;
     if (exchange.request.at >= record.send.time) lastPoll = poll;
   }
   return lastPoll;

@@ -13,7 +13,8 @@ import { findHandling } from "../evidence/handling.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
-import { buildRecordCase, nameReplier } from "./record-case.ts";
+import { nameReplier } from "./log-steps.ts";
+import { buildRecordCase } from "./record-case.ts";
 import { findSentRecord, keyParam, type LogRecord, recordParams, type SentRecord } from "./records.ts";
 
 /** A poll that returned a record at an offset. */
@@ -46,7 +47,7 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
       offset,
       recordCount: values.length,
     }),
-    record: records[0] ?? { key, value: values[0] ?? null },
+    record: { key, value: records[0]?.value ?? values[0] ?? null, otherValues: values },
     operations,
     cause: explainReusedOffset(analysis.run, key, shownRecords),
     label: phrase("label-offset", { key: keyParam(key), offset }),

@@ -2,13 +2,15 @@
  * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies
  * have no recognisers, because their steps already show the mistake.
  */
-import type { CasesByType, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
+import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
+import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findPoll, readOffset } from "./exchanges.ts";
-import { buildRecordCase, labelRecord, nameClient, nameReplier } from "./record-case.ts";
+import { nameClient, nameReplier } from "./log-steps.ts";
+import { buildRecordCase, labelRecord } from "./record-case.ts";
 import { keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
 
 /** Stands for the record in an anomaly that concerns no single one. */
@@ -58,7 +60,7 @@ export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase)
   const { key, values, operations } = logCase;
   return buildRecordCase(analysis, {
     headline: phrase("send-offsets-decreased", { key: keyParam(key) }),
-    record: { key, value: values[0] ?? null },
+    record: { key, value: values[0] ?? null, otherValues: values },
     operations,
   });
 }
@@ -75,6 +77,19 @@ export function explainAbortedRead(analysis: LogAnalysis, { key, values, operati
   });
 }
 
+export function explainPrecommittedRead(
+  analysis: LogAnalysis,
+  { key, values, operations }: LogCase,
+): FindingCase {
+  const record = { key, value: values[0] ?? null };
+  return buildRecordCase(analysis, {
+    headline: phrase("own-record-polled", recordParams(record)),
+    record,
+    operations,
+    cause: { facts: [], advice: phrase("advice-hide-uncommitted-records") },
+  });
+}
+
 /** Reports the smallest dependency cycle, or that the graph is empty because no poll returned a record. */
 export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesByType): readonly Finding[] {
   const types = [...anomalies.keys()];
@@ -88,10 +103,38 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
   const isEmpty = type === "empty-transaction-graph";
   const advice = isEmpty ? phrase("advice-maelstrom-calls-invalid") : phrase("advice-operations-form-cycle");
   const findingCase = buildRecordCase(analysis, {
-    headline: isEmpty ? phrase("no-sent-record-polled") : phrase("record-polled-before-send"),
+    headline: describeGraph(type),
     record: WHOLE_RUN,
     operations: smallest.operations,
+    focusOf: findRecordsOfCycle(analysis, smallest.operations),
     cause: { facts: [], advice },
   });
   return buildFindings(analysis.run, type, "error", [findingCase], { omittedCount: cases.length - 1 });
+}
+
+function describeGraph(type: LogAnomalyName): Phrase {
+  if (type === "empty-transaction-graph") return phrase("no-sent-record-polled");
+  // A cycle that needs no order in time consists of transactions that both send and poll.
+  return type === "G1c" ? phrase("transactions-polled-each-other") : phrase("record-polled-before-send");
+}
+
+/** Finds for each operation a record that it polled from another in the cycle, or else sent to one. */
+function findRecordsOfCycle(
+  analysis: LogAnalysis,
+  cycle: readonly Operation[],
+): ReadonlyMap<Operation, LogRecord> {
+  const members = new Set(cycle);
+  const sent = new Map<Operation, LogRecord>();
+  const polled = new Map<Operation, LogRecord>();
+  for (const reader of cycle) {
+    for (const { key, messages } of analysis.logOperationAt.get(reader.index)?.polls ?? []) {
+      for (const { value } of messages) {
+        const writer = analysis.writerOf.get(key)?.get(value)?.operation;
+        if (writer === undefined || writer === reader || !members.has(writer)) continue;
+        sent.set(writer, { key, value });
+        polled.set(reader, { key, value });
+      }
+    }
+  }
+  return new Map([...sent, ...polled]);
 }

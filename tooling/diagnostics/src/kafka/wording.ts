@@ -1,8 +1,9 @@
 /** The wording of findings about Kafka-style logs. */
-import { endSentence, formatTimes, listNodes } from "../wording/english.ts";
+import type { OperationType } from "@gossip-glomers/history";
+import { endSentence, formatTimes, joinWithAnd, listNodes, pluralize } from "../wording/english.ts";
 import { quoteExcerpt } from "../wording/excerpts.ts";
 import type { BodyValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
-import { formatBodyValue, formatOperand } from "../wording/values.ts";
+import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import type { RecordParams } from "./records.ts";
 
 /** Consecutive offsets, both ends included. */
@@ -11,9 +12,35 @@ export interface OffsetRange {
   readonly last: number;
 }
 
-/** The node and the offset are null in a history without a trace. */
+export type RequestedLogOp =
+  { readonly f: "poll" } | { readonly f: "send"; readonly key: Operand; readonly value: Operand };
+
+interface LogRequest {
+  readonly microOps: readonly RequestedLogOp[];
+  readonly omittedCount: number;
+  readonly isThirdPerson: boolean;
+}
+
+export interface SentOffset {
+  readonly offset: number;
+  /** Null if the operation sent nothing else. */
+  readonly value: Operand | null;
+}
+
+/** The completion of an operation in a history without a trace, as far as it concerns one key. */
+interface LogCompletion {
+  readonly client: string;
+  readonly noun: "send" | "poll" | "transaction";
+  readonly type: OperationType;
+  readonly key: string;
+  readonly sent: readonly SentOffset[];
+  /** One of the `polled-` phrases. */
+  readonly polled: Phrase | null;
+  readonly reason: Operand | null;
+}
+
 interface PollReply {
-  readonly node: string | null;
+  readonly node: string;
   readonly client: string;
   readonly fromOffset: number | null;
   /** One of the `polled-` phrases. */
@@ -68,6 +95,10 @@ export const KAFKA_WORDING = {
     `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
   "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
     `No successful poll showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+  "committed-record-never-polled": (p: RecordParams, renderer: Renderer): string =>
+    `No successful poll showed value ${formatRecord(p, renderer)}, although its transaction took effect.`,
+  "sibling-record-polled": (p: RecordParams, renderer: Renderer): string =>
+    `That transaction also sent value ${formatRecord(p, renderer)}, which was polled.`,
   "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
     `The last polls ${p.node === null ? "of a client" : `at ${p.node}`} lack value ${formatRecord(p, renderer)}, although it was acknowledged.`,
 
@@ -85,6 +116,9 @@ export const KAFKA_WORDING = {
     `A client's later message to key ${p.key} did not get a higher offset.`,
   "failed-send-polled": (p: PolledRecord, renderer: Renderer): string =>
     `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, though its send had been refused.`,
+  "own-record-polled": (p: RecordParams, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} was polled by the transaction that sent it.`,
+  "transactions-polled-each-other": "Transactions polled each other's messages.",
   "record-polled-before-send": "Polls showed messages before they can have been sent.",
   "no-sent-record-polled": "No poll ever returned a message that was sent, so nothing could be checked.",
 
@@ -96,6 +130,14 @@ export const KAFKA_WORDING = {
   "key-always-polled-empty": (p: { key: string }): string =>
     `Polls always got an empty list for key ${p.key}.`,
   "no-key-polled": "No successful poll had a key, so nothing was checked.",
+
+  // What was left open or assumed
+  "no-poll-succeeded": "No poll succeeded, so the history does not show what the logs hold.",
+  "final-polls-unrecorded": (p: { count: number }): string =>
+    `The history lacks the results of the final polls, so ${pluralize(p.count, "message")} could not be checked.`,
+  "rebalances-assumed": (p: { count: number }): string =>
+    `A consumer skipped or went back between two polls ${formatTimes(p.count)}. Consumers subscribe, so this counts as a rebalance, as in Jepsen.`,
+  "advice-add-history-txt": "Maelstrom 0.2.3 writes them to history.txt. Check a folder that has both files.",
 
   // Committed offsets
   "commit-invented": (p: { node: string; key: string; offset: number }): string =>
@@ -139,6 +181,7 @@ export const KAFKA_WORDING = {
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
   "advice-failed-send-has-no-effect": "A refused request must have no effect.",
+  "advice-hide-uncommitted-records": "No consumer may see a message before its transaction has committed.",
   "advice-operations-form-cycle":
     "Each of these operations should have come before the next, and the last before the first.",
   "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
@@ -164,10 +207,13 @@ export const KAFKA_WORDING = {
   "step-lists-offset": (p: { node: string; key: string; offset: number | null }): string =>
     `${p.node} lists ${p.offset === null ? "no offset" : `offset ${p.offset}`} for key ${p.key}`,
 
+  "request-log": (p: LogRequest, renderer: Renderer): string => formatLogRequest(p, renderer),
+  "step-log-completion": (p: LogCompletion, renderer: Renderer): string => formatLogCompletion(p, renderer),
+
   // The step of a poll's reply, and the phrases for its content
   "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
     const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
-    return `${p.node ?? "the node"} answers ${poll} with ${renderer.phrase(p.content)}`;
+    return `${p.node} answers ${poll} with ${renderer.phrase(p.content)}`;
   },
   "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,
   "polled-pair": (p: { key: string; pair: BodyValue }): string =>
@@ -187,6 +233,37 @@ export const KAFKA_WORDING = {
 /** `5 of key 9` */
 function formatRecord({ key, value }: RecordParams, renderer: Renderer): string {
   return `${formatOperand(value, renderer)} of key ${key}`;
+}
+
+/** `sends 5 to key 9 and polls` */
+function formatLogRequest({ microOps, omittedCount, isThirdPerson }: LogRequest, renderer: Renderer): string {
+  const format = (value: Operand) => formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
+  const parts = microOps.map((microOp) => {
+    const verb = isThirdPerson ? `${microOp.f}s` : microOp.f;
+    return microOp.f === "poll" ? verb : `${verb} ${format(microOp.value)} to key ${format(microOp.key)}`;
+  });
+  return joinWithAnd(omittedCount === 0 ? parts : [...parts, `${omittedCount} more`]);
+}
+
+/** `process 0's transaction gets offset 3 for 5 and polls offsets 0 to 2 of key 9, but fails` */
+function formatLogCompletion(completion: LogCompletion, renderer: Renderer): string {
+  const { client, noun, type, key, sent, polled, reason } = completion;
+  const results: string[] = [];
+  const offsets = sent.map(({ offset, value }) =>
+    value === null ? `offset ${offset}` : `offset ${offset} for ${formatOperand(value, renderer)}`,
+  );
+  if (offsets.length > 0) results.push(`gets ${joinWithAnd(offsets)}`);
+  if (polled !== null) {
+    const ofKey = polled.id === "polled-nothing" ? "" : ` of key ${key}`;
+    results.push(`${noun === "poll" ? "returns" : "polls"} ${renderer.phrase(polled)}${ofKey}`);
+  }
+  const subject = `${client}'s ${noun}`;
+  const result = results.join(" and ");
+  if (type === "ok") return `${subject} ${result === "" ? "succeeds" : result}`;
+  const outcome = type === "fail" ? "fails" : "has an unknown outcome";
+  const ending =
+    reason === null ? outcome : `${outcome}: ${formatOperand(reason, renderer, MAX_STEP_VALUE_CHARS)}`;
+  return result === "" ? `${subject} ${ending}` : `${subject} ${result}, but ${ending}`;
 }
 
 function formatRange({ first, last }: OffsetRange): string {

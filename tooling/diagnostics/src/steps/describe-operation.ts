@@ -1,6 +1,7 @@
 /** Turns the values of operations into phrases: `change key 0 from 3 to 2` for a cas of `[0 [3 2]]`. */
 import { printCall, toJson } from "@gossip-glomers/checkers";
-import { type Datum, isRecord, isVector, Keyword, type Operation } from "@gossip-glomers/history";
+import { type Datum, isRecord, isVector, Keyword, type Operation, toName } from "@gossip-glomers/history";
+import { describeLogRequest } from "../kafka/describe-request.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { historyValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -24,6 +25,7 @@ const MAX_ERROR_WORDS = 12;
 export function describeRequest({ f, value }: Pick<Operation, "f" | "value">, isThirdPerson = false): Phrase {
   return (
     describeRegisterRequest(f, value, isThirdPerson) ??
+    describeLogRequest(value, isThirdPerson) ??
     describeMicroOps(value, isThirdPerson) ??
     describeOtherRequest(f, value, isThirdPerson)
   );
@@ -39,18 +41,9 @@ function describeRegisterRequest(f: string, value: Datum, isThirdPerson: boolean
   return phrase("request-cas", { ...access, from: operand(argument[0]), to: operand(argument[1]) });
 }
 
-/**
- * Describes a transaction, or a Kafka send or poll, which the history records as a transaction of one step.
- */
 function describeMicroOps(value: Datum, isThirdPerson: boolean): Phrase | undefined {
-  const [f, key, argument] = getFirstMicroOp(value);
+  const [f] = getFirstMicroOp(value);
   if (!(f instanceof Keyword) || !isVector(value)) return undefined;
-  if (f.name === "poll") return phrase("request-other", { f: "poll", value: null, isThirdPerson });
-  if (f.name === "send") {
-    // A completed send has `[offset message]` in place of its message.
-    const message = isVector(argument) ? argument[1] : argument;
-    return phrase("request-send", { key: operand(key), value: operand(message), isThirdPerson });
-  }
   const microOps = value.slice(0, MAX_SHOWN_MICRO_OPS).map(describeMicroOp);
   return phrase("request-transaction", { microOps, isThirdPerson });
 }
@@ -67,7 +60,7 @@ function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): 
 export function describeReply({ f, value }: Pick<Operation, "f" | "value">): Phrase {
   if (f === "read" && isKeyAndValue(value)) return phrase("reply-value", { value: operand(value[1]) });
   const [name, , result] = getFirstMicroOp(value);
-  if (name instanceof Keyword && name.name === "send" && isVector(result))
+  if (toName(name) === "send" && isVector(result))
     return phrase("reply-offset", { offset: operand(result[0]) });
   return phrase("reply-value", { value: historyValue(value) });
 }

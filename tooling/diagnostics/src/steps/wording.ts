@@ -214,8 +214,6 @@ export const STEP_WORDING = {
     const change = `from ${formatValue(p.from, renderer)} to ${formatValue(p.to, renderer)}`;
     return `${conjugate("change", p)} key ${formatValue(p.key, renderer)} ${change}`;
   },
-  "request-send": (p: Conjugation & { key: Operand; value: Operand }, renderer: Renderer): string =>
-    `${conjugate("send", p)} ${formatValue(p.value, renderer)} to key ${formatValue(p.key, renderer)}`,
   "request-generate": (p: Conjugation): string => `${conjugate("generate", p)} an id`,
   "request-transaction": (
     p: Conjugation & { microOps: readonly RequestedMicroOp[] },

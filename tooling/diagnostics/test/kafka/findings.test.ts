@@ -1,12 +1,16 @@
 /** The findings for Kafka histories without a trace. Most are a valid history with one reply changed. */
 
 import {
-  EARLY_MAELSTROM_LOG,
   editedLog,
   historyOf,
   LAST_POLL,
   LOG_EDITS,
+  MUTUAL_READS,
+  PRECOMMITTED_READ,
+  SHARED_LOG,
+  SWAPPED_IN_TRANSACTION,
   SWAPPED_OFFSETS,
+  UNRECORDED_POLLS_LOG,
   VALID_LOG,
 } from "@gossip-glomers/checkers/testing";
 import { type Operation, runOfHistory } from "@gossip-glomers/history";
@@ -123,9 +127,142 @@ describe("one reply changed", () => {
   });
 });
 
-test("unseen records are only a warning in the history of an early Maelstrom, which tolerated them", () => {
-  const result = check(historyOf(EARLY_MAELSTROM_LOG));
-  expect(result.findings.map(({ kind, severity }) => [kind, severity])).toStrictEqual([
-    ["unseen", "warning"],
+/** Returns the severity, the kind and the sentences of each finding, followed by its steps. */
+function tell(lines: string): readonly string[] {
+  return check(historyOf(lines)).findings.flatMap(({ severity, kind, summary, story }) => [
+    `${severity} ${kind}: ${summary}`,
+    ...story.steps.map(({ sentence }) => `  ${sentence}`),
   ]);
+}
+
+describe("a history that cannot show a missing message accuses nobody", () => {
+  const send = '0 invoke send [[:send "7" 1]]\n0 ok send [[:send "7" [0 1]]]';
+
+  test("if it lacks the results of the final polls", () => {
+    expect(tell(UNRECORDED_POLLS_LOG)).toMatchInlineSnapshot(`
+      [
+        "warning unseen: The history lacks the results of the final polls, so 1 message could not be checked. Maelstrom 0.2.3 writes them to history.txt. Check a folder that has both files.",
+      ]
+    `);
+  });
+
+  test("if nobody polled", () => {
+    expect(tell(send)).toMatchInlineSnapshot(`
+      [
+        "warning nothing-polled: No poll succeeded, so the history does not show what the logs hold.",
+      ]
+    `);
+  });
+
+  test("but one whose poll is empty does, and does not say that nothing was checked", () => {
+    expect(tell(`${send}\n1 invoke poll [[:poll]]\n1 ok poll [[:poll {}]]`)).toMatchInlineSnapshot(`
+      [
+        "error nothing-polled: No successful poll showed value 1 of key 7, although it was acknowledged.",
+        "  process 0 sends 1 to key 7",
+        "  process 0's send gets offset 0",
+      ]
+    `);
+  });
+});
+
+test("a skip that counts as a rebalance is stated as an assumption", () => {
+  expect(tell(SHARED_LOG)).toMatchInlineSnapshot(`
+    [
+      "warning assumed: A consumer skipped or went back between two polls once. Consumers subscribe, so this counts as a rebalance, as in Jepsen.",
+    ]
+  `);
+});
+
+describe("a send with an unknown outcome is not called acknowledged", () => {
+  test("if another message of its transaction was polled", () => {
+    const lines = `
+      0 invoke txn [["send" "a" 5] ["send" "b" 6]]
+      0 info   txn [["send" "a" 5] ["send" "b" [0 6]]]
+      1 invoke send [["send" "b" 7]]
+      1 ok     send [["send" "b" [1 7]]]
+      2 invoke poll [["poll"]]
+      2 ok     poll [["poll" {"a" [[0 5]]}]]
+      3 invoke poll [["poll"]]
+      3 ok     poll [["poll" {"b" [[1 7]]}]]`;
+    expect(tell(lines)).toMatchInlineSnapshot(`
+      [
+        "error lost-write: No successful poll showed value 6 of key b, although its transaction took effect. That transaction also sent value 5 of key a, which was polled.",
+        "  process 0 sends 5 to key a and sends 6 to key b",
+        "  process 0's transaction gets offset 0 for 6, but has an unknown outcome",
+        "  process 2's poll returns 5 at offset 0 of key a",
+        "  process 3's poll returns offset 1 of key b",
+      ]
+    `);
+  });
+
+  test("if a failed poll showed it, and another skipped it", () => {
+    const lines = `
+      0 invoke send [[:send :a 5] [:send :a 7]]
+      1 invoke send [[:send :a 6]]
+      0 ok     send [[:send :a [0 5]] [:send :a [2 7]]]
+      1 info   send [[:send :a 6]]
+      2 invoke poll [[:poll]]
+      2 fail   poll [[:poll {:a [[0 5] [1 6]]}]]
+      3 invoke poll [[:poll]]
+      3 ok     poll [[:poll {:a [[0 5] [2 7]]}]]`;
+    expect(tell(lines)).toMatchInlineSnapshot(`
+      [
+        "error int-poll-skip: A poll by process 3 skipped value 6 of key :a.",
+        "  process 1 sends 6 to key :a",
+        "  process 1's send has an unknown outcome",
+        "  process 2's poll returns 6 at offset 1 of key :a, but fails",
+        "  process 3's poll returns offsets 0 and 2 of key :a",
+      ]
+    `);
+  });
+});
+
+describe("the steps of a transaction show", () => {
+  test("the poll of its own message", () => {
+    expect(tell(PRECOMMITTED_READ)).toMatchInlineSnapshot(`
+      [
+        "error precommitted-read: Value 5 of key :a was polled by the transaction that sent it. No consumer may see a message before its transaction has committed.",
+        "  process 0 sends 5 to key :a and polls",
+        "  process 0's transaction gets offset 0 for 5 and polls 5 at offset 0 of key :a",
+      ]
+    `);
+  });
+
+  test("both offsets that are out of order", () => {
+    expect(tell(SWAPPED_IN_TRANSACTION)).toMatchInlineSnapshot(`
+      [
+        "error int-nonmonotonic-send: A client's later message to key :a did not get a higher offset.",
+        "  process 0 sends 5 to key :a and sends 6 to key :a",
+        "  process 0's transaction gets offset 1 for 5 and offset 0 for 6",
+      ]
+    `);
+  });
+
+  test("the message that it polled from another in a cycle", () => {
+    expect(tell(MUTUAL_READS)).toMatchInlineSnapshot(`
+      [
+        "error G1c: Transactions polled each other's messages. Each of these operations should have come before the next, and the last before the first.",
+        "  process 0 sends 1 to key a and polls",
+        "  process 1 sends 1 to key b and polls",
+        "  process 0's transaction polls 1 at offset 0 of key b",
+        "  process 1's transaction polls 1 at offset 0 of key a",
+      ]
+    `);
+  });
+
+  test("its missing message, even among many and without an offset", () => {
+    const sends = [1, 2, 3, 4, 5, 6].map((value) => `[:send :a ${value}]`).join(" ");
+    const lines = `
+      0 invoke send [${sends}]
+      0 ok     send [${sends}]
+      1 invoke poll [[:poll]]
+      1 ok     poll [[:poll {:a [[0 1] [1 2] [2 3] [3 4] [4 5]]}]]`;
+    expect(tell(lines)).toMatchInlineSnapshot(`
+      [
+        "error unseen: No successful poll showed value 6 of key :a, although it was acknowledged.",
+        "  process 0 sends 1 to key :a, sends 2 to key :a, sends 3 to key :a, sends 6 to key :a and 2 more",
+        "  process 0's transaction succeeds",
+      ]
+    `);
+  });
 });

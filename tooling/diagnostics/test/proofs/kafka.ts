@@ -45,6 +45,9 @@ export const KAFKA_PROOFS: Proofs = {
       (poll) => Object.keys(poll.reply.body.msgs).length === 0 || !hasSucceeded(raw, poll),
     ),
 
+  "no-poll-succeeded": (_, raw) =>
+    !listCompletions(raw).some(({ op }) => op.f === "poll" && op.type === "ok"),
+
   "commit-invented": (fact, raw, shown) =>
     shown.some((reply) => {
       const hasOffset = ({ body }: RawMessage) => body.offsets?.[fact.key] === fact.offset;

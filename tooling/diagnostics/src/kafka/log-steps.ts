@@ -1,0 +1,138 @@
+/**
+ * Words the steps of sends, polls and transactions.
+ *
+ * A poll may return hundreds of records, so its step shows only what matters for one of them, as in "n1 answers
+ * c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and there the step is
+ * "process 2's poll returns offsets 3 and 5 of key 7".
+ */
+import {
+  type Identity,
+  identityOf,
+  type LogAnalysis,
+  type Message,
+  messagesOf,
+} from "@gossip-glomers/checkers";
+import { type Datum, itemsOf, type Operation } from "@gossip-glomers/history";
+import { describeError } from "../steps/describe-operation.ts";
+import type { WitnessOperation } from "../steps/witness-steps.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { describeLogRequest } from "./describe-request.ts";
+import { findPoll } from "./exchanges.ts";
+import { findSentRecord, keyParam, type LogRecord, valueParam } from "./records.ts";
+import type { OffsetRange, SentOffset } from "./wording.ts";
+
+/** The record that a step is about. */
+export interface Focus extends LogRecord {
+  /** Further values of its key that take part in the anomaly. */
+  readonly otherValues?: readonly Identity[];
+}
+
+/** The offsets of a poll with more gaps are counted instead of listed. */
+const MAX_LISTED_RANGES = 4;
+
+/** A history without a trace has no clients, so this names the process instead. */
+export function nameClient({ run }: LogAnalysis, { index, process }: Operation): string {
+  return run.operationEvents.get(index)?.client ?? `process ${process}`;
+}
+
+/** Names the node that replied to an operation. A history without a trace has no nodes. */
+export function nameReplier({ run }: LogAnalysis, operation: Operation | undefined): string | null {
+  const event = operation ? run.operationEvents.get(operation.index) : undefined;
+  const reply = event?.reply === undefined ? undefined : run.messages.get(event.reply);
+  return reply?.src ?? event?.node ?? null;
+}
+
+export function describeOperation(
+  analysis: LogAnalysis,
+  operation: Operation,
+  focus: Focus,
+  isWrong: boolean,
+): WitnessOperation {
+  const marks = isWrong ? { isWrong } : {};
+  const node = nameReplier(analysis, operation);
+  if (node === null) {
+    const reply = { phrase: describeCompletion(analysis, operation, focus), ...marks };
+    const request = describeInvocation(analysis, operation, focus);
+    return { operation, request: request === undefined ? null : { phrase: request }, reply };
+  }
+  const isSuccessfulPoll = operation.f === "poll" && operation.type === "ok";
+  if (!isSuccessfulPoll || focus.key === null) return { operation, reply: marks };
+
+  // The step of a poll's reply repeats the requested offset, so the request needs no step.
+  const polls = analysis.logOperationAt.get(operation.index)?.polls ?? [];
+  const reply = phrase("step-poll-reply", {
+    node,
+    client: nameClient(analysis, operation),
+    fromOffset: findPoll(analysis.run, operation.index, String(focus.key))?.offset ?? null,
+    content: summarizePoll(analysis, messagesOf(polls, focus.key) ?? [], focus),
+  });
+  return { operation, request: null, reply: { phrase: reply, ...marks } };
+}
+
+/** Returns undefined for a poll, whose invocation says nothing. */
+function describeInvocation(analysis: LogAnalysis, operation: Operation, focus: Focus): Phrase | undefined {
+  if (operation.f === "poll") return undefined;
+  const isRelevant = (key: Datum, message: Datum) =>
+    analysis.identifyKey(key) === focus.key && isInFocus(identityOf(message), focus);
+  const request = describeLogRequest(operation.value, true, isRelevant);
+  return request && phrase("step-invokes", { client: nameClient(analysis, operation), request });
+}
+
+function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: Focus): Phrase {
+  const { index, type, f, error } = operation;
+  const { sends = [], polls = [] } = analysis.logOperationAt.get(index) ?? {};
+  const isSingle = itemsOf(operation.value)?.length === 1;
+  const sent: SentOffset[] = [];
+  for (const { offset, value } of messagesOf(sends, focus.key) ?? []) {
+    if (offset === null || !isInFocus(value, focus)) continue;
+    sent.push({ offset, value: isSingle ? null : valueParam(value) });
+  }
+  const polled = messagesOf(polls, focus.key) ?? [];
+  const hasPolled = polled.length > 0 || (type === "ok" && f === "poll" && focus.key !== null);
+  return phrase("step-log-completion", {
+    client: nameClient(analysis, operation),
+    noun: f === "poll" || (f === "send" && isSingle) ? f : "transaction",
+    type,
+    key: keyParam(focus.key),
+    sent,
+    polled: hasPolled ? summarizePoll(analysis, polled, focus) : null,
+    reason: error === undefined ? null : describeError(error),
+  });
+}
+
+function isInFocus(value: Identity, focus: Focus): boolean {
+  return value === focus.value || focus.otherValues?.includes(value) === true;
+}
+
+/** Describes what a poll returned, as far as it matters for one record: `offsets 0 to 6 and 8`. */
+function summarizePoll(analysis: LogAnalysis, polled: readonly Message[], record: LogRecord): Phrase {
+  const offsetsOfRecord = listOffsets(polled.filter(({ value }) => value === record.value));
+  if (offsetsOfRecord.length > 0)
+    return phrase("polled-record", { value: valueParam(record.value), offsets: offsetsOfRecord });
+
+  const offsets = listOffsets(polled);
+  if (offsets.length === 0) return phrase("polled-nothing", { key: keyParam(record.key) });
+  for (const [index, offset] of offsets.entries()) {
+    const nextOffset = offsets[index + 1] ?? offset;
+    if (nextOffset < offset) return phrase("polled-out-of-order", { offset, nextOffset });
+  }
+
+  const ranges = groupIntoRanges(offsets);
+  if (ranges.length <= MAX_LISTED_RANGES) return phrase("polled-ranges", { ranges });
+  const missingOffset = findSentRecord(analysis, record)?.offset ?? null;
+  return phrase("polled-many", { count: offsets.length, missingOffset });
+}
+
+function listOffsets(polled: readonly Message[]): readonly number[] {
+  return polled.flatMap(({ offset }) => offset ?? []);
+}
+
+function groupIntoRanges(ascendingOffsets: readonly number[]): readonly OffsetRange[] {
+  const ranges: { first: number; last: number }[] = [];
+  for (const offset of ascendingOffsets) {
+    const range = ranges.at(-1);
+    if (range?.last === offset - 1) range.last = offset;
+    else ranges.push({ first: offset, last: offset });
+  }
+  return ranges;
+}
