@@ -11,13 +11,15 @@ import {
   Float,
   followCalls,
   getOrAdd,
-  itemsOf,
+  lacksPollResult,
   type Nanoseconds,
+  type Operation,
   type Process,
 } from "@gossip-glomers/history";
-import { type Identity, identityOf } from "../datum/identity.ts";
+import type { Identity } from "../datum/identity.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import { datumOf } from "./cases.ts";
+import { listKeys } from "./keys.ts";
 import type { LogOperation, Message } from "./messages.ts";
 
 export interface Lag {
@@ -37,39 +39,127 @@ interface HighWaterMark {
 /** The position of a process that has not seen any message of a key. */
 const NO_OFFSET = -1;
 
-/** Returns the first poll with the greatest lag, or null if no acknowledged poll had a key. */
-export function worstRealtimeLag({ history, completed, logOperationAt }: LogAnalysis): Lag | null {
-  const marksByKey = highWaterMarks(completed);
-  // For each process, the highest offset that it has seen of each assigned key.
-  const positionsByProcess = new Map<Process, Map<Identity, number>>();
-  let worst: Lag | null = null;
-  followCalls(
-    history,
-    (invocation) => invocation.time,
-    (completion, invokedAt) => {
-      const { type, f, process, value, index } = completion;
-      if (type !== "ok") return;
-      const positions = getOrAdd(positionsByProcess, process, () => new Map<Identity, number>());
-      if (f === "subscribe") positions.clear();
-      if (f === "assign") {
-        // A key that was already assigned keeps its position.
-        const keys = (itemsOf(value) ?? []).map(identityOf);
-        positionsByProcess.set(process, new Map(keys.map((key) => [key, positions.get(key) ?? NO_OFFSET])));
-      }
-      if (f !== "poll" && f !== "txn") return;
+/** A consumer's progress in one key. */
+interface Position {
+  /** The highest offset that it has seen. */
+  offset: number;
+  /** The index of the operation that brought it there. */
+  since: number;
+  /** Its place among the consumer's keys. */
+  readonly rank: number;
+}
 
-      const { polls = [], sends = [] } = logOperationAt.get(index) ?? {};
-      for (const { key, messages } of [...polls, ...sends]) {
-        positions.set(key, Math.max(positions.get(key) ?? NO_OFFSET, highestOffset(messages)));
-      }
-      const time = invokedAt ?? completion.time;
-      for (const [key, offset] of positions) {
-        const lag = Math.max(0, time - timeOfFirstMarkAbove(marksByKey.get(key) ?? [], offset));
-        if (worst === null || lag > worst.lag) worst = { time, process, key, lag };
-      }
-    },
+interface Consumer {
+  readonly process: Process;
+  positions: Map<Identity, Position>;
+  /** When its latest poll was invoked, and the index of its first poll with that time. */
+  latestPoll: { readonly time: Nanoseconds; readonly index: number } | null;
+}
+
+/** A lag, and what decides between equal ones: the earlier poll, and then the earlier key. */
+interface Candidate extends Lag {
+  readonly index: number;
+  readonly rank: number;
+}
+
+/** Returns the first poll with the greatest lag, or null if no acknowledged poll had a key. */
+export function worstRealtimeLag(analysis: LogAnalysis): Lag | null {
+  const search = new LagSearch(analysis);
+  followCalls(
+    analysis.history,
+    (invocation) => invocation.time,
+    (completion, invokedAt) => search.add(completion, invokedAt ?? completion.time),
   );
-  return worst;
+  return search.finish();
+}
+
+/**
+ * While a consumer's position in a key stays the same, its lag only grows. So a key is measured just before its
+ * position changes, and at the end. To measure all keys at every poll takes quadratic time for a consumer that
+ * subscribes once, and collects ever more keys.
+ */
+class LagSearch {
+  readonly #analysis: LogAnalysis;
+  readonly #marksByKey: ReadonlyMap<Identity, readonly HighWaterMark[]>;
+  readonly #consumers = new Map<Process, Consumer>();
+  #worst: Candidate | null = null;
+
+  constructor(analysis: LogAnalysis) {
+    this.#analysis = analysis;
+    this.#marksByKey = highWaterMarks(analysis.completed);
+  }
+
+  add(completion: Operation, invokedAt: Nanoseconds): void {
+    const { type, f, process, value, index } = completion;
+    if (type !== "ok" || f === "send" || lacksPollResult(completion)) return;
+    const consumer = getOrAdd(this.#consumers, process, () => ({
+      process,
+      positions: new Map(),
+      latestPoll: null,
+    }));
+    if (f === "subscribe") this.#assign(consumer, [], index);
+    else if (f === "assign") this.#assign(consumer, listKeys(value, this.#analysis.identifyKey), index);
+    else if (f === "poll" || f === "txn") this.#poll(consumer, index, invokedAt);
+  }
+
+  finish(): Lag | null {
+    for (const consumer of this.#consumers.values()) this.#measureAll(consumer);
+    if (this.#worst === null) return null;
+    const { time, process, key, lag } = this.#worst;
+    return { time, process, key, lag };
+  }
+
+  /** A key that was already assigned keeps its offset. */
+  #assign(consumer: Consumer, keys: readonly Identity[], index: number): void {
+    this.#measureAll(consumer);
+    const positions = new Map<Identity, Position>();
+    for (const key of new Set(keys)) {
+      const offset = consumer.positions.get(key)?.offset ?? NO_OFFSET;
+      positions.set(key, { offset, since: index, rank: positions.size });
+    }
+    consumer.positions = positions;
+    consumer.latestPoll = null;
+  }
+
+  #poll(consumer: Consumer, index: number, time: Nanoseconds): void {
+    const { positions, process } = consumer;
+    const { polls = [], sends = [] } = this.#analysis.logOperationAt.get(index) ?? {};
+    for (const { key, messages } of [...polls, ...sends]) {
+      const offset = highestOffset(messages);
+      const position = positions.get(key);
+      if (position === undefined) {
+        positions.set(key, { offset, since: index, rank: positions.size });
+      } else if (offset > position.offset) {
+        if (position.since < index) this.#measure(consumer, key, position);
+        position.offset = offset;
+        position.since = index;
+      }
+    }
+    if (consumer.latestPoll?.time !== time) consumer.latestPoll = { time, index };
+    // If no poll lags, the first one with a key is the worst.
+    if (this.#worst !== null) return;
+    const [key] = positions.keys();
+    if (key !== undefined) this.#worst = { time, process, key, lag: 0, index, rank: 0 };
+  }
+
+  #measureAll(consumer: Consumer): void {
+    for (const [key, position] of consumer.positions) this.#measure(consumer, key, position);
+  }
+
+  #measure({ process, latestPoll }: Consumer, key: Identity, { offset, since, rank }: Position): void {
+    const worst = this.#worst;
+    if (latestPoll === null || worst === null) return;
+    const { time } = latestPoll;
+    const lag = time - timeOfFirstMarkAbove(this.#marksByKey.get(key) ?? [], offset);
+    if (lag <= 0) return;
+    const candidate = { time, process, key, lag, index: Math.max(latestPoll.index, since), rank };
+    if (isWorse(candidate, worst)) this.#worst = candidate;
+  }
+}
+
+function isWorse(a: Candidate, b: Candidate): boolean {
+  if (a.lag !== b.lag) return a.lag > b.lag;
+  return a.index === b.index ? a.rank < b.rank : a.index < b.index;
 }
 
 /** Returns the lag as it appears in the result, in seconds. */

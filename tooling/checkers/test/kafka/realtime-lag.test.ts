@@ -104,9 +104,15 @@ function worstLagByDefinition(history: readonly Operation[]): Lag | null {
 
 test("the worst lag equals the result of a brute-force search", () => {
   fc.assert(
-    fc.property(fc.array(randomStep, { maxLength: 25 }).map(toHistory), (history) => {
-      expect(worstRealtimeLag(analyse(runOfHistory(history)))).toStrictEqual(worstLagByDefinition(history));
-    }),
+    fc.property(
+      fc.array(randomStep, { maxLength: 25, size: "max" }),
+      fc.constantFrom(1, 5),
+      (steps, tick) => {
+        // With a coarse clock, lags are often equal.
+        const history = toHistory(steps).map((op) => ({ ...op, time: Math.floor(op.time / tick) }));
+        expect(worstRealtimeLag(analyse(runOfHistory(history)))).toStrictEqual(worstLagByDefinition(history));
+      },
+    ),
     { numRuns: 500 },
   );
 });
