@@ -1,4 +1,4 @@
-import type { Files } from "@gossip-glomers/history";
+import { type Files, printEdn } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { type CheckSettings, NO_OVERRIDES } from "./check-config.ts";
 import { type CheckedRun, checkRun } from "./check-run.ts";
@@ -90,4 +90,29 @@ test("a problem with an operation is reported with its line and advice", () => {
   expect(() => check(["; a comment", call("write", "[0 [nil 3]]", "[0 [1 3]]")])).toThrow(
     /history\.edn, line 3, column 36: this write was invoked .* pass its file with -w$/,
   );
+});
+
+describe("a history of logs", () => {
+  test("is read from JSON, with integers for keys and with rebalances", () => {
+    const lines = [
+      { type: "invoke", f: "send", value: [1, 2, 3].map((message) => ["send", 7, message]) },
+      { type: "ok", f: "send", value: [1, 2, 3].map((message) => ["send", 7, [message, message]]) },
+      { type: "invoke", f: "poll", value: [["poll"], ["poll"]] },
+      {
+        type: "ok",
+        f: "poll",
+        value: [2, 1, 3].map((message) => ["poll", { 7: [[message, message]] }]),
+        "rebalance-log": [{ keys: [7] }],
+      },
+    ].map((op) => JSON.stringify({ process: 0, ...op }));
+    expect(check(lines)).toMatchObject({ valid: true, findings: [] });
+  });
+
+  test("has no times in its anomalies if it has none itself", () => {
+    const sends = call("send", "[[:send :a 1] [:send :a 2]]", "[[:send :a [0 1]] [:send :a [1 2]]]");
+    const { results } = check([sends, call("poll", "[[:poll]]", "[[:poll {:a [[1 2]]}]]")]);
+    const workload = printEdn(results.workload ?? null);
+    expect(workload).toContain(":bad-error-types (:lost-write :unseen)");
+    expect(workload).not.toContain(":time");
+  });
 });

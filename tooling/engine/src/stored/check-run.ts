@@ -209,7 +209,7 @@ export function checkRun(
     config: { ...config, assumed },
     valid,
     crashed: unfinished?.crashed === true || run.nodeFaults.some(({ fault }) => fault.fault === "exited"),
-    results: stored.timed ? datum : withoutDurations(datum),
+    results: stored.timed ? datum : withoutDurations(datum, config.workload),
     get findings() {
       return findings();
     },

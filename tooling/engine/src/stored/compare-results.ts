@@ -15,7 +15,9 @@ import { type Phrase, phrase } from "@gossip-glomers/diagnostics";
 import {
   type Datum,
   type DatumRecord,
+  EdnList,
   isRecord,
+  isVector,
   itemsOf,
   Keyword,
   printEdn,
@@ -175,11 +177,26 @@ const TIME_FIELDS: ReadonlySet<string> = new Set([
   "time",
 ]);
 
-/** Removes the durations from `:workload`. For an untimed history they would be wrong. */
-export function withoutDurations(results: DatumRecord): DatumRecord {
+/** Removes the times and durations from `:workload`. For an untimed history they would be wrong. */
+export function withoutDurations(results: DatumRecord, workload: string): DatumRecord {
   if (!isRecord(results.workload)) return results;
   const fields = Object.entries(results.workload).filter(([name]) => !TIME_FIELDS.has(name));
-  return { ...results, workload: Object.fromEntries(fields) };
+  const figures = Object.fromEntries(fields);
+  return { ...results, workload: workload === "kafka" ? withoutTimestamps(figures) : figures };
+}
+
+/** Removes `time` from a log's anomalies and their operations. An operation's value is the user's, and stays as it is. */
+function withoutTimestamps(datum: Datum): Datum {
+  if (datum instanceof Tagged) return new Tagged(datum.tag, withoutTimestamps(datum.value));
+  if (datum instanceof EdnList) return new EdnList(datum.items.map(withoutTimestamps));
+  if (isVector(datum)) return datum.map(withoutTimestamps);
+  if (!isRecord(datum)) return datum;
+  const entries: [string, Datum][] = [];
+  for (const [name, value] of Object.entries(datum)) {
+    if (name === "time" || value === undefined) continue;
+    entries.push([name, name === "value" ? value : withoutTimestamps(value)]);
+  }
+  return recordOf(entries);
 }
 
 /** Removes the time fields at every depth, and replaces each operation with its index. */

@@ -52,3 +52,9 @@ test.each([
   const { because } = describeSuccess({ workload: "echo", nodeCount: 2, partitionCount: 0 }, results);
   expect(because).toBe(`5 operations, at ${expected} between nodes per operation.`);
 });
+
+test("a log without times has no poll lag", () => {
+  const results = createResults({ valid: true, crashes: 0 });
+  const { because } = describeSuccess({ workload: "kafka", nodeCount: 0, partitionCount: 0 }, results);
+  expect(because).toBe("5 operations.");
+});

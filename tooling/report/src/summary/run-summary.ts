@@ -129,10 +129,12 @@ function describeGuarantee(shape: RunShape, results: DatumRecord): Headline {
         because: `In the end ${allNodes} had the same total${cost}.`,
       };
     case "kafka": {
-      const lag = formatMs(readNumber("workload", "worst-realtime-lag", "lag") * MS_PER_SECOND);
+      // A history without times has no lag.
+      const lag = lookupNumber(results, ["workload", "worst-realtime-lag", "lag"]);
+      const maximum = lag === undefined ? "" : ` The maximum poll lag was ${formatMs(lag * MS_PER_SECOND)}.`;
       return {
         headline: `No log lost a message${partitions}.`,
-        because: `${operations}${cost}. The maximum poll lag was ${lag}.`,
+        because: `${operations}${cost}.${maximum}`,
       };
     }
     case "lin-kv":
