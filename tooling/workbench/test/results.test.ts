@@ -116,5 +116,7 @@ it("--junit and the annotations come in addition to the report", async () => {
   expect(out).toMatch(/^INVALID/m);
   expect(out).not.toContain("--junit");
   expect(err).toMatch(/^::error title=glomers%3A unique-ids%2C seed 1::/m);
-  expect(readFileSync(join(directory.path, "reports/ids.xml"), "utf8")).toContain('type="duplicate-id"');
+  const xml = readFileSync(join(directory.path, "reports/ids.xml"), "utf8");
+  expect(xml).toContain('type="duplicate-id"');
+  expect(xml).toMatch(/<testcase [^>]* time="(?!0\.000)\d+\.\d{3}">/);
 });

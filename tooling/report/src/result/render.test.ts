@@ -3,11 +3,24 @@ import { describeError, describeMessage } from "./build-findings.ts";
 import { renderAnnotations, renderJunit, renderResultJson } from "./render.ts";
 import type { CommandResult, ReportedTest, ResultFinding } from "./result.ts";
 
-const NO_RUN = { program: null, page: null, store: null, again: null };
+const NO_RUN = { program: null, page: null, store: null, again: null, seconds: 0 };
 
 function createResult(finding: ResultFinding, ...others: readonly ReportedTest[]): CommandResult {
-  const failed: ReportedTest = { name: "3b", verdict: "failed", findings: [finding], ...NO_RUN, again: "go" };
-  return { command: "challenges", verdict: "failed", exitCode: 1, tests: [failed, ...others] };
+  const failed: ReportedTest = {
+    name: "3b",
+    verdict: "failed",
+    findings: [finding],
+    ...NO_RUN,
+    again: "go",
+    seconds: 1.5,
+  };
+  return {
+    command: "challenges",
+    verdict: "failed",
+    exitCode: 1,
+    seconds: 1234.5678,
+    tests: [failed, ...others],
+  };
 }
 
 const LOST: ResultFinding = {
@@ -18,25 +31,30 @@ const LOST: ResultFinding = {
   steps: ["n0 tells n1"],
 };
 
-test("JUnit has a case per test, and counts an inconclusive one as an error", () => {
+test("JUnit has a timed suite per test with its file, and counts an inconclusive one as an error", () => {
   const result = createResult(
     LOST,
     { name: "3a", verdict: "passed", findings: [], ...NO_RUN },
     { name: "3d", verdict: "unknown", findings: [], ...NO_RUN },
   );
   expect(renderJunit(result)).toBe(`<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="glomers challenges" tests="3" failures="1" errors="1">
-  <testsuite name="glomers challenges" tests="3" failures="1" errors="1">
-    <testcase name="3b" classname="glomers challenges" file="main.go" line="38">
+<testsuites name="glomers challenges" tests="3" failures="1" errors="1" time="1234.568">
+  <testsuite name="glomers challenges: 3b" tests="1" failures="1" errors="0" time="1.500" file="main.go">
+    <testcase name="3b" classname="glomers challenges" time="1.500">
       <failure message="5 is lost." type="lost">5 is lost. Send it again.
   n0 tells n1
 
-Again: go</failure>
+Again: go
+Source (main.go:38:1)</failure>
     </testcase>
-    <testcase name="3a" classname="glomers challenges">
+  </testsuite>
+  <testsuite name="glomers challenges: 3a" tests="1" failures="0" errors="0" time="0.000">
+    <testcase name="3a" classname="glomers challenges" time="0.000">
       <system-out></system-out>
     </testcase>
-    <testcase name="3d" classname="glomers challenges">
+  </testsuite>
+  <testsuite name="glomers challenges: 3d" tests="1" failures="0" errors="1" time="0.000">
+    <testcase name="3d" classname="glomers challenges" time="0.000">
       <error message="unknown" type="unknown"></error>
     </testcase>
   </testsuite>

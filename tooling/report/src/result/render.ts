@@ -14,37 +14,53 @@ const JUNIT_ELEMENTS: { readonly [verdict in ResultVerdict]: "failure" | "error"
   error: "error",
 };
 
-export function renderJunit({ command, tests }: CommandResult): string {
+/**
+ * Writes the dialect of Jenkins's `junit-10.xsd`. That allows a `file` only on a suite, so each test is a
+ * suite of its own. It allows no `line`, so the place is also in the text, in the notation of a stack frame,
+ * where readers look for it next.
+ */
+export function renderJunit({ command, tests, seconds }: CommandResult): string {
   const name = `glomers ${command}`;
-  const count = (element: string): number =>
-    tests.filter(({ verdict }) => JUNIT_ELEMENTS[verdict] === element).length;
-  const suite = renderAttributes({
-    name,
-    tests: tests.length,
-    failures: count("failure"),
-    errors: count("error"),
-  });
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites${suite}>`,
-    `  <testsuite${suite}>`,
-    ...tests.map((test) => renderTestCase(test, name)),
-    "  </testsuite>",
+    `<testsuites${renderAttributes({ name, ...countTests(tests), time: formatTime(seconds) })}>`,
+    ...tests.map((test) => renderTestSuite(test, name)),
     "</testsuites>",
     "",
   ].join("\n");
 }
 
-function renderTestCase(test: ReportedTest, classname: string): string {
+function countTests(tests: readonly ReportedTest[]): Attributes {
+  const count = (element: string): number =>
+    tests.filter(({ verdict }) => JUNIT_ELEMENTS[verdict] === element).length;
+  return { tests: tests.length, failures: count("failure"), errors: count("error") };
+}
+
+/** The schema allows at most three decimals. */
+function formatTime(seconds: number): string {
+  return seconds.toFixed(3);
+}
+
+function renderTestSuite(test: ReportedTest, classname: string): string {
   const { name, verdict, findings } = test;
   const [first] = findings;
+  const file = first?.file ?? null;
+  const time = formatTime(test.seconds);
   const element = JUNIT_ELEMENTS[verdict];
-  const text = escapeXml([...findings.map(describeFinding), describeRun(test)].join("\n\n").trim());
+  // The frame comes last, because a reader takes the last line of the file that the text names.
+  const frame = file === null ? "" : `\nSource (${file}:${first?.line}:1)`;
+  const report = [...findings.map(describeFinding), describeRun(test)].join("\n\n").trim();
+  const text = escapeXml(`${report}${frame}`);
   const problem = renderAttributes({ message: first?.headline ?? verdict, type: first?.kind ?? verdict });
   const content =
     element === null ? `<system-out>${text}</system-out>` : `<${element}${problem}>${text}</${element}>`;
-  const attributes = renderAttributes({ name, classname, file: first?.file, line: first?.line });
-  return `    <testcase${attributes}>\n      ${content}\n    </testcase>`;
+  return [
+    `  <testsuite${renderAttributes({ name: `${classname}: ${name}`, ...countTests([test]), time, file })}>`,
+    `    <testcase${renderAttributes({ name, classname, time })}>`,
+    `      ${content}`,
+    "    </testcase>",
+    "  </testsuite>",
+  ].join("\n");
 }
 
 type Attributes = { readonly [name: string]: string | number | null | undefined };

@@ -12,12 +12,16 @@ export interface CommandResult {
   readonly command: string;
   readonly verdict: ResultVerdict;
   readonly exitCode: number;
+  /** Wall time. */
+  readonly seconds: number;
   readonly tests: readonly ReportedTest[];
 }
 
 export interface ReportedTest extends TestResult {
   /** Null if the command failed before it had a program. */
   readonly program: ResultProgram | null;
+  /** Wall time. */
+  readonly seconds: number;
 }
 
 /** The code under test. */

@@ -357,7 +357,7 @@ async function runRows(
       const file = displayPath(solution.file, directory);
       context.results?.setProgram(toResultProgram({ kind, file, args: solution.args }, "solutions"));
     }
-    context.results?.add(() => describe(result));
+    context.results?.add(() => describe(result), attempts.get(result.row.id)?.tookMs ?? 0);
   }
   return { code: interruption.cause?.code ?? exitCodeForResults(results), seed, results, attempts, describe };
 }

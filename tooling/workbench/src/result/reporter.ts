@@ -31,6 +31,8 @@ export class ResultReporter {
   readonly #request: ResultRequest;
   readonly #surroundings: Surroundings;
   readonly #tests: ReportedTest[] = [];
+  readonly #startedAt = performance.now();
+  #lastAddedAt = this.#startedAt;
   #program: ResultProgram | null = null;
   #isFinished = false;
 
@@ -60,11 +62,15 @@ export class ResultReporter {
     this.#program = program;
   }
 
-  /** @param describe - is called only if a format was asked for, because explaining a run takes time */
-  add(describe: () => TestResult): void {
+  /**
+   * @param describe - is called only if a format was asked for, because explaining a run takes time
+   * @param tookMs - by default, the time since the previous test was added
+   */
+  add(describe: () => TestResult, tookMs: number = performance.now() - this.#lastAddedAt): void {
     const { isJson, junitFile } = this.#request;
     if (isJson || junitFile !== null || this.#annotates)
-      this.#tests.push({ ...describe(), program: this.#program });
+      this.#tests.push({ ...describe(), program: this.#program, seconds: toSeconds(tookMs) });
+    this.#lastAddedAt = performance.now();
   }
 
   /** Records why the command could not do its work. */
@@ -81,7 +87,9 @@ export class ResultReporter {
     const { output, directory, env } = this.#surroundings;
     const { command, isJson } = this.#request;
     const tests = this.#tests;
-    const result: CommandResult = { command, verdict: findVerdict(code, tests), exitCode: code, tests };
+    const verdict = findVerdict(code, tests);
+    const seconds = toSeconds(performance.now() - this.#startedAt);
+    const result: CommandResult = { command, verdict, exitCode: code, seconds, tests };
     const problem = this.#writeJunit(renderJunit(result));
     if (problem !== null && code !== exitCode.badArguments) output.printError(problem);
     if (this.#annotates) {
@@ -110,6 +118,10 @@ export class ResultReporter {
       return `--junit ${junitFile} cannot be written: ${error instanceof Error ? error.message : error}`;
     }
   }
+}
+
+function toSeconds(ms: number): number {
+  return Math.round(ms) / 1000;
 }
 
 function findVerdict(code: number, tests: readonly TestResult[]): ResultVerdict {
