@@ -6,7 +6,7 @@ import { findTraceFile } from "./run-store/files.ts";
 import * as reader from "./run-store/read-run.ts";
 import type { Trace } from "./trace/read.ts";
 
-export { disk, findRuns, readGzippedTrace } from "./run-store/disk.ts";
+export { disk, findRuns, readGzippedTrace, setPipeContent } from "./run-store/disk.ts";
 export { makeFolder } from "./run-store/file-writing.ts";
 export type { StoredRun } from "./run-store/read-run.ts";
 export { adviseOnSystemError } from "./run-store/store-error.ts";
@@ -15,6 +15,7 @@ export { createRunStore, type RunDescription, type RunStore } from "./run-store/
 /** A function of `read-run.ts` or `files.ts`, bound to the disk. */
 type OnDisk<Result> = (path: string) => Result;
 
+export const findHistoryFile: OnDisk<string> = (path) => reader.resolveHistoryFile(path, disk);
 export const isFile: OnDisk<boolean> = disk.isFile;
 export const isRun: OnDisk<boolean> = (path) => reader.isRun(path, disk);
 export const readHistory: OnDisk<readonly Operation[]> = (path) => reader.readHistory(path, disk).history;

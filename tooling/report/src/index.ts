@@ -1,6 +1,6 @@
 /** The data of a run's page, and the code that builds it. This entry point also runs in a browser. */
 
 export { listStepMessages } from "./code/select-lines.ts";
-export { pluralize } from "./format.ts";
+export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
 export { buildPageData } from "./summary/build-page-data.ts";

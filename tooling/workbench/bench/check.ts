@@ -9,7 +9,7 @@
  * another checker. An operation is two lines of a history.
  */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -23,25 +23,32 @@ interface Usage {
 
 const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 
-/** Preloaded into the measured process, which then reports its own usage on file descriptor 3. */
+/** Preloaded into the measured process and any child of it. Each appends its own usage to a file. */
 const REPORT_USAGE = `data:text/javascript,${encodeURIComponent(`
-  import { writeSync } from "node:fs";
+  import { appendFileSync } from "node:fs";
   import { isMainThread } from "node:worker_threads";
-  if (isMainThread) process.on("exit", () => writeSync(3, JSON.stringify(process.resourceUsage())));
+  const report = () => appendFileSync(process.env.USAGE_FILE, JSON.stringify(process.resourceUsage()) + " ");
+  if (isMainThread) process.on("exit", report);
 `)}`;
 
 function measureCheck(bin: string, workload: string, path: string): Usage {
   const argv = ["--import", REPORT_USAGE, bin, "check", "-w", workload, path];
-  const { status, stdout, output } = spawnSync(process.execPath, argv, {
-    stdio: ["ignore", "pipe", "inherit", "pipe"],
+  const usageFile = `${path}.usage`;
+  writeFileSync(usageFile, "");
+  const { status, stdout } = spawnSync(process.execPath, argv, {
+    stdio: ["ignore", "pipe", "inherit"],
+    env: { ...process.env, USAGE_FILE: usageFile },
     encoding: "utf8",
   });
   if (status !== 0) throw new Error(`${bin} exited with ${status} on the valid history ${path}:\n${stdout}`);
-  const usage: NodeJS.ResourceUsage = JSON.parse(output[3] ?? "");
-  return {
-    cpuSeconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
-    peakMegabytes: (usage.maxRSS * 1024) / 1e6,
-  };
+  let cpuSeconds = 0;
+  let peakMegabytes = 0;
+  for (const report of readFileSync(usageFile, "utf8").trimEnd().split(" ")) {
+    const usage: NodeJS.ResourceUsage = JSON.parse(report);
+    cpuSeconds += (usage.userCPUTime + usage.systemCPUTime) / 1e6;
+    peakMegabytes += (usage.maxRSS * 1024) / 1e6;
+  }
+  return { cpuSeconds, peakMegabytes };
 }
 
 /** Returns each build's fastest round. The builds take turns, so that other load slows them equally. */

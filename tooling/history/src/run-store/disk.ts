@@ -10,14 +10,23 @@ import { withStoreError } from "./store-error.ts";
 /** A pipe can be read only once, but locating an error reads the history again. */
 const pipeContents = new Map<string, Buffer>();
 
+/** Supplies the text of a pipe that the caller, or another process, has already read. */
+export function setPipeContent(path: string, text: Buffer): void {
+  pipeContents.set(path, text);
+}
+
 function readFileOrPipe(path: string): Buffer {
-  const bytes = pipeContents.get(path) ?? readFileSync(path);
+  const known = pipeContents.get(path);
+  if (known !== undefined) return known;
+  const stored = readFileSync(path);
+  const bytes = path.endsWith(".gz") ? gunzipSync(stored) : stored;
   if (statSync(path).isFIFO()) pipeContents.set(path, bytes);
   return bytes;
 }
 
 /** Pipes count as files, so that `/dev/stdin` and a shell's `<(…)` work. */
 function isFileOrPipe(path: string): boolean {
+  if (pipeContents.has(path)) return true;
   // `statSync` throws ENOTDIR for a path below a file.
   if (!existsSync(path)) return false;
   const stats = statSync(path);
@@ -25,10 +34,7 @@ function isFileOrPipe(path: string): boolean {
 }
 
 export const disk: Files = {
-  read(path) {
-    const bytes = readFileOrPipe(path);
-    return path.endsWith(".gz") ? gunzipSync(bytes) : bytes;
-  },
+  read: readFileOrPipe,
   isFile: isFileOrPipe,
   list: (path) => (existsSync(path) && statSync(path).isDirectory() ? readdirSync(path) : null),
 };

@@ -67,7 +67,7 @@ function extractHistory({ events }: Trace): ParsedHistory {
 }
 
 /** For a folder without a history, returns the path of history.edn, so that the error names that file. */
-function resolveHistoryFile(path: string, files: Files): string {
+export function resolveHistoryFile(path: string, files: Files): string {
   if (files.isFile(path)) return path;
   return findFirstFile(path, HISTORY_FILES, files) ?? joinPath(path, "history.edn");
 }

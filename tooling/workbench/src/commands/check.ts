@@ -33,6 +33,8 @@ import { type ExitCode, exitCode, exitCodeForVerdict } from "../cli/exit-code.ts
 import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { displayPath } from "../files.ts";
+import { checkWithinMemory } from "../memory/check-within-memory.ts";
+import { findMemoryLimits } from "../memory/limits.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { checkWithApplicableOptions, findUnusedOptions } from "../store/check-with-options.ts";
 import { findRunsOrHistories } from "../store/find-runs.ts";
@@ -101,7 +103,7 @@ Exit codes (of the worst run, if there are several):
   // Checking is synchronous, and leaves nothing to clean up.
   run: (options, context) => {
     context.interruption.releaseSignals();
-    return checkCommand(options, context);
+    return checkWithinMemory(checkCommand, options, context, findMemoryLimits());
   },
 });
 
@@ -114,10 +116,15 @@ const EXIT_CODES_BY_SEVERITY: readonly ExitCode[] = [
   exitCode.badArguments,
 ];
 
-/** Returns the worst exit code of all runs. Each run gets the code that `test` would give it. */
+/**
+ * Returns the worst exit code of all runs. Each run gets the code that `test` would give it.
+ *
+ * @param findSizeError - is called before each run is read. It returns the error for one that is too large.
+ */
 export async function checkCommand(
   { paths, settings, page, json }: CheckOptions,
   { output, directory }: Pick<Context, "output" | "directory">,
+  findSizeError: (path: string) => string | null = () => null,
 ): Promise<ExitCode> {
   const { colours, columns } = output;
   const workload =
@@ -140,6 +147,11 @@ export async function checkCommand(
   const namesByNote = new Map<string, string[]>();
   let checkedCount = 0;
   for (const path of runPaths) {
+    const sizeError = findSizeError(path);
+    if (sizeError !== null) {
+      errors.push(sizeError);
+      continue;
+    }
     const overrides = { ...settings, workload };
     const monitor = searchProgress(output);
     const checked = collectInputError(errors, () =>

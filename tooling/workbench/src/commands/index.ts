@@ -53,6 +53,7 @@ export const commands: readonly CommandEntry[] = [
   ]),
   ...underHeading("Work with stored runs:", [
     { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },
+    { name: "check-large", summary: "", load: async () => (await import("./check-large.ts")).checkLarge },
     entry("serve", "list stored runs in a browser", "serve"),
     entry("clean", "show the size of old runs, and delete them", "clean"),
   ]),

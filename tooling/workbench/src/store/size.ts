@@ -20,7 +20,7 @@ export function listRunSizes(store: string): readonly RunSize[] {
     .map((directory) => ({ directory, bytes: measureDirectory(directory) }));
 }
 
-function measureDirectory(directory: string): number {
+export function measureDirectory(directory: string): number {
   let bytes = 0;
   for (const entry of readdirSync(directory, { withFileTypes: true })) {
     const path = join(directory, entry.name);

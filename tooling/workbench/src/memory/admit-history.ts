@@ -1,0 +1,81 @@
+/**
+ * Decides from its size whether a history cannot fit in memory, surely fits, or has to be tried.
+ *
+ * No estimate can replace the trial: explaining an invalid history takes four times the memory of checking a
+ * valid one of the same size.
+ */
+import { constants } from "node:buffer";
+import { statSync } from "node:fs";
+import { findHistoryFile, isFile, traceFile } from "@gossip-glomers/history/store";
+import { groupDigits } from "@gossip-glomers/report";
+import { formatBytes, measureDirectory } from "../store/size.ts";
+import { chooseTighter, countFreeBytes, type MemoryLimit, type MemoryLimits } from "./limits.ts";
+import { isPipe, measureHistory } from "./measure-history.ts";
+
+/** The cheapest history, a valid one of a single register, takes 350 to 400 bytes for each operation. */
+const MIN_BYTES_PER_OPERATION = 330;
+/** The dearest text, an invalid history.txt, takes half of this for each of its bytes. */
+const MAX_BYTES_PER_TEXT_BYTE = 100;
+/** A search that uses up its budget takes most of this, however short the history is. */
+const MAX_SEARCH_BYTES = 1e9;
+/** Node reads no longer file. */
+const MAX_FILE_BYTES = 2 ** 31 - 1;
+
+interface Refusal {
+  readonly kind: "refused";
+  readonly reason: string;
+}
+
+export type Admission = Refusal | { readonly kind: "fits" | "uncertain"; readonly chunks: Buffer[] | null };
+
+/**
+ * @param path - a run's folder, or a history file
+ * @throws {Error} if it cannot be read
+ */
+export async function admitHistory(path: string, limits: MemoryLimits): Promise<Admission> {
+  const tightest = chooseTighter(limits.heap, limits.process);
+  const safeBytes = (countFreeBytes(tightest) - MAX_SEARCH_BYTES) / MAX_BYTES_PER_TEXT_BYTE;
+  // A run also has logs, and Maelstrom's has a journal.
+  const folderBytes = isFile(path) ? 0 : measureDirectory(path);
+  const trace = traceFile(path);
+  const file = trace ?? findHistoryFile(path);
+  const hasKnownLength = !file.endsWith(".gz") && !isPipe(file);
+  if (hasKnownLength && folderBytes + statSync(file).size <= safeBytes) return { kind: "fits", chunks: null };
+
+  // A trace is decoded into one string.
+  const readableBytes = trace === null ? MAX_FILE_BYTES : constants.MAX_STRING_LENGTH;
+  // Joining the chunks of a pipe or a compressed file holds the text twice.
+  const storableBytes = countFreeBytes(limits.process) / 2;
+  const countLimit = limits.heap.bytes < limits.process.bytes ? limits.heap : limits.process;
+  const max = {
+    bytes: Math.min(readableBytes, storableBytes),
+    operations: Math.floor(countLimit.bytes / MIN_BYTES_PER_OPERATION),
+  };
+  const { bytes, operations, chunks } = await measureHistory(file, max);
+  if (operations > max.operations) {
+    return refuse(`it has over ${groupDigits(max.operations)} operations, too many for`, countLimit);
+  }
+  if (bytes > readableBytes) {
+    const reason = `Node cannot read more than ${formatBytes(readableBytes)} of its text. Check a shorter history.`;
+    return { kind: "refused", reason };
+  }
+  if (bytes > storableBytes) {
+    return refuse(`it has over ${formatBytes(storableBytes)} of text, too much for`, limits.process);
+  }
+  return { kind: folderBytes + bytes <= safeBytes ? "fits" : "uncertain", chunks };
+}
+
+/** @param problem - ends with a preposition or verb whose object is the limit */
+export function refuse(problem: string, { source, bytes }: MemoryLimit): Refusal {
+  const size = formatBytes(bytes);
+  const doubledMebibytes = Math.ceil((2 * bytes) / 2 ** 20);
+  const wordings: { readonly [Source in MemoryLimit["source"]]: readonly [limit: string, remedy: string] } = {
+    heap: [`Node's heap of ${size}`, `set NODE_OPTIONS=--max-old-space-size=${doubledMebibytes} or more`],
+    machine: [`this machine's ${size} of memory`, "use a larger machine"],
+    cgroup: [`this container's ${size} of memory`, "give it more"],
+    "ulimit -d": [`the ${size} that ulimit -d allows`, "raise that limit"],
+    "ulimit -v": [`the ${size} that ulimit -v allows`, "raise that limit"],
+  };
+  const [limit, remedy] = wordings[source];
+  return { kind: "refused", reason: `${problem} ${limit}. Check a shorter history, or ${remedy}.` };
+}

@@ -1,0 +1,119 @@
+/**
+ * Runs `glomers check` in a child process. A process that runs out of memory cannot say so itself: V8 aborts
+ * it with a native stack trace, or the kernel kills it.
+ *
+ * The parent starts the hidden command `glomers check-large TASK`, which sends its output over the IPC channel.
+ */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { Readable, Writable } from "node:stream";
+import { setPipeContent } from "@gossip-glomers/history/store";
+import type { Context, Output } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { type CheckOptions, checkCommand } from "../commands/check.ts";
+import { forwardInterruption } from "../run/interruption.ts";
+import { chooseTighter, type MemoryLimit, type MemoryLimits } from "./limits.ts";
+
+/** It must survive JSON. */
+export interface CheckTask extends Pick<Output, "colours" | "columns"> {
+  readonly options: CheckOptions;
+  /** The histories that are too large, each with its error message. */
+  readonly refusals: readonly (readonly [path: string, message: string])[];
+  /** The pipes that the parent has read. Their texts arrive on the descriptors from `FIRST_PIPE_FD` on. */
+  readonly pipePaths: readonly string[];
+}
+
+export type ChildOutcome =
+  | { readonly kind: "finished"; readonly code: ExitCode }
+  | { readonly kind: "out-of-memory"; readonly path: string | null; readonly limit: MemoryLimit };
+
+type ChildMessage =
+  | { readonly kind: "print" | "printError"; readonly text: string }
+  | { readonly kind: "checking"; readonly path: string };
+
+const FIRST_PIPE_FD = 4;
+/** The last words of V8, of C++ and of a failed buffer. */
+const OUT_OF_MEMORY = /out of memory|\bOOM\b|bad_alloc|allocation failed|failed to allocate/i;
+
+/**
+ * The parent's side.
+ *
+ * @throws {Error} if the child crashes for another reason than memory
+ */
+export async function checkInChild(
+  task: CheckTask,
+  pipeTexts: readonly (readonly Buffer[])[],
+  limits: MemoryLimits,
+  { entryPoint, directory, env, output, interruption }: Context,
+): Promise<ChildOutcome> {
+  const child = fork(entryPoint, ["check-large", JSON.stringify(task)], {
+    cwd: directory,
+    env,
+    stdio: ["ignore", "inherit", "pipe", "ipc", ...pipeTexts.map(() => "pipe" as const)],
+  });
+  for (const [index, chunks] of pipeTexts.entries()) {
+    const pipe = child.stdio[FIRST_PIPE_FD + index];
+    // A write fails only if the child has died, which is reported below.
+    if (pipe instanceof Writable) Readable.from(chunks).pipe(pipe.on("error", () => {}));
+  }
+  let stderr = "";
+  child.stderr?.setEncoding("utf8").on("data", (text: string) => {
+    stderr += text;
+  });
+  let path: string | null = null;
+  child.on("message", (message: ChildMessage) => {
+    if (message.kind === "checking") path = message.path;
+    else output[message.kind](message.text);
+  });
+  const interruptChild = (): void => forwardInterruption(child, interruption.cause);
+  interruption.signal.addEventListener("abort", interruptChild);
+  interruption.reclaimSignals();
+  const [status, signal] = await once(child, "close");
+  interruption.releaseSignals();
+  interruption.signal.removeEventListener("abort", interruptChild);
+
+  if (interruption.cause !== null) return { kind: "finished", code: interruption.cause.code };
+  // The usual sender of SIGKILL is the kernel's out-of-memory killer. At a ulimit, `malloc` returns null,
+  // which V8 does not always check.
+  const isAtUlimit = signal === "SIGSEGV" && limits.process.source.startsWith("ulimit");
+  if (signal === "SIGKILL" || isAtUlimit) return { kind: "out-of-memory", path, limit: limits.process };
+  const code = Object.values(exitCode).find((known) => known === status);
+  const hasCrashed = code === undefined || code === exitCode.crashed;
+  if (hasCrashed && OUT_OF_MEMORY.test(stderr)) {
+    const limit = stderr.includes("heap limit") ? limits.heap : chooseTighter(limits.heap, limits.process);
+    return { kind: "out-of-memory", path, limit };
+  }
+  if (stderr !== "") output.printError(stderr.trimEnd());
+  if (code === undefined) throw new Error(`the check ended with ${signal ?? `exit code ${status}`}`);
+  return { kind: "finished", code };
+}
+
+/** The child's side. */
+export async function checkForParent(task: CheckTask, context: Context): Promise<ExitCode> {
+  context.interruption.releaseSignals();
+  for (const [index, path] of task.pipePaths.entries()) {
+    setPipeContent(path, readFileSync(FIRST_PIPE_FD + index));
+  }
+  let lastSend = Promise.resolve();
+  function send(message: ChildMessage): void {
+    lastSend = new Promise((resolve) => process.send?.(message, undefined, undefined, () => resolve()));
+  }
+  const output: Output = {
+    ...context.output,
+    colours: task.colours,
+    columns: task.columns,
+    print: (text) => send({ kind: "print", text }),
+    printError: (text) => send({ kind: "printError", text }),
+  };
+  const refusals = new Map(task.refusals);
+  try {
+    return await checkCommand(task.options, { output, directory: context.directory }, (path) => {
+      send({ kind: "checking", path });
+      return refusals.get(path) ?? null;
+    });
+  } finally {
+    await lastSend;
+    if (process.connected) process.disconnect();
+  }
+}

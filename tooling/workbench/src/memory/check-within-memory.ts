@@ -1,0 +1,74 @@
+/**
+ * Makes a history that is too large for the memory an error of one line, like any other bad input.
+ *
+ * One that cannot fit is refused before it is parsed. If all others surely fit, they are checked in this
+ * process. Otherwise a child process tries, and a history on which it runs out of memory is refused too.
+ */
+import { resolve } from "node:path";
+import { OptionError } from "@gossip-glomers/engine/data";
+import { setPipeContent } from "@gossip-glomers/history/store";
+import type { Context } from "../cli/context.ts";
+import type { ExitCode } from "../cli/exit-code.ts";
+import type { CheckOptions, checkCommand } from "../commands/check.ts";
+import { displayPath } from "../files.ts";
+import { findRunsOrHistories } from "../store/find-runs.ts";
+import { type Admission, admitHistory, refuse } from "./admit-history.ts";
+import type { MemoryLimits } from "./limits.ts";
+
+export async function checkWithinMemory(
+  check: typeof checkCommand,
+  options: CheckOptions,
+  context: Context,
+  limits: MemoryLimits,
+): Promise<ExitCode> {
+  const { directory, output } = context;
+  const admissions = await admitHistories(options.paths, directory, limits);
+  for (;;) {
+    const refusals = new Map<string, string>();
+    const pipes = new Map<string, Buffer[]>();
+    for (const [path, admission] of admissions) {
+      if (admission.kind === "refused") {
+        refusals.set(path, `${displayPath(path, directory)} is too large: ${admission.reason}`);
+      } else if (admission.chunks !== null) {
+        pipes.set(path, admission.chunks);
+      }
+    }
+    if (![...admissions.values()].some(({ kind }) => kind === "uncertain")) {
+      for (const [path, chunks] of pipes) setPipeContent(path, Buffer.concat(chunks.splice(0)));
+      return check(options, context, (path) => refusals.get(path) ?? null);
+    }
+
+    const { colours, columns } = output;
+    const task = { options, colours, columns, refusals: [...refusals], pipePaths: [...pipes.keys()] };
+    const { checkInChild } = await import("./check-in-child.ts");
+    const outcome = await checkInChild(task, [...pipes.values()], limits, context);
+    if (outcome.kind === "finished") return outcome.code;
+    const { path, limit } = outcome;
+    const refusal = refuse("checking it used up", limit);
+    if (path === null || refusals.has(path))
+      throw new OptionError(`The input is too large: ${refusal.reason}`);
+    admissions.set(path, refusal);
+  }
+}
+
+/** Leaves out what cannot be read. The check meets the same error, and has the advice for it. */
+async function admitHistories(
+  paths: readonly string[],
+  directory: string,
+  limits: MemoryLimits,
+): Promise<Map<string, Admission>> {
+  const admissions = new Map<string, Admission>();
+  for (const path of new Set(paths.flatMap((path) => listHistories(resolve(directory, path))))) {
+    const admission = await admitHistory(path, limits).catch(() => null);
+    if (admission !== null) admissions.set(path, admission);
+  }
+  return admissions;
+}
+
+function listHistories(path: string): readonly string[] {
+  try {
+    return findRunsOrHistories(path);
+  } catch {
+    return [];
+  }
+}
