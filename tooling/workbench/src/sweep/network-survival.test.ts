@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { Random } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
 import { type Network, NetworkSurvival } from "./network-survival.ts";
@@ -9,6 +10,9 @@ function drawNetwork(seed: number, attempt: number): Network {
     loss: random.choice([0, 0.2]),
     reorderMs: random.choice([0, 5, 500]),
     slowMs: new Map(),
+    nemesis: [],
+    faults: random.choice<Network["faults"]>([["pause"], ["pause", "clock"], ["pause", "kill"]]),
+    nemesisIntervalSeconds: 1,
   };
 }
 
@@ -33,6 +37,16 @@ test("deadly settings get few seeds, but some, and a harmless one keeps its shar
   expect(named.toSorted()).toEqual(["100 ms of latency", "500 ms of reordering"]);
 });
 
+test("a deadly mix of faults gets few seeds, and the links of its runs are not blamed", () => {
+  const isDeadly = ({ faults }: Network) => faults.includes("kill");
+  const { survival, networks } = runSweep(isDeadly);
+  expect(networks.filter(isDeadly).length).toBeLessThan(50);
+  const hasKeptFirstDraw = (network: Network, seed: number) =>
+    isDeadly(drawNetwork(seed, 0)) || isDeepStrictEqual(network, drawNetwork(seed, 0));
+  expect(networks.every(hasKeptFirstDraw)).toBe(true);
+  expect(survival.listDeadlySettings().map(({ setting }) => setting)).toEqual(["2 kinds of fault every 1 s"]);
+});
+
 test("a program that never dies gets the first draw of every seed", () => {
   const { networks } = runSweep(() => false);
   expect(networks).toEqual(networks.map((_, seed) => drawNetwork(seed, 0)));
@@ -40,5 +54,5 @@ test("a program that never dies gets the first draw of every seed", () => {
 
 test("a program that is always dead still gets every network", () => {
   const { networks } = runSweep(() => true);
-  expect(new Set(networks.slice(500).map((network) => JSON.stringify(network))).size).toBe(18);
+  expect(new Set(networks.slice(500).map((network) => JSON.stringify(network))).size).toBe(54);
 });

@@ -9,7 +9,10 @@
 import type { TestOptions } from "@gossip-glomers/engine";
 import { Random } from "@gossip-glomers/simulator";
 
-export type Network = Pick<TestOptions, "latencyMs" | "loss" | "reorderMs" | "slowMs">;
+export type Network = Pick<
+  TestOptions,
+  "latencyMs" | "loss" | "reorderMs" | "slowMs" | "nemesis" | "faults" | "nemesisIntervalSeconds"
+>;
 
 export interface SettingRecord {
   /** For example `100 ms of latency`. */
@@ -27,7 +30,9 @@ export class NetworkSurvival {
   readonly #records = new Map<string, SettingRecord>();
 
   add(network: Network, isDead: boolean): void {
-    for (const setting of listSettings(network)) {
+    // Several kinds of outage can kill a cluster at any latency, so such a run says nothing about the links.
+    const outageSettings = listOutageSettings(network);
+    for (const setting of outageSettings.length > 0 ? outageSettings : listLinkSettings(network)) {
       const { runs, deadRuns } = this.#records.get(setting) ?? { runs: 0, deadRuns: 0 };
       this.#records.set(setting, { setting, runs: runs + 1, deadRuns: deadRuns + Number(isDead) });
     }
@@ -49,7 +54,8 @@ export class NetworkSurvival {
   }
 
   #computeAcceptance(network: Network): number {
-    const records = listSettings(network).flatMap((setting) => this.#records.get(setting) ?? []);
+    const settings = [...listOutageSettings(network), ...listLinkSettings(network)];
+    const records = settings.flatMap((setting) => this.#records.get(setting) ?? []);
     const survival = Math.min(1, ...records.map(estimateSurvival));
     return Math.max(MIN_ACCEPTANCE, survival ** SURVIVAL_EXPONENT);
   }
@@ -60,7 +66,13 @@ function estimateSurvival({ runs, deadRuns }: SettingRecord): number {
   return 1 - deadRuns / (runs + 1);
 }
 
-function listSettings({ latencyMs, loss, reorderMs, slowMs }: Network): readonly string[] {
+/** A single kind of outage is no setting, because every kind must get its turn. */
+function listOutageSettings({ nemesis, faults, nemesisIntervalSeconds }: Network): readonly string[] {
+  const outages = [...nemesis, ...faults].filter((kind) => kind !== "clock");
+  return outages.length > 1 ? [`${outages.length} kinds of fault every ${nemesisIntervalSeconds} s`] : [];
+}
+
+function listLinkSettings({ latencyMs, loss, reorderMs, slowMs }: Network): readonly string[] {
   const settings = [`${latencyMs} ms of latency`];
   if (loss > 0) settings.push(`a loss of ${loss}`);
   if (reorderMs > 0) settings.push(`${reorderMs} ms of reordering`);

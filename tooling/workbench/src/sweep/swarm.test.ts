@@ -116,11 +116,35 @@ test("simulate accepts every fault of a sweep", () => {
   expectTypeOf<FaultName>().toEqualTypeOf<SweepFault>();
 });
 
-test("two in five runs of a sweep have one kind of fault, and the others four on average", () => {
-  const runs = SEEDS.map((seed) => drawnFaults(seed, { isTargeted: true, nodeCounts: [3] }));
-  const singles = runs.filter(({ size }) => size === 1);
-  expect(singles.length / runs.length).toBeCloseTo(0.4, 1);
-  expect(new Set(singles.flatMap((faults) => [...faults]))).toEqual(new Set(SWEEP_FAULTS));
-  const counts = runs.map(({ size }) => size).filter((size) => size !== 1);
-  expect(counts.reduce((sum, count) => sum + count) / counts.length).toBeCloseTo(4, 0);
+const drawTargeted = (seed: number) => drawnFaults(seed, { isTargeted: true, nodeCounts: [3] });
+
+function listDisruptive(faults: ReadonlySet<SweepFault>): readonly SweepFault[] {
+  return [...faults].filter((fault) => fault !== "duplicate" && fault !== "clock");
+}
+
+test("every run of a sweep has a disruptive fault, and over half have only one", () => {
+  const counts = SEEDS.map((seed) => listDisruptive(drawTargeted(seed)).length);
+  expect(Math.min(...counts)).toBe(1);
+  expect(counts.filter((count) => count === 1).length / counts.length).toBeCloseTo(0.6, 1);
+  expect(Math.max(...counts)).toBeGreaterThan(3);
+});
+
+test("each disruptive fault occurs alone, and also with only duplicates or clocks", () => {
+  const mixes = new Set(SEEDS.map((seed) => [...drawTargeted(seed)].sort().join()));
+  for (const fault of listDisruptive(new Set(SWEEP_FAULTS))) {
+    for (const mix of [[fault], [fault, "duplicate"], [fault, "clock"]])
+      expect(mixes).toContain(mix.sort().join());
+  }
+});
+
+test("any 20 seeds in a row have every disruptive fault", () => {
+  const runs = SEEDS.map((seed) => listDisruptive(drawTargeted(seed)));
+  for (let first = 0; first + 20 <= runs.length; first++)
+    expect(new Set(runs.slice(first, first + 20).flat()).size, `from ${first}`).toBe(9);
+});
+
+test("a sweep with no disruptive fault draws each of its faults independently", () => {
+  const faults: SweepFault[] = ["duplicate", "clock"];
+  const mixes = SEEDS.slice(0, 50).map((seed) => [...drawnFaults(seed, { isTargeted: true, faults })].join());
+  expect(new Set(mixes).size).toBe(4);
 });

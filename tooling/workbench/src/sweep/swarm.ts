@@ -3,7 +3,8 @@
  *
  * Each fault is enabled at random, independently of the others. Runs that always have every fault rarely
  * reach the states that a single fault leads to: heavy message loss, for example, masks the effect of
- * reordering. For the same reason, many runs of a sweep have one kind of fault only.
+ * reordering. For the same reason, a sweep in virtual time gives each run a main fault, and often no other
+ * that could mask it.
  *
  * A run is drawn as arguments of `glomers test`, so the sweep and its replay command cannot diverge. The
  * labels passed to `split` determine the random streams: changing one changes the run of every seed.
@@ -47,11 +48,23 @@ const FAULT_PROBABILITIES: {
   bin: { partition: 0.75, others: 0.2 },
 };
 
-/** With more kinds of fault than this in most runs, a cluster seldom gets far enough to go wrong. */
-const MEAN_FAULT_KINDS = 4;
+/**
+ * The faults that take messages or nodes away, and can therefore mask each other. The kinds of a family lead to
+ * similar states, so they share one turn as a run's main fault. `duplicate` and `clock` take nothing away.
+ */
+const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
+  ["partition", "one-way"],
+  ["pause", "kill"],
+  ["power-loss"],
+  ["straggle"],
+  ["loss", "reorder", "slow"],
+];
 
-/** The share of a sweep's runs in virtual time that have one kind of fault only. */
-const SINGLE_FAULT_SHARE = 0.4;
+/** The share of a sweep's runs in virtual time whose main fault is their only disruptive one. */
+const SINGLE_FAULT_SHARE = 0.5;
+
+/** The probability of each further disruptive fault in the other runs. With more, a cluster seldom works at all. */
+const FURTHER_FAULT_PROBABILITY = 0.2;
 
 /**
  * The mean interval between faults, as a fraction of the main phase. A fault that lasted the whole phase,
@@ -81,8 +94,8 @@ export interface SweepRange {
   /** Whether the subject is a Go program in virtual time. */
   readonly isPreemptible?: boolean;
   /**
-   * Whether early seeds have several nodes, and many runs in virtual time aim their faults, or have only one
-   * kind. `simulate` goes without, because its users' tests name seeds.
+   * Whether early seeds have several nodes, and many runs in virtual time aim their faults, and all have a main
+   * one. `simulate` goes without, because its users' tests name seeds.
    */
   readonly isTargeted?: boolean;
   readonly nodeCounts: readonly number[];
@@ -107,7 +120,7 @@ export function drawRun(range: SweepRange, seed: number, attempt = 0): readonly 
   // A separate stream, so that these draws do not affect what the run itself draws from the seed.
   const swarm = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
   const nodeCount = drawNodeCount(range, seed, swarm.split("node count"));
-  const faults = drawFaults(range, swarm);
+  const faults = drawFaults(range, seed, swarm);
 
   const args = ["-w", workload, ...toSubjectArguments(subject)];
   args.push("--node-count", String(nodeCount));
@@ -144,18 +157,39 @@ function drawNodeCount({ nodeCounts, isTargeted }: SweepRange, seed: number, ran
   return count === 1 && needsCluster ? random.choice(clusters) : count;
 }
 
-function drawFaults({ faults, subject, isTargeted }: SweepRange, swarm: Random): Set<SweepFault> {
+function drawFaults(
+  { faults, subject, isTargeted }: SweepRange,
+  seed: number,
+  swarm: Random,
+): Set<SweepFault> {
   // A user who asks for a single fault wants it in every run.
   if (faults.length === 1) return new Set(faults);
-  const single = swarm.split("single fault");
-  const mayBeSingle = isTargeted === true && subject.kind === "module" && faults.length > 0;
-  if (mayBeSingle && single.float() < SINGLE_FAULT_SHARE) return new Set([single.choice(faults)]);
   const probabilities = FAULT_PROBABILITIES[subject.kind];
-  const others =
-    isTargeted === true
-      ? Math.min(probabilities.others, MEAN_FAULT_KINDS / faults.length)
-      : probabilities.others;
-  return new Set(faults.filter((fault) => swarm.split(fault).float() < (probabilities[fault] ?? others)));
+  const mainFault =
+    isTargeted === true && subject.kind === "module" ? drawMainFault(faults, seed) : undefined;
+  const isSingle = swarm.split("single fault").float() < SINGLE_FAULT_SHARE;
+  const getProbability = (fault: SweepFault): number => {
+    const isDisruptive = DISRUPTIVE_FAMILIES.some((family) => family.includes(fault));
+    if (mainFault === undefined || !isDisruptive) return probabilities[fault] ?? probabilities.others;
+    if (fault === mainFault) return 1;
+    return isSingle ? 0 : FURTHER_FAULT_PROBABILITY;
+  };
+  return new Set(faults.filter((fault) => swarm.split(fault).float() < getProbability(fault)));
+}
+
+/**
+ * The families take turns, and so do the kinds of each, since independent draws can leave one out for dozens of
+ * seeds. Returns undefined if no fault is disruptive.
+ */
+function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault | undefined {
+  const families = DISRUPTIVE_FAMILIES.map((family) => family.filter((fault) => faults.includes(fault)));
+  const enabledFamilies = families.filter((family) => family.length > 0);
+  if (enabledFamilies.length === 0) return undefined;
+  const round = Math.floor(seed / enabledFamilies.length);
+  // In a fixed order, a shard could get the same family in every turn.
+  const order = Random.fromSeed(round).split("families").shuffle(enabledFamilies);
+  const family = order[seed % order.length];
+  return family?.[round % family.length];
 }
 
 /** Some bugs need concurrent clients on one node, and others are masked by them. */
