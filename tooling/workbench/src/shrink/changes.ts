@@ -76,8 +76,16 @@ export function withReliableNetwork(options: TestOptions): TestOptions {
 
 /** Whether the network draws a random number for each message, so that one message less changes all later ones. */
 export function hasRandomNetwork(options: TestOptions): boolean {
-  const { loss, duplicate, reorderMs, latencyMs, latencyDistribution } = options;
-  return loss > 0 || duplicate > 0 || reorderMs > 0 || (latencyMs > 0 && latencyDistribution !== "constant");
+  const { loss, duplicate, reorderMs } = options;
+  return loss > 0 || duplicate > 0 || reorderMs > 0 || hasRandomLatency(options);
+}
+
+export function hasRandomLatency({ latencyMs, latencyDistribution }: TestOptions): boolean {
+  return latencyMs > 0 && latencyDistribution !== "constant";
+}
+
+export function withoutFinalPhase(options: TestOptions): TestOptions {
+  return { ...options, finalPhase: false };
 }
 
 export function withLatency(options: TestOptions, latencyMs: number): TestOptions {
@@ -132,6 +140,12 @@ export function withShorterGaps(options: TestOptions, maxGapSeconds: number): Te
     moved.set(time, newTime);
   }
   return mapTimes(options, (time) => moved.get(time) ?? time);
+}
+
+/** Moves the whole script forward, so that its first event is no later than `startSeconds`. */
+export function withEarlierStart(options: TestOptions, startSeconds: number): TestOptions {
+  const idle = (listEventTimes(options)[0] ?? 0) - seconds(startSeconds);
+  return idle > 0 ? mapTimes(options, (time) => time - idle) : options;
 }
 
 /** Rounds all times, in seconds, to `digits` decimal places. */

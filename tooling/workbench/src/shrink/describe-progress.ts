@@ -1,5 +1,5 @@
 /** Words what shrinking achieved, and how to go on if it ran out of time. */
-import { formatRunSize, type RunSize } from "./shrink.ts";
+import { formatRunSize, type RunSize } from "./size.ts";
 
 export interface ShrinkProgress {
   readonly seed: number;

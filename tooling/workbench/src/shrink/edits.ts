@@ -5,7 +5,7 @@
  * been accepted, and does nothing if its target is gone.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
-import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
+import { groupBy } from "@gossip-glomers/history";
 import type { ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
 import {
@@ -23,17 +23,37 @@ import { findCitedTimes, findFailureTime } from "./extract-script.ts";
 
 export type Edit = (options: TestOptions) => TestOptions;
 
-/** A report cites the last case of a failure as readily as the first, so earlier ends are tried too. */
-const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 3 / 4];
+/**
+ * A report cites the last case of a failure as readily as the first, so earlier ends are tried too. Together they
+ * cost less than one whole run.
+ */
+const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2];
+
+/** A failure often needs some of the operations just before it. These fractions of them are tried. */
+const KEPT_FRACTIONS = [0, 1 / 16, 1 / 4];
+
+const LINK_VERBS: ReadonlySet<ScriptedFault["verb"]> = new Set(["lose", "repeat", "delay"]);
 
 /** Ends the run before, at, or soon after its failure. */
 export function listTimeCuts(run: CompletedRun): readonly Edit[] {
-  const failedAt = Math.min(findFailureTime(run), run.options.timeLimitSeconds * 1e9) + 1;
-  const ends: Nanoseconds[] = [...END_FRACTIONS, 1, 5 / 4].map((fraction) => Math.ceil(fraction * failedAt));
-  return ends.map((end) => (options) => withEndAt(options, end));
+  return [...END_FRACTIONS, 1, 5 / 4].map((fraction) => cutTime(run, fraction));
 }
 
-/** Removes the randomness of the network: all of it, and then one kind at a time. */
+/** Ends the run at a fraction of the time until its failure. */
+export function cutTime(run: CompletedRun, fraction: number): Edit {
+  const failedAt = Math.min(findFailureTime(run), run.options.timeLimitSeconds * 1e9) + 1;
+  return (options) => withEndAt(options, Math.ceil(fraction * failedAt));
+}
+
+/** Keeps the operations that the finding cites, and at most the last few of the others. */
+export function listWitnessEdits(run: CompletedRun): readonly Edit[] {
+  const { others } = partitionOperations(run);
+  return KEPT_FRACTIONS.map((kept) =>
+    removeOperations(others.slice(0, Math.ceil((1 - kept) * others.length))),
+  );
+}
+
+/** Removes the randomness of the network and of preemption: all of it, and then one kind at a time. */
 export function listNetworkEdits(): readonly Edit[] {
   const withConstantLatency: Edit = (options) => withLatency(options, options.latencyMs);
   const resets: readonly Partial<TestOptions>[] = [
@@ -42,25 +62,32 @@ export function listNetworkEdits(): readonly Edit[] {
     { reorderMs: 0 },
     { slowMs: new Map() },
   ];
+  const withoutPreemption: Edit = (options) =>
+    options.preemptMs === null ? options : { ...options, preemptMs: 0 };
   return [
+    (options) => withoutPreemption(withConstantLatency(withReliableNetwork(options))),
     (options) => withConstantLatency(withReliableNetwork(options)),
     withConstantLatency,
     ...resets.map(
       (reset): Edit =>
         (options) => ({ ...options, ...reset }),
     ),
-    (options) => (options.preemptMs === null ? options : { ...options, preemptMs: 0 }),
+    withoutPreemption,
   ];
 }
 
 /** Lists every way to make a script smaller. At each size of chunk, faults go before operations. */
 export function listRemovals(run: CompletedRun): readonly Edit[] {
   const { faults } = getScript(run.options);
-  const faultLevels = listChunkLevels(faults).map((chunks) => chunks.map(removeFaults));
-  const operationLevels = listOperationLevels(run);
+  const levelsByKind = [
+    listChunkLevels(faults).map((chunks) => chunks.map(removeFaults)),
+    ...listMergeLevels(faults),
+    listOperationLevels(run),
+  ];
+  const depth = Math.max(...levelsByKind.map(({ length }) => length));
   const edits: Edit[] = [];
-  for (let level = 0; level < Math.max(faultLevels.length, operationLevels.length); level += 1) {
-    edits.push(...(faultLevels[level] ?? []), ...(operationLevels[level] ?? []));
+  for (let level = 0; level < depth; level += 1) {
+    for (const levels of levelsByKind) edits.push(...(levels[level] ?? []));
   }
   return [
     ...edits,
@@ -104,14 +131,58 @@ export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
 /** The operations that the finding cites are often enough, and seldom needless. So they go last. */
 function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   const { operations } = getScript(run.options);
-  const citedTimes = findCitedTimes(run);
-  const cited = operations.filter(({ at }) => citedTimes.has(at));
-  const others = operations.filter(({ at }) => !citedTimes.has(at));
+  const { cited, others } = partitionOperations(run);
   const [whole = [], ...parts] = listChunkLevels(others);
   // A whole type of operation, such as the reads, is often irrelevant.
   const types = [...groupBy(others, ({ f }) => f).values()];
   const levels = [[operations, ...whole, ...types], ...parts, ...listChunkLevels(cited)];
   return levels.map((chunks) => chunks.map(removeOperations));
+}
+
+function partitionOperations(run: CompletedRun): Record<"cited" | "others", readonly ScriptedOperation[]> {
+  const { operations } = getScript(run.options);
+  const citedTimes = findCitedTimes(run);
+  return {
+    cited: operations.filter(({ at }) => citedTimes.has(at)),
+    others: operations.filter(({ at }) => !citedTimes.has(at)),
+  };
+}
+
+/**
+ * Lists levels of merges for each verb of faults on links. A stalled node has a line for each link, and a pinned
+ * network one for each message. A failure may need every one of them, and yet one line can say it.
+ */
+function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
+  const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));
+  return [...groupBy(onLinks, ({ verb }) => verb).values()].map((group) =>
+    listChunkLevels(group).map((chunks) => chunks.map(mergeFaults)),
+  );
+}
+
+function isLink(target: string): boolean {
+  return target.includes("->");
+}
+
+/** Replaces faults of one verb by one that covers their times and links, with their longest delay. */
+function mergeFaults(chunk: readonly ScriptedFault[]): Edit {
+  const members = new Set(chunk);
+  return (options) => {
+    const { faults, operations } = getScript(options);
+    const [first, ...rest] = faults.filter((each) => members.has(each));
+    if (first === undefined || rest.length === 0) return options;
+    const merged = rest.reduce(coverBoth, first);
+    const kept = faults.filter((each) => each === first || !members.has(each));
+    return withScript(options, { faults: kept.map((each) => (each === first ? merged : each)), operations });
+  };
+}
+
+function coverBoth(a: ScriptedFault, b: ScriptedFault): ScriptedFault {
+  return {
+    ...((b.delayMs ?? 0) > (a.delayMs ?? 0) ? b : a),
+    from: Math.min(a.from, b.from),
+    to: Math.max(a.to, b.to),
+    targets: [...new Set([...a.targets, ...b.targets])],
+  };
 }
 
 /**

@@ -12,11 +12,12 @@ const RANDOM_NETWORK_SIZE = 4;
 const MAX_KEPT_IMPROVEMENTS = 3;
 
 /** The most copies of one candidate in a batch. */
-const MAX_ATTEMPTS = 6;
+const MAX_COPIES = 6;
 
 interface Candidate {
   readonly edit: Edit;
   readonly options: TestOptions;
+  readonly seed: number;
 }
 
 interface Success {
@@ -24,7 +25,16 @@ interface Success {
   readonly run: CompletedRun;
 }
 
-/** A greedy search, which holds the simplest failing run so far. */
+/** An edit, and how far its seed is from that of the best run. */
+interface Attempt {
+  readonly edit: Edit;
+  readonly seedOffset: number;
+}
+
+/**
+ * A greedy search, which holds the simplest failing run so far. Where a method takes `seeds`, it tries the edits
+ * with that many in turn, starting with the run's own.
+ */
 export class Search {
   best: CompletedRun;
   readonly improvements: CompletedRun[] = [];
@@ -48,17 +58,17 @@ export class Search {
   }
 
   /** Removing one thing can make another removable, so the edits are listed anew until none is accepted. */
-  async repeatUntilMinimal(listEdits: (run: CompletedRun) => readonly Edit[]): Promise<void> {
+  async repeatUntilMinimal(listEdits: (run: CompletedRun) => readonly Edit[], seeds = 1): Promise<void> {
     let before: CompletedRun;
     do {
       before = this.best;
-      await this.applyEach(listEdits(before));
+      await this.applyEach(listEdits(before), seeds);
     } while (this.best !== before);
   }
 
   /** Keeps every edit after which the run still fails. */
-  async applyEach(edits: readonly Edit[]): Promise<void> {
-    const queue = [...edits];
+  async applyEach(edits: readonly Edit[], seeds = 1): Promise<void> {
+    const queue = listAttempts(edits, seeds);
     while (queue.length > 0) {
       const successes = await this.#tryBatch(queue);
       const [smallest, ...others] = successes.toSorted(
@@ -68,13 +78,13 @@ export class Search {
       this.accept(smallest.run);
       // The others have worked on the previous run, so they probably work on this one, and even all together.
       const promising = others.map(({ edit }) => edit);
-      if (promising.length > 0) queue.unshift(combine(promising), ...promising);
+      if (promising.length > 0) queue.unshift(...listAttempts([combine(promising), ...promising], 1));
     }
   }
 
   /** Keeps the first edit after which the run still fails, and returns whether there was one. */
   async applyFirst(edits: readonly Edit[]): Promise<boolean> {
-    const queue = [...edits];
+    const queue = listAttempts(edits, 1);
     while (queue.length > 0) {
       const [first] = await this.#tryBatch(queue);
       if (first === undefined) continue;
@@ -85,33 +95,43 @@ export class Search {
   }
 
   /** Takes edits from the queue, runs them concurrently, and returns those after which the run fails. */
-  async #tryBatch(queue: Edit[]): Promise<readonly Success[]> {
-    const { options: current, seed } = this.best;
-    this.#tried.add(formatCommand(current));
+  async #tryBatch(queue: Attempt[]): Promise<readonly Success[]> {
+    const current = formatCommand(this.best.options);
     const batch: Candidate[] = [];
     while (batch.length < this.#trials.batchSize) {
-      const edit = queue.shift();
-      if (edit === undefined) break;
-      const options = edit(current);
+      const attempt = queue.shift();
+      if (attempt === undefined) break;
+      const { edit, seedOffset } = attempt;
+      const options = edit(this.best.options);
       const command = formatCommand(options);
-      if (this.#tried.has(command)) continue;
+      const seed = (this.best.seed + seedOffset) % 2 ** 32;
+      const key = `${command} --seed ${seed}`;
+      if (command === current || this.#tried.has(key)) continue;
       if (this.#trials.mustStop()) {
         queue.length = 0;
         break;
       }
-      this.#tried.add(command);
-      batch.push({ edit, options });
+      this.#tried.add(key);
+      batch.push({ edit, options, seed });
     }
-    // In real time a failure may need luck, so the places that are left in a batch go to further attempts.
-    const attempts = Math.min(MAX_ATTEMPTS, Math.floor(this.#trials.batchSize / batch.length));
+    // In real time a failure may need luck, so the places that are left in a batch go to further copies.
+    const copies = Math.min(MAX_COPIES, Math.floor(this.#trials.batchSize / batch.length));
     const successes: (Success | null)[] = await Promise.all(
-      batch.map(async ({ edit, options }) => {
-        const [run] = await this.#trials.repeat({ options, seed }, attempts);
+      batch.map(async ({ edit, options, seed }) => {
+        const [run] = await this.#trials.repeat({ options, seed }, copies);
         return run === undefined ? null : { edit, run };
       }),
     );
     return successes.filter((success) => success !== null);
   }
+}
+
+function listAttempts(edits: readonly Edit[], seeds: number): Attempt[] {
+  const attempts: Attempt[] = [];
+  for (let seedOffset = 0; seedOffset < seeds; seedOffset += 1) {
+    for (const edit of edits) attempts.push({ edit, seedOffset });
+  }
+  return attempts;
 }
 
 function combine(edits: readonly Edit[]): Edit {

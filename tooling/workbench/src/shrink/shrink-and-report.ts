@@ -22,7 +22,8 @@ import {
 } from "./regression-test.ts";
 import { showsSameFailure } from "./same-failure.ts";
 import { shortenReplayCommand } from "./script-file.ts";
-import { FINAL_REPEATS, measureRun, shrink } from "./shrink.ts";
+import { FINAL_REPEATS, shrink } from "./shrink.ts";
+import { measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
 /** In real time, the search gets this fraction of the budget. The rest is for repeating the finalists. */

@@ -5,12 +5,12 @@
  * starting points (small-runs.ts). In real time, the last results are repeated, to see how often they fail.
  */
 
-import type { TestOptions } from "@gossip-glomers/engine";
-import { isRecord, type Run } from "@gossip-glomers/history";
+import { isRecord } from "@gossip-glomers/history";
 import type { CompletedRun, TestCase } from "../run/run-case.ts";
-import { getScript } from "./changes.ts";
-import { extractScript, getRun } from "./extract-script.ts";
+import { getScript, withoutFinalPhase } from "./changes.ts";
+import { getRun } from "./extract-script.ts";
 import { listSimplifications, simplify } from "./simplify.ts";
+import { isWithinSize, measureRun } from "./size.ts";
 import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
 
@@ -26,46 +26,36 @@ interface ShrinkResult {
   readonly failures: number | null;
 }
 
-/** Returns the smallest run found with the same cause, which may be the original. */
-export async function shrink(original: CompletedRun, trials: Trials): Promise<ShrinkResult> {
-  const found = await dropNeedlessFinalPhase(original, trials);
+/** Returns the smallest run found with the same cause. It has no more nodes, operations or faults than the original. */
+export async function shrink(found: CompletedRun, trials: Trials): Promise<ShrinkResult> {
   if (!trials.isDeterministic) {
     const finalists = await listSimplifications(found, trials);
     return (await pickReliableRun(finalists, trials)) ?? { run: found, failures: null };
   }
-  let smallest = await simplify(found, trials);
+  const limit = measureRun(getRun(found.outcome), found.options);
+  let smallest = await simplify(found, trials, limit);
   // A random run would lose the scenario that the user wrote.
   if (getScript(found.options).operations.length > 0) return { run: smallest, failures: null };
 
+  const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
   // A bug that happened to show in the final reads may show in a smaller run without them.
-  const starts = mayFailWithoutFinalPhase(found) ? [found, withoutFinalPhase(found)] : [found];
+  if (!smallest.options.finalPhase || mayFailWithoutFinalPhase(found))
+    starts.push({ options: withoutFinalPhase(found.options), seed: found.seed });
   for (const start of starts) {
     let count = 0;
     for await (const run of findSmallFailures(start, trials)) {
-      const small = await simplify(run, trials);
-      if (totalSize(small) < totalSize(smallest)) smallest = small;
+      const small = await simplify(run, trials, limit);
+      if (isWithinSize(small, limit) && totalSize(small) < totalSize(smallest)) smallest = small;
       if (++count === MAX_STARTING_RUNS) break;
     }
   }
   return { run: smallest, failures: null };
 }
 
-/** The final phase adds operations to every candidate, and seconds in real time. It stays if the failure needs it. */
-async function dropNeedlessFinalPhase(found: CompletedRun, trials: Trials): Promise<CompletedRun> {
-  if (!found.options.finalPhase || found.outcome.kind === "crashed") return found;
-  const { run, findings } = found.outcome.judged;
-  if (findings[0]?.operations.some((index) => run.history[index]?.final === true)) return found;
-  return (await trials.tryCandidate(withoutFinalPhase(found))) ?? found;
-}
-
 /** Whether a run has a final phase, and no node has left a question of it open. */
 function mayFailWithoutFinalPhase({ outcome }: CompletedRun): boolean {
   const finalPhase = outcome.results["final-phase"];
   return isRecord(finalPhase) && finalPhase["valid?"] === true;
-}
-
-function withoutFinalPhase({ options, seed }: TestCase): TestCase {
-  return { options: { ...options, finalPhase: false }, seed };
 }
 
 /**
@@ -95,40 +85,4 @@ const MESSAGES_PER_LINE = 5;
 function totalSize({ outcome, options }: CompletedRun): number {
   const { nodes, operations, faults, messages } = measureRun(getRun(outcome), options);
   return nodes + operations + faults + messages / MESSAGES_PER_LINE;
-}
-
-/** Every run has these messages, so they do not count towards its size. */
-const SETUP_MESSAGE_TYPES: ReadonlySet<unknown> = new Set(["init", "init_ok", "topology", "topology_ok"]);
-
-export interface RunSize {
-  readonly nodes: number;
-  readonly operations: number;
-  readonly faults: number;
-  readonly messages: number;
-}
-
-export function measureRun(run: Run, options: TestOptions): RunSize {
-  const { nodes, loss, duplicate, reorderMs, slowMs } = options;
-  const networkFaults = [loss, duplicate, reorderMs, slowMs.size].filter((amount) => amount > 0);
-  return {
-    nodes: nodes.length,
-    operations: run.history.filter(({ type }) => type === "invoke").length,
-    faults: networkFaults.length + countTimedFaults(run, options),
-    messages: [...run.messages.values()].filter(
-      ({ body }) => !SETUP_MESSAGE_TYPES.has(Reflect.get(Object(body), "type")),
-    ).length,
-  };
-}
-
-/** Counts each partition, kill and pause, so that a random run and its script have the same size. */
-function countTimedFaults(run: Run, options: TestOptions): number {
-  const hasRandomFaults = options.nemesis.length > 0 || options.faults.length > 0;
-  return (hasRandomFaults ? extractScript(run, options) : getScript(options)).faults.length;
-}
-
-/** `3 nodes, 4 operations, 1 fault, 13 messages` */
-export function formatRunSize(size: RunSize): string {
-  return Object.entries(size)
-    .map(([noun, count]) => `${count} ${count === 1 ? noun.slice(0, -1) : noun}`)
-    .join(", ");
 }

@@ -7,27 +7,43 @@
  *
  * 1. End the run at its failure.
  * 2. Replace the random operations and faults by a script of those that occurred.
- * 3. Take the randomness out of the network, or else pin it (pin-network.ts).
- * 4. Remove faults, operations and nodes.
- * 5. Round the times.
+ * 3. Take the randomness out of the network.
+ * 4. Keep only the operations that the report cites. If that works, all later trials are cheap.
+ * 5. Remove and merge faults, and remove operations and nodes, on a pinned network if it is still random
+ *    (pin-network.ts).
+ * 6. Round the times.
  *
- * The seed stays, so each node keeps its random numbers. The recovery time stays too: a shorter one would make
- * a slow node look like one that loses data.
+ * A node draws its random numbers in turn, so with one request less, another node may win an election, and the
+ * script's faults miss it. No script can prevent that. So once step 5 is stuck, it tries other seeds too.
+ *
+ * The recovery time stays: a shorter one would make a slow node look like one that loses data.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import type { ScriptedFault } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-case.ts";
-import { countLines, getScript, hasRandomNetwork, withLatency, withScript } from "./changes.ts";
 import {
+  countLines,
+  getScript,
+  hasRandomNetwork,
+  withEarlierStart,
+  withLatency,
+  withoutFinalPhase,
+  withScript,
+} from "./changes.ts";
+import {
+  cutTime,
+  type Edit,
   listNetworkEdits,
   listOperationRemovals,
   listRemovals,
   listTimeCuts,
+  listWitnessEdits,
   TIDYING_EDITS,
 } from "./edits.ts";
 import { extractScript, getRun } from "./extract-script.ts";
 import { pinNetwork } from "./pin-network.ts";
 import { formatCommand, measureSize, Search } from "./search.ts";
+import { isWithinSize, measureRun, type RunSize } from "./size.ts";
 import type { Trials } from "./trials.ts";
 
 /** The script becomes part of the replay command. Beyond this size, the original seed is more practical. */
@@ -39,39 +55,80 @@ const MAX_PINNED_LINES = 3000;
 /** Any latency above 0 separates the messages of a causal chain in time. */
 const SMALL_LATENCY_MS = 10;
 
-/** Returns the simplest run found, which may be the original. */
-export async function simplify(found: CompletedRun, trials: Trials): Promise<CompletedRun> {
-  return (await listSimplifications(found, trials)).at(-1) ?? found;
+/** Most clusters have elected a leader by then. */
+const WARM_UP_SECONDS = 1;
+
+/** With this many seeds, a given node of three wins an election at least once in nine cases of ten. */
+const SEEDS_PER_EDIT = 6;
+
+/**
+ * Returns the simplest run found in virtual time, which may be `found`.
+ *
+ * @param limit - no simplification may be larger
+ */
+export async function simplify(
+  found: CompletedRun,
+  trials: Trials,
+  limit: RunSize = measureRun(getRun(found.outcome), found.options),
+): Promise<CompletedRun> {
+  const search = new Search(found, trials);
+  await search.applyFirst(listFirstCuts(found));
+  const unscripted = search.best;
+  if (!(await convertToScript(search))) return unscripted;
+  await search.applyEach(listNetworkEdits());
+  await search.applyFirst(listWitnessEdits(search.best));
+  await reduceWithPinnedNetwork(search, limit);
+  await search.repeatUntilMinimal(listReductions);
+  await search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT);
+  await search.applyFirst(listTimeCuts(search.best));
+  // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
+  if (hasRandomNetwork(search.best.options)) {
+    if (search.best.options.latencyMs === 0)
+      await search.applyFirst([(options) => withLatency(options, SMALL_LATENCY_MS)]);
+    await reduceWithPinnedNetwork(search, limit);
+  }
+  for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
+  const results = isTooLong(search.best, found) ? [unscripted] : [search.best, unscripted];
+  return results.find((run) => isWithinSize(run, limit)) ?? found;
 }
 
-/** Returns the last few failing runs on the way to the simplest, which is the last. */
+/** Returns the last few failing runs in real time on the way to the simplest, which is the last. */
 export async function listSimplifications(
   found: CompletedRun,
   trials: Trials,
 ): Promise<readonly CompletedRun[]> {
-  const { isDeterministic } = trials;
-  // In real time, a trial of the whole script would take a large part of the budget, and prove little.
-  const search = new Search(
-    isDeterministic ? found : { ...found, options: toScriptedOptions(found) },
-    trials,
-  );
-  if (isDeterministic) await search.applyFirst(listTimeCuts(found));
-  const unscripted = [...search.improvements];
-  if (isDeterministic) {
-    if (!(await convertToScript(search))) return unscripted;
-    await search.applyEach(listNetworkEdits());
-    await reduceWithPinnedNetwork(search);
-  }
+  // A trial of the whole script would take a large part of the budget, and prove little.
+  const search = new Search({ ...found, options: toScriptedOptions(found) }, trials);
+  if (mayDropFinalPhase(found)) await search.applyFirst([withoutFinalPhase]);
   await search.repeatUntilMinimal((run) => [...listTimeCuts(run), ...listRemovals(run)]);
-  // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
-  if (isDeterministic && hasRandomNetwork(search.best.options)) {
-    if (search.best.options.latencyMs === 0)
-      await search.applyFirst([(options) => withLatency(options, SMALL_LATENCY_MS)]);
-    await reduceWithPinnedNetwork(search);
-  }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
-  const isTooLong = found.options.script === null && countLines(search.best.options) > MAX_SCRIPT_LINES;
-  return isTooLong ? unscripted : search.improvements;
+  return isTooLong(search.best, found) ? [] : search.improvements;
+}
+
+function isTooLong(simplified: CompletedRun, found: CompletedRun): boolean {
+  return found.options.script === null && countLines(simplified.options) > MAX_SCRIPT_LINES;
+}
+
+function listReductions(run: CompletedRun): readonly Edit[] {
+  return [cutTime(run, 1), (options) => withEarlierStart(options, WARM_UP_SECONDS), ...listRemovals(run)];
+}
+
+function listFirstCuts(found: CompletedRun): readonly Edit[] {
+  const cuts = listTimeCuts(found);
+  if (!mayDropFinalPhase(found)) return cuts;
+  const cutsWithoutFinalPhase = cuts.map(
+    (cut): Edit =>
+      (options) =>
+        withoutFinalPhase(cut(options)),
+  );
+  return [...cutsWithoutFinalPhase, withoutFinalPhase, ...cuts];
+}
+
+/** The final phase adds operations to every candidate, and seconds in real time. It stays if the failure needs it. */
+function mayDropFinalPhase({ options, outcome }: CompletedRun): boolean {
+  if (!options.finalPhase || outcome.kind === "crashed") return false;
+  const { run, findings } = outcome.judged;
+  return !findings[0]?.operations.some((index) => run.history[index]?.final === true);
 }
 
 /** Removes only operations, from a run that has a script. */
@@ -100,13 +157,14 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
 }
 
 /** Keeps the result only if it is smaller: "5 % are lost" is easier to understand than twenty lost messages. */
-async function reduceWithPinnedNetwork(search: Search): Promise<void> {
+async function reduceWithPinnedNetwork(search: Search, limit: RunSize): Promise<void> {
   const { outcome, options } = search.best;
   if (!hasRandomNetwork(options)) return;
   const pinned = pinNetwork(getRun(outcome), options);
   if (countLines(pinned) > MAX_PINNED_LINES) return;
   const branch = search.branch();
   if (!(await branch.applyFirst([() => pinned]))) return;
-  await branch.repeatUntilMinimal(listRemovals);
-  if (measureSize(branch.best.options) < measureSize(options)) search.accept(branch.best);
+  await branch.repeatUntilMinimal(listReductions);
+  const isSmaller = measureSize(branch.best.options) < measureSize(options);
+  if (isSmaller && isWithinSize(branch.best, limit)) search.accept(branch.best);
 }

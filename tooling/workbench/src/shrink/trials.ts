@@ -5,7 +5,13 @@
 
 import { availableParallelism } from "node:os";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import { type CompletedRun, runCase, type SharedRunConfig, type TestCase } from "../run/run-case.ts";
+import {
+  type CompletedRun,
+  runCase,
+  type SharedRunConfig,
+  type TestCase,
+  withSubjectDefaults,
+} from "../run/run-case.ts";
 
 /** Runs in real time mostly wait, so many share a core. */
 const REAL_TIME_RUNS_PER_CORE = 12;
@@ -75,6 +81,8 @@ export class Trials {
     if (this.isInterrupted) return null;
     this.count += 1;
     const result = await runCase(candidate, this.#setup);
-    return this.#showsFailure(result.outcome) ? result : null;
+    if (!this.#showsFailure(result.outcome)) return null;
+    // A guest's worker returns a copy of the options, but edits know the lines of a script by identity.
+    return { ...result, ...withSubjectDefaults(candidate, this.#setup.subject) };
   }
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
 import type { CompletedRun } from "../run/run-case.ts";
 import { getRun } from "../shrink/extract-script.ts";
-import { formatRunSize, measureRun } from "../shrink/shrink.ts";
+import { formatRunSize, measureRun } from "../shrink/size.ts";
 import { failureCause, findCrashSignature } from "./cause.ts";
 
 const FILE_NAME = "failure.json";

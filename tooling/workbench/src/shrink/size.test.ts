@@ -3,7 +3,7 @@ import { keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { withScript } from "./changes.ts";
 import { extractScript } from "./extract-script.ts";
-import { measureRun } from "./shrink.ts";
+import { measureRun } from "./size.ts";
 
 test("a run with random kills has as many faults as the script that repeats it", () => {
   const value = new Map([["n0", keyword("killed")]]);

@@ -1,0 +1,53 @@
+/** The size of a run, as the shrinker compares it and as reports state it. */
+import type { TestOptions } from "@gossip-glomers/engine";
+import type { Run } from "@gossip-glomers/history";
+import type { CompletedRun } from "../run/run-case.ts";
+import { getScript, hasRandomLatency } from "./changes.ts";
+import { extractScript, getRun } from "./extract-script.ts";
+
+/** Every run has these messages, so they do not count towards its size. */
+const SETUP_MESSAGE_TYPES: ReadonlySet<unknown> = new Set(["init", "init_ok", "topology", "topology_ok"]);
+
+export interface RunSize {
+  readonly nodes: number;
+  readonly operations: number;
+  readonly faults: number;
+  readonly messages: number;
+}
+
+export function measureRun(run: Run, options: TestOptions): RunSize {
+  return {
+    nodes: options.nodes.length,
+    operations: run.history.filter(({ type }) => type === "invoke").length,
+    faults: countNetworkFaults(options) + countTimedFaults(run, options),
+    messages: [...run.messages.values()].filter(
+      ({ body }) => !SETUP_MESSAGE_TYPES.has(Reflect.get(Object(body), "type")),
+    ).length,
+  };
+}
+
+/** The number of messages is not compared, because it changes with the timing of the same operations. */
+export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize): boolean {
+  const { nodes, operations, faults } = measureRun(getRun(outcome), options);
+  return nodes <= limit.nodes && operations <= limit.operations && faults <= limit.faults;
+}
+
+/** A random latency counts, because it reorders messages, and a script needs a `delay` to do the same. */
+function countNetworkFaults(options: TestOptions): number {
+  const { loss, duplicate, reorderMs, slowMs } = options;
+  const faults = [loss, duplicate, reorderMs, slowMs.size].filter((amount) => amount > 0);
+  return faults.length + (hasRandomLatency(options) ? 1 : 0);
+}
+
+/** Counts each partition, kill and pause, so that a random run and its script have the same size. */
+function countTimedFaults(run: Run, options: TestOptions): number {
+  const hasRandomFaults = options.nemesis.length > 0 || options.faults.length > 0;
+  return (hasRandomFaults ? extractScript(run, options) : getScript(options)).faults.length;
+}
+
+/** `3 nodes, 4 operations, 1 fault, 13 messages` */
+export function formatRunSize(size: RunSize): string {
+  return Object.entries(size)
+    .map(([noun, count]) => `${count} ${count === 1 ? noun.slice(0, -1) : noun}`)
+    .join(", ");
+}
