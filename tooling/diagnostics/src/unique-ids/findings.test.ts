@@ -63,6 +63,19 @@ What keeps two nodes from making the same id?
     expect(finding?.story.headline).toBe("n0 gave out the id 7 5 times.");
   });
 
+  test.each([
+    [7541554930457248000n, true],
+    ["7541554930457247744", true],
+    [7541554930457248001n, false],
+    [2 ** 52, false],
+  ])("asks about rounding only if the ids are floats above 2^53: %s", (id, isAsked) => {
+    const script = new Script();
+    for (const at of [0, 10])
+      script.operation(at, 0, "n0", "generate", null, { at: at + 4, type: "ok", value: id });
+    const [finding] = checkUniqueIds(runOfEvents(script.events), STRICT).findings;
+    expect(finding?.story.because.includes("2^53")).toBe(isAsked);
+  });
+
   describe("of ids that Maelstrom cannot compare", () => {
     const mixed = runWithIds([1, "a", 2]);
 

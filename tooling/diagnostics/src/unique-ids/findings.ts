@@ -1,6 +1,6 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
-import type { Operation, Run } from "@gossip-glomers/history";
+import type { Datum, Operation, Run } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { wereHandledConcurrently } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
@@ -20,18 +20,24 @@ export function explainUniqueIds(run: Run, analysis: UniqueIdsAnalysis, valid: V
   return incomparable === null ? duplicates : [...duplicates, ...explainIncomparable(run, incomparable)];
 }
 
-function explainDuplicates(run: Run, { duplicates }: UniqueIdsAnalysis): readonly Finding[] {
+function explainDuplicates(run: Run, { duplicates, acknowledged }: UniqueIdsAnalysis): readonly Finding[] {
   // An id becomes a duplicate when it is returned for the second time.
   const sorted = duplicates.toSorted((a, b) => (a[1]?.index ?? 0) - (b[1]?.index ?? 0));
-  const cases = sorted.map((operations) => () => buildDuplicateCase(run, operations));
+  const mayBeRounded = acknowledged.every(({ value }) => isLargeFloat(value));
+  const cases = sorted.map((operations) => () => buildDuplicateCase(run, operations, mayBeRounded));
   return buildFindings(run, "duplicate-id", "error", cases);
 }
 
 /** Ids are made inside a node, so the trace shows only who issued the first two, and whether a kill came between. */
-function findCause(run: Run, [first, second]: readonly Operation[]): CauseWithFaults | undefined {
+function findCause(
+  run: Run,
+  [first, second]: readonly Operation[],
+  mayBeRounded: boolean,
+): CauseWithFaults | undefined {
   const node = first && run.operationEvents.get(first.index)?.node;
   if (first === undefined || second === undefined || node === undefined) return undefined;
   if (first.value === null) return { facts: [], advice: phrase("advice-id-not-set") };
+  if (mayBeRounded) return { facts: [], advice: phrase("advice-id-may-be-rounded") };
   if (run.operationEvents.get(second.index)?.node !== node) {
     return { facts: [], advice: phrase("advice-ids-differ-between-nodes") };
   }
@@ -44,9 +50,18 @@ function findCause(run: Run, [first, second]: readonly Operation[]): CauseWithFa
   };
 }
 
+/** Whether an id is an integer above 2^53, or its digits, that a 64-bit float can hold. Most such integers are not. */
+function isLargeFloat(id: Datum): boolean {
+  const digits = typeof id === "bigint" || typeof id === "number" || typeof id === "string" ? String(id) : "";
+  const float = Number(digits);
+  if (!/^-?\d+$/.test(digits) || !Number.isFinite(float) || Number.isSafeInteger(float)) return false;
+  // A float is printed either in its shortest form or with its exact value.
+  return String(float) === digits || BigInt(float) === BigInt(digits);
+}
+
 /** @param operations all that returned the id */
-function buildDuplicateCase(run: Run, operations: readonly Operation[]): FindingCase {
-  const cause = findCause(run, operations);
+function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRounded: boolean): FindingCase {
+  const cause = findCause(run, operations, mayBeRounded);
   const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
   const issuers = operations.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
   const nodes = [...new Set(issuers)].sort();

@@ -28,6 +28,8 @@ export const ID_WORDING = {
     "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
 
   "advice-id-not-set": "Was it not set yet?",
+  "advice-id-may-be-rounded":
+    "Above 2^53, a 64-bit float drops an integer's low bits. Did the id pass through one, as in JavaScript or in decoded JSON? Or do its low bits never change?",
 
   "advice-ids-differ-between-nodes": "What keeps two nodes from making the same id?",
 
