@@ -4,7 +4,7 @@ import { DROP_CLAUSES } from "../wording/drops.ts";
 import { endSentence, formatTimes } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import type { BodyValue } from "../wording/phrase.ts";
-import { formatTime, formatTimeBefore } from "../wording/time.ts";
+import { formatRoughDuration, formatTime, formatTimeBefore } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
 
 export interface WriteName {
@@ -69,6 +69,15 @@ interface StaleRead {
   readonly time: Nanoseconds;
   /** The clients' key that the story is about. A long object is abbreviated to that field. */
   readonly key?: string;
+}
+
+interface OldMessage extends Message {
+  readonly node: string;
+  /** The time from its arrival to the reply, or null if the node replied at once. */
+  readonly wait: Nanoseconds | null;
+  /** How long before the operation began it was sent. */
+  readonly age: Nanoseconds;
+  readonly f: string;
 }
 
 export const CAUSE_WORDING = {
@@ -154,6 +163,11 @@ export const CAUSE_WORDING = {
   "advice-survive-crash": "Confirm a change only once it is stored where it survives a crash.",
 
   // Messages between nodes
+  "answered-after-old-message": ({ node, from, type, wait, age, f }: OldMessage): string => {
+    const when = wait === null ? "right" : formatRoughDuration(wait);
+    const message = type === "" ? "message" : `"${firstWords(type, 2)}"`;
+    return `${node} answered ${when} after ${from}'s ${message}, which was sent ${formatTimeBefore(age)} the ${f} began.`;
+  },
   "payload-unreadable": "What these messages carry cannot be read from the trace.",
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
   /**

@@ -17,6 +17,7 @@ import {
 } from "@gossip-glomers/checkers";
 import { lazily, type Run } from "@gossip-glomers/history";
 import { explainReadOfService } from "../causes/missed-write.ts";
+import { explainOldMessage } from "../causes/old-message.ts";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { buildCase } from "../finding/build-case.ts";
@@ -161,7 +162,12 @@ function findCause(
   if (stale.outcome === "ok" && isSameDatum(update.written, stale.expected)) return restart;
   const atService =
     stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
+  const known = atService ?? restart;
+  if (known !== undefined) return known;
   // A node that executed an update outside the witness may have got the old value back from another update.
   const isDoubtful = !partners.includes(update) && nameHandler(run, update.end) === node;
-  return atService ?? restart ?? (isDoubtful ? undefined : explainLocalAnswer(run, stale, update));
+  if (isDoubtful) return undefined;
+  // A successful cas waits for its own replication, during which any message may arrive.
+  const oldMessage = stale.written === undefined ? explainOldMessage(run, stale.end) : undefined;
+  return oldMessage ?? explainLocalAnswer(run, stale, update);
 }

@@ -1,0 +1,61 @@
+/**
+ * States that a node gave a stale reply right after it received a message from before the operation began.
+ *
+ *     n1 → n0   pong      (the network holds it back)
+ *     c1 → n0   read
+ *     n0 → n1   ping
+ *               the old pong arrives, and n0 replies
+ *
+ * Such a message cannot show that the node is up to date. The node may well have asked its peers, so advice to
+ * ask them would mislead. This needs no knowledge of the protocol, and gives no advice.
+ */
+import {
+  exchangeOf,
+  findDisturbance,
+  isBetweenNodes,
+  Journal,
+  type Operation,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { REACTION_NS } from "../evidence/handler-exchanges.ts";
+import { findHandling } from "../evidence/handling.ts";
+import type { Cause } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** @param stale the completion of an operation that missed an update */
+export function explainOldMessage(run: Run, stale: Operation): Cause | undefined {
+  const handling = findHandling(run, stale);
+  const { request } = exchangeOf(run, stale.index);
+  if (handling === null || request === undefined) return undefined;
+  const { node, handlerReplyPosition: end } = handling;
+  if (handling.request.dest !== node || end === Number.POSITIVE_INFINITY) return undefined;
+
+  const journal = Journal.of(run);
+  const start = journal.arrivalPosition(handling.request);
+  const repliedAt = journal.timeAt(end);
+  const inputs = journal.deliveriesBetween(node, start, end).filter(({ message }) => isBetweenNodes(message));
+  // Messages that were held back arrive in bursts, so the last input need not be the one that the node waited for.
+  const lastInputs = inputs.filter(
+    (input) => input === inputs.at(-1) || repliedAt - journal.timeAt(input.position) <= REACTION_NS,
+  );
+  const askedPeers = new Set(journal.sentBetween(node, start, end).map(({ dest }) => dest));
+  // Ordinary gossip is always in flight, and may arrive by chance while a node answers from its own state.
+  const isNotable = (message: SendEvent): boolean =>
+    askedPeers.has(message.src) || findDisturbance(run, message) !== undefined;
+  const old = lastInputs.findLast(({ message }) => message.at < request.at && isNotable(message));
+  if (old === undefined) return undefined;
+
+  const { message, position } = old;
+  const wait = repliedAt - journal.timeAt(position);
+  const fact = phrase("answered-after-old-message", {
+    node,
+    from: message.src,
+    type: typeOf(message),
+    wait: wait <= REACTION_NS ? null : wait,
+    age: request.at - message.at,
+    f: stale.f,
+  });
+  return { facts: [fact], cited: [message], isInternal: true };
+}

@@ -1,0 +1,50 @@
+/** Miniatures of a node that asks its peer before it answers a read, and takes any answer for the new one. */
+import { checkLinearizableByKey } from "@gossip-glomers/checkers";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../run-builder.ts";
+
+interface Scenario {
+  /** The fault on the link to n0, as its delay and its number of copies. */
+  readonly fault?: readonly [delayMs: number, copies: number];
+  readonly asksPeer: boolean;
+  readonly waitMs?: number;
+}
+
+/** n1 sends a pong, and confirms a write 1 s later. The pong reaches n0 during a read, which misses the write. */
+function explainRead({ fault, asksPeer, waitMs = 0 }: Scenario) {
+  const run = new RunBuilder();
+  const write = (value: number) =>
+    run.reply(run.callRegister("n1", { type: "write", key: 0, value }), { type: "write_ok" });
+  write(1);
+  if (fault !== undefined) run.nemesis("harm-links", [["n1", "n0", ...fault]]);
+  const pong = run.wait(1).sendInFlight("n1", "n0", { type: "pong" });
+  if (fault?.[1] === 2) run.deliver(pong);
+  run.wait(1000);
+  write(2);
+  const read = run.wait(498).callRegister("n0", { type: "read", key: 0 });
+  if (asksPeer) run.send("n0", "n1", { type: "ping" });
+  run.wait(500).deliver(pong);
+  run.wait(waitMs).reply(read, { type: "read_ok", value: 1 }, { type: "ok", value: [0, 1] });
+  return run.diagnose((built) => checkLinearizableByKey(built))[0]?.story;
+}
+
+test.each<[string, Scenario]>([
+  ["held back", { fault: [2000, 1], asksPeer: false }],
+  ["repeated", { fault: [2000, 2], asksPeer: true }],
+  ["merely slow, from a peer that the node asked", { asksPeer: true }],
+])("a message from before the read is the cause, without advice, if it was %s", (_, scenario) => {
+  const story = explainRead(scenario);
+  expect(story?.because).toBe(
+    `n0 answered right after n1's "pong", which was sent 1.5 s before the read began.`,
+  );
+  expect(story?.steps.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining('"pong"'));
+  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 answers 1");
+});
+
+test("a reply that came later is not said to come right after the message", () => {
+  expect(explainRead({ asksPeer: true, waitMs: 40 })?.because).toMatch(/^n0 answered 40 ms after n1's/);
+});
+
+test("ordinary gossip that arrives while a node answers alone is no cause", () => {
+  expect(explainRead({ asksPeer: false })?.because).toMatch(/^n0 handled the read without a round trip/);
+});
