@@ -19,9 +19,10 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { createGoroutineStep, describeLockCall, markAsCause } from "./handler-steps.ts";
+import { createGoroutineStep, describeLockCall } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 import type { WaitParams } from "./wording.ts";
 
@@ -76,14 +77,12 @@ export function explainBlockedHandler(
 
   const waitParams = describeWait(wait);
   const facts: Phrase[] = [phrase("waited-until-end", { node, time: age })];
-  const steps = [
-    messageStep(run, request),
-    markAsCause(createGoroutineStep(node, end - age, wait, phrase("step-handler-waits", waitParams))),
-  ];
+  const messages = [request];
+  const events: Step[] = [];
   const lines = [wait.source];
   if (holder !== null) {
     facts.push(describeHolder(node, holder));
-    steps.push(
+    events.push(
       createGoroutineStep(
         node,
         end - holder.lock.age,
@@ -96,14 +95,15 @@ export function explainBlockedHandler(
   }
   if (rpc !== null) {
     facts.push(describeRpc(rpc));
-    steps.push(messageStep(run, rpc.request));
-    if (rpc.lost !== undefined) steps.push(messageStep(run, rpc.lost));
+    messages.push(rpc.request);
+    if (rpc.lost !== undefined) messages.push(rpc.lost);
   }
+  const symptom = createGoroutineStep(node, end - age, wait, phrase("step-handler-waits", waitParams));
   return buildCase({
     headline: phrase("handler-blocked", { node, type: typeOf(request), ...waitParams }),
     facts,
     advice: adviseOnWait(wait, holder, rpc),
-    steps,
+    steps: listWitnessSteps(run, { messages, events, symptom }),
     ...citeLines(lines),
     at: request.at,
     node,

@@ -8,8 +8,9 @@
 import type { DataRace, MemoryAccess, Nanoseconds, Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { createGoroutineStep, listHandledMessageSteps, markAsCause } from "./handler-steps.ts";
+import { createGoroutineStep, listHandledMessages } from "./handler-steps.ts";
 import { listPreemptions, type NodePreemption } from "./interleaving.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 import type { AccessParams } from "./wording.ts";
@@ -27,6 +28,8 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   const lines = { writeLine: formatLine(write.source), otherLine: formatLine(other.source) };
   const pause = findPause(run, node, at);
   const preempted = { source: first.source, message: first.message, resumesAt: pause.end };
+  const preemption = phrase("step-preempted-at-access", describeAccess(first));
+  const secondAccess = phrase("step-other-goroutine-accesses", describeAccess(second));
   return buildCase({
     headline: phrase("data-race", {
       expression: formatExpression(write.expression),
@@ -35,23 +38,11 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
     }),
     facts: [phrase("accessed-at-once", { node })],
     advice: adviseOnRace(race),
-    steps: [
-      ...listHandledMessageSteps(run, [first.message, second.message]),
-      createGoroutineStep(
-        node,
-        pause.start,
-        preempted,
-        phrase("step-preempted-at-access", describeAccess(first)),
-      ),
-      markAsCause(
-        createGoroutineStep(
-          node,
-          at,
-          second,
-          phrase("step-other-goroutine-accesses", describeAccess(second)),
-        ),
-      ),
-    ],
+    steps: listWitnessSteps(run, {
+      messages: listHandledMessages(run, [first, second]),
+      events: [createGoroutineStep(node, pause.start, preempted, preemption)],
+      symptom: createGoroutineStep(node, at, second, secondAccess),
+    }),
     ...citeLines([write.source, other.source]),
     label: phrase("label-racing-lines", lines),
     at,

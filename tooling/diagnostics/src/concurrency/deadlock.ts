@@ -12,14 +12,10 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import type { FindingCase } from "../finding/build-findings.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
-import {
-  createGoroutineStep,
-  describeLockCall,
-  listHandledMessageSteps,
-  markAsCause,
-} from "./handler-steps.ts";
+import { createGoroutineStep, describeLockCall, listHandledMessages } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 import type { LockWaitParams } from "./wording.ts";
 
@@ -31,20 +27,17 @@ type Description = Pick<CaseDraft, "headline" | "facts" | "advice">;
 export function explainDeadlock(run: Run, node: string, at: Nanoseconds, deadlock: Deadlock): FindingCase {
   const calls = deadlock.waits.flatMap(({ waiter, blocker }) => [blocker, waiter]);
   const oldestFirst = calls.toSorted((a, b) => b.age - a.age);
-  const handledMessages = oldestFirst.map(({ message }) => message);
-  const messageSteps = listHandledMessageSteps(run, handledMessages);
-  const start = Math.min(...calls.map(({ age }) => at - age), ...messageSteps.map((step) => step.at));
+  const messages = listHandledMessages(run, oldestFirst);
+  const start = Math.min(...calls.map(({ age }) => at - age), ...messages.map((message) => message.at));
+  const events = [...listLockSteps(node, at, deadlock), ...listWaitSteps(node, at, deadlock)];
   return buildCase({
     ...describeDeadlock(node, deadlock),
-    steps: [...listLockSteps(node, at, deadlock), ...listWaitSteps(node, at, deadlock), ...messageSteps],
+    steps: listWitnessSteps(run, { events, messages }),
     ...citeLines(oldestFirst.map(({ source }) => source)),
     // Triage takes the node's timeouts from this time on for consequences of the deadlock.
     at: Math.max(0, start),
     node,
-    messages: [
-      ...messageSteps.flatMap(({ message }) => message ?? []),
-      ...listUnansweredRequests(run, node, start),
-    ],
+    messages: [...messages.map(({ id }) => id), ...listUnansweredRequests(run, node, start)],
   });
 }
 
@@ -107,7 +100,7 @@ function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
   return holders.map((holder) => {
     const id = cause === "leak" ? "step-locks-and-ends" : "step-locks";
     const step = createGoroutineStep(node, at - holder.age, holder, phrase(id, describeLockCall(holder)));
-    return cause === "leak" ? markAsCause(step) : step;
+    return cause === "leak" ? { ...step, isWrong: true } : step;
   });
 }
 
@@ -121,7 +114,7 @@ function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
       phrase("step-awaits-mutex", describeLockCall(waiter)),
     );
     const closesCycle = cause === "cycle" && index === 0;
-    return closesCycle ? markAsCause(step) : step;
+    return closesCycle ? { ...step, isWrong: true } : step;
   });
   // Simultaneous steps keep their order in a story, and the one that closes the cycle must come last.
   return steps.toReversed();

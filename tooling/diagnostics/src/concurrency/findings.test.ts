@@ -78,6 +78,25 @@ describe("a data race", () => {
     },
   );
 
+  test("shows the requests that raced, and no call that another goroutine may have made", () => {
+    const run = startRun();
+    const reader = generate(run);
+    const writer = generate(run);
+    run.wait(2).send("n0", "lin-kv", { type: "write", key: "other", value: 1, msg_id: 1 });
+    run.send("lin-kv", "n0", { type: "error", code: 11, in_reply_to: 1 });
+    const { first, second, ...fault } = race(20);
+    run.fault("n0", {
+      ...fault,
+      first: { ...first, message: reader.request },
+      second: { ...second, message: writer.request },
+    });
+    answer(run, reader, 1);
+    answer(run, writer, 2);
+    const steps = run.diagnose(checkUniqueIds)[0]?.story.steps ?? [];
+    expect(steps.flatMap(({ message }) => message ?? [])).toEqual([reader.request, writer.request]);
+    expect(steps.at(-1)).toMatchObject({ isGuilty: true, visit: { line: 10 } });
+  });
+
   test("is only a warning in Maelstrom's verdict", () => {
     const run = startRun();
     run.fault("n0", race(20));

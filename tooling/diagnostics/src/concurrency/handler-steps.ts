@@ -1,7 +1,6 @@
 /** The steps of a story that take place inside a node, and the messages that led to them. */
 
-import type { LockCall, Nanoseconds, Run, SourceLocation } from "@gossip-glomers/history";
-import { messageStep } from "../steps/steps.ts";
+import type { LockCall, Nanoseconds, Run, SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
@@ -36,17 +35,11 @@ export function createGoroutineStep(
   return { role: "silence", phrase, at, node, visit };
 }
 
-/** Marks the step in which the bug takes effect. */
-export function markAsCause(step: Step): Step {
-  return { ...step, isGuilty: true, isWrong: true };
-}
-
-/** Shows the messages that goroutines were handling. A null stands for a goroutine that handles none. */
-export function listHandledMessageSteps(run: Run, messages: readonly (number | null)[]): readonly Step[] {
-  return messages.flatMap((id) => {
-    const message = id === null ? undefined : run.messages.get(id);
-    return message === undefined ? [] : [messageStep(run, message)];
-  });
+/** Returns the messages that goroutines were handling, of those that handle one. */
+export function listHandledMessages(run: Run, positions: readonly Position[]): readonly SendEvent[] {
+  return positions.flatMap(({ message }) =>
+    typeof message === "number" ? (run.messages.get(message) ?? []) : [],
+  );
 }
 
 export function describeLockCall({ goroutine, mutex, isRead, source }: LockCall): LockParams {

@@ -13,7 +13,6 @@ import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { findReasonOfFailure } from "../replies/failed-operation.ts";
-import { replyStep, requestStep } from "../steps/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { locateErrorReply } from "../triage/crash.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
@@ -39,16 +38,11 @@ export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis):
 
 function explainException(run: Run, op: Operation): FindingCase {
   const node = findReplier(run, op);
-  const { steps, ...explanation } = isTimeout(run, op)
-    ? explainTimeout(run, op, node)
-    : explainError(run, op, node);
-  const hasRootCause = steps.some(({ isGuilty }) => isGuilty);
-  const marks = hasRootCause ? { isWrong: true } : { isWrong: true, isGuilty: true };
+  const explanation = isTimeout(run, op) ? explainTimeout(run, op, node) : explainError(run, op, node);
   // By default a finding names the node that was asked, but another may have replied.
   const blame = findLastExchange(run, op).reply === undefined ? {} : { node };
   return buildCase({
     ...explanation,
-    steps: [requestStep(run, op), replyStep(run, op, marks), ...steps],
     at: op.time,
     operations: [op.index],
     messages: operationMessageIds(run, op.index),
@@ -74,7 +68,8 @@ function explainTimeout(run: Run, op: Operation, node: string): CaseDraft {
 function explainError(run: Run, op: Operation, node: string): CaseDraft {
   const { class: name = "", message = "" } = op.exception ?? {};
   const details = [phrase("detail-exception", { name, text: truncateLine(message) })];
-  const common = { advice: describeConsequence(op), steps: [], details };
+  const operations = [{ operation: op, reply: { isWrong: true } }];
+  const common = { advice: describeConsequence(op), steps: listWitnessSteps(run, { operations }), details };
   const error = findErrorReply(run, op);
   if (error === null) {
     return {
@@ -91,7 +86,7 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
     ...thrown,
     ...(refusal && {
       facts: refusal.facts,
-      steps: listWitnessSteps(run, { operations: [], cause: refusal }),
+      steps: listWitnessSteps(run, { operations, cause: refusal }),
     }),
     advice: refusal?.advice ?? common.advice,
     headline: phrase("replied-with-unexpected-error", { node, type: op.f, error }),

@@ -1,7 +1,7 @@
 /** Explains the violation of a user's invariant with the messages that the invariant cited. */
 import type { NodeFault, Run } from "@gossip-glomers/history";
 import type { CaseDraft } from "../finding/build-case.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
 type BrokenInvariant = Extract<NodeFault, { fault: "broken-invariant" }>;
@@ -12,7 +12,7 @@ export function explainBrokenInvariant(run: Run, { name, text, messages }: Broke
   return {
     headline: phrase("invariant-broken", { name }),
     facts: [phrase("invariant-reports", { text })],
-    steps: sent.map((message) => messageStep(run, message, message === latest ? { isWrong: true } : {})),
+    steps: listWitnessSteps(run, { messages: sent, symptom: latest }),
     messages,
     signature: name,
     // The event itself stands at the end of the trace.

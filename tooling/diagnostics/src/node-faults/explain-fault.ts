@@ -15,7 +15,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../finding/build-case.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainExit } from "../triage/crash.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
@@ -143,10 +143,10 @@ function showLine(run: Run, { node, at }: NodeFaultEvent, line: string): LineEvi
   const lastDelivery = journal.deliveriesTo(node).findLast(({ position }) => journal.timeAt(position) <= at);
   const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
   return {
-    steps: [
-      ...(lastDelivery === undefined ? [] : [messageStep(run, lastDelivery.message)]),
-      { role: "answer", phrase: prints, at, node, isWrong: true, isGuilty: true },
-    ],
+    steps: listWitnessSteps(run, {
+      messages: lastDelivery === undefined ? [] : [lastDelivery.message],
+      symptom: { role: "answer", phrase: prints, at, node },
+    }),
     details: [phrase("detail-output", { stream: "stdout", line })],
     messages: findIntendedRequests(run, node, line),
   };

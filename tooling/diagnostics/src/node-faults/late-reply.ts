@@ -14,12 +14,13 @@ import {
   type NodeFault,
   type NodeFaultEvent,
   type Run,
+  type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../finding/build-case.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -37,7 +38,7 @@ export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line
   return {
     headline: phrase("reply-to-closed-client", { node, client }),
     advice: REPLY_IN_TIME,
-    steps: [buildReplyStep(event, phrase("step-answers-departed-client", { node, client }))],
+    steps: drawReply(run, [], event, phrase("step-answers-departed-client", { node, client })),
     details,
   };
 }
@@ -57,10 +58,7 @@ function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string
   return {
     headline: phrase("reply-unrequested", { node, client, type }),
     advice: phrase("advice-answer-src-of-each-request"),
-    steps: [
-      ...requests.map((request) => messageStep(run, request)),
-      buildReplyStep(event, phrase("step-answers-client", { node, client })),
-    ],
+    steps: drawReply(run, requests, event, phrase("step-answers-client", { node, client })),
     messages: intended === undefined ? [] : [intended.id],
     // A reply to a client that never asked is misaddressed rather than late.
     traits: { ...NODE_MISTAKE, question: "bad-output", absence: null },
@@ -80,17 +78,22 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
     headline: phrase("reply-late", { node, type: typeOf(request), latency }),
     facts,
     advice: REPLY_IN_TIME,
-    steps: [
-      messageStep(run, request),
-      // The delay is not the mistake. The mistake is to reply anyway.
-      ...(delay?.steps ?? []).map((step) => ({ ...step, isGuilty: false })),
-      buildReplyStep(event, phrase("step-answers-late", { node, latency })),
-    ],
+    steps: drawReply(
+      run,
+      [request, ...(delay?.cited ?? [])],
+      event,
+      phrase("step-answers-late", { node, latency }),
+    ),
     messages: [request.id],
   };
 }
 
 /** The reply never entered the network, so its step has no message. */
-function buildReplyStep({ node, at }: NodeFaultEvent, description: Phrase): Step {
-  return { role: "answer", phrase: description, at, node, isWrong: true, isGuilty: true };
+function drawReply(
+  run: Run,
+  messages: readonly SendEvent[],
+  { node, at }: NodeFaultEvent,
+  description: Phrase,
+): readonly Step[] {
+  return listWitnessSteps(run, { messages, symptom: { role: "answer", phrase: description, at, node } });
 }

@@ -12,7 +12,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../finding/build-case.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -37,10 +37,8 @@ export function explainUnterminatedReply(
     phrase: phrase("step-gives-up", { client }),
     at: Math.min(asked.until, at),
     node,
-    isWrong: true,
-    isGuilty: true,
   };
   // The fault is recorded at the end of the run, but began with this request.
-  const steps = [messageStep(run, asked.request), givesUp];
+  const steps = listWitnessSteps(run, { messages: [asked.request], symptom: givesUp });
   return { ...explanation, steps, at: asked.at, messages: [asked.request.id] };
 }

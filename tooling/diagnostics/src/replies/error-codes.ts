@@ -15,7 +15,7 @@ import {
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -55,7 +55,7 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
   return buildCase({
     headline: describeCode(reply),
     advice: phrase("advice-use-known-error-code"),
-    steps: [messageStep(run, reply, { isWrong: true, isGuilty: true })],
+    steps: listWitnessSteps(run, { symptom: reply }),
     at: reply.at,
     node: reply.src,
     operations: [],

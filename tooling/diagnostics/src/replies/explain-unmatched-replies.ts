@@ -13,7 +13,7 @@ import {
 import { buildCase, type CaseDraft } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -45,10 +45,11 @@ function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
   const json = truncateLine(printExactJson({ src, dest, body }));
   return buildCase({
     ...(isMisaddressed ? describeWrongAddress(unmatched) : describeWrongInReplyTo(unmatched)),
-    steps: [
-      messageStep(run, request),
-      messageStep(run, reply, { phrase: replyPhrase, isWrong: true, isGuilty: true }),
-    ],
+    steps: listWitnessSteps(run, {
+      messages: [request],
+      symptom: reply,
+      describeMessage: (message) => (message === reply ? { phrase: replyPhrase } : undefined),
+    }),
     at: reply.at,
     node: request.dest,
     operations: completion === undefined ? [] : [completion.op.index],

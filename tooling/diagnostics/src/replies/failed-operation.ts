@@ -18,7 +18,6 @@ import {
   bodyField,
   type CallOutcome,
   exchangeOf,
-  type Fault,
   findFailedFollowUp,
   findOutcome,
   hasReturned,
@@ -33,13 +32,14 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import type { CauseWithFaults } from "../causes/restart.ts";
 import { listReactions } from "../evidence/handler-activity.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { CaseDraft } from "../finding/build-case.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import { drawStart } from "../steps/fault-steps.ts";
-import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { locateErrorReply } from "../triage/crash.ts";
 import { truncateLine } from "../wording/excerpts.ts";
@@ -54,8 +54,7 @@ interface CauseWithSteps extends Pick<CaseDraft, "lines"> {
 export interface UnansweredCall {
   readonly facts: readonly [PhraseOf<"call-unanswered">];
   /** The call, and its reply if that was lost. */
-  readonly messages: readonly SendEvent[];
-  readonly steps: readonly Step[];
+  readonly cited: readonly SendEvent[];
 }
 
 /** The nemesis records a kill when it is complete. The node is down up to this much earlier. */
@@ -96,43 +95,47 @@ function nameNode(run: Run, { index }: Operation): string {
 export function findReasonOfFailure(run: Run, completion: Operation): CauseWithSteps {
   const { request, reply } = exchangeOf(run, completion.index);
   const node = nameNode(run, completion);
-  const steps = [requestStep(run, completion), replyStep(run, completion, { isWrong: true })];
+  const operations = [{ operation: completion, reply: { isWrong: true } }];
+  const draw = (cause?: CauseWithFaults) => listWitnessSteps(run, { operations, cause });
 
   const outcome = describeErrorOutcome(run, completion);
   if (outcome !== null) {
     const failure = phrase("replied-with-failure", { node: reply?.src ?? node, outcome });
     const thrown = locateErrorReply(run, reply);
-    return { ...thrown, facts: [failure, ...(thrown?.facts ?? [])], steps };
+    return { ...thrown, facts: [failure, ...(thrown?.facts ?? [])], steps: draw() };
   }
 
   const stop = explainDownNode(run, node, request) ?? explainPausedNode(run, node, completion.time);
-  if (stop !== undefined) return { facts: stop.facts, steps: [...stop.steps, ...steps] };
+  if (stop !== undefined) return { facts: stop.facts, steps: draw(stop) };
 
   const followUp = findFailedFollowUp(run, completion);
   if (followUp?.request !== undefined && followUp.reply === undefined) {
     const type = typeOf(followUp.request);
-    return { facts: [phrase("follow-up-unanswered", { node, type })], steps };
+    return { facts: [phrase("follow-up-unanswered", { node, type })], steps: draw() };
   }
 
   const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);
-  return { facts: call?.facts ?? [], steps: [...steps, ...(call?.steps ?? [])] };
+  return { facts: call?.facts ?? [], steps: draw(call ?? undefined) };
 }
 
-function explainDownNode(run: Run, node: string, request: SendEvent | undefined): CauseWithSteps | undefined {
+function explainDownNode(
+  run: Run,
+  node: string,
+  request: SendEvent | undefined,
+): CauseWithFaults | undefined {
   const drop = request && run.drops.get(request.id);
   if (drop?.reason !== "down") return undefined;
   const crash = listCrashes(run, node).findLast(({ from }) => from <= drop.at + MAX_KILL_DELAY_NS);
-  return { facts: [phrase("was-down", { node })], steps: crash === undefined ? [] : blameFault(run, crash) };
+  return {
+    facts: [phrase("was-down", { node })],
+    faultSteps: crash === undefined ? [] : drawStart(run, crash),
+  };
 }
 
-function explainPausedNode(run: Run, node: string, failedAt: Nanoseconds): CauseWithSteps | undefined {
+function explainPausedNode(run: Run, node: string, failedAt: Nanoseconds): CauseWithFaults | undefined {
   const pause = listStops(run, node).find((stop) => stop.kind === "pause" && isInForce(stop, failedAt));
   if (pause === undefined) return undefined;
-  return { facts: [phrase("was-paused", { node, at: pause.from })], steps: blameFault(run, pause) };
-}
-
-function blameFault(run: Run, fault: Fault): readonly Step[] {
-  return drawStart(run, fault).map((step) => ({ ...step, isGuilty: true }));
+  return { facts: [phrase("was-paused", { node, at: pause.from })], faultSteps: drawStart(run, pause) };
 }
 
 /**
@@ -164,7 +167,7 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
   for (const call of listReactions(run, request)) {
     if (call.at > until || call.dest === request.dest || bodyField(call, "msg_id") === undefined) continue;
     const outcome = findOutcome(run, call, until);
-    if (!hasReturned(outcome)) return describeUnansweredCall(run, call, outcome);
+    if (!hasReturned(outcome)) return describeUnansweredCall(call, outcome);
   }
   return null;
 }
@@ -177,9 +180,9 @@ export function findCallBlockingInit(run: Run, node: string): PhraseOf<"call-una
   return (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.facts[0] ?? null;
 }
 
-function describeUnansweredCall(run: Run, call: SendEvent, outcome: CallOutcome): UnansweredCall {
+function describeUnansweredCall(call: SendEvent, outcome: CallOutcome): UnansweredCall {
   const isLost = outcome.kind === "request-lost" || outcome.kind === "reply-lost";
-  const messages = outcome.kind === "reply-lost" ? [call, outcome.reply] : [call];
+  const cited = outcome.kind === "reply-lost" ? [call, outcome.reply] : [call];
   const params: Params["call-unanswered"] = {
     node: call.src,
     callee: call.dest,
@@ -187,8 +190,5 @@ function describeUnansweredCall(run: Run, call: SendEvent, outcome: CallOutcome)
     outcome: isLost ? outcome.kind : "no-reply",
     reason: isLost ? outcome.reason : null,
   };
-  const steps = messages.map((message) =>
-    messageStep(run, message, message === messages.at(-1) ? { isGuilty: true } : {}),
-  );
-  return { facts: [{ id: "call-unanswered", params }], messages, steps };
+  return { facts: [{ id: "call-unanswered", params }], cited };
 }

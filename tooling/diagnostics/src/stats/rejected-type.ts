@@ -21,7 +21,7 @@ import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { quoteExcerpt } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasRejectionCode, hasResultCode } from "./expected-failures.ts";
@@ -81,7 +81,7 @@ function explainType(run: Run, type: string, exchanges: readonly Exchange[]): re
       headline: phrase("type-rejected", { type, code, count: rejected.length, total: exchanges.length }),
       facts: [phrase("last-rejection", { text: quoteError(last.reply) })],
       advice: isMissingKey ? phrase("advice-omit-missing-key") : undefined,
-      steps: [messageStep(run, last.request), messageStep(run, last.reply, { isWrong: true })],
+      steps: listWitnessSteps(run, { messages: [last.request], symptom: last.reply }),
       at: first.request.at,
       node: null,
       // Other findings cite the first failure, and triage recognises by it that they say the same.

@@ -49,6 +49,8 @@ interface Handler {
 /** Each list has its most important steps first. */
 export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): HandlerSteps {
   const wrong = steps.find(({ isWrong }) => isWrong);
+  // The trace does not say which goroutine sent a message, so any that is added here might be a bystander's.
+  if (wrong?.visit !== undefined) return { failures: [], others: [] };
   const operations = listOperations(run, wrong === undefined ? steps : [wrong, ...steps]);
   const handlers = operations.map((operation) => ({
     operation,

@@ -26,6 +26,7 @@ import { messageStep } from "./steps.ts";
 export function quotedStep(run: Run, message: SendEvent, key?: string): Step {
   const { id, src, dest } = message;
   if (isClient(src) || isClient(dest)) return messageStep(run, message);
+  if (typeOf(message) === "" && !isKvService(dest)) return messageStep(run, message);
   const quoted =
     describeServiceMessage(run, message, key) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });

@@ -2,8 +2,8 @@
  * Builds the steps of a story from a witness, for every workload.
  *
  * A workload names the operations that contradict each other, and may word them in its own terms. This adds how
- * each was forwarded, and the messages and faults that a cause rests on. complete-story.ts then adds what the
- * handlers sent.
+ * each was forwarded, and the messages and faults that a cause rests on. A crash, a storm or a race has no such
+ * operations, and names messages and events instead. complete-story.ts then adds what the handlers sent.
  */
 import {
   exchangeOf,
@@ -32,7 +32,11 @@ export type MessageWording = Partial<Pick<Step, "phrase" | "gives">>;
 
 export interface Witness {
   /** The most important first, because a story has room for only a few. */
-  readonly operations: readonly WitnessOperation[];
+  readonly operations?: readonly WitnessOperation[];
+  /** Events inside a node, which no message shows. Simultaneous ones keep their order. */
+  readonly events?: readonly Step[];
+  /** The message or the event that is wrong, if it is no reply of `operations`. */
+  readonly symptom?: SendEvent | Step | undefined;
   readonly cause?: CauseWithFaults | undefined;
   /** Further messages, which are shown if there is room. */
   readonly messages?: readonly SendEvent[];
@@ -46,8 +50,8 @@ export interface Witness {
 
 /** Returns the most important steps first. */
 export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
-  const { cause, messages = [] } = witness;
-  const [leadSteps = [], ...otherSteps] = witness.operations.map((shown) => listOperationSteps(run, shown));
+  const { operations = [], events = [], symptom, cause, messages = [] } = witness;
+  const [leadSteps = [], ...otherSteps] = operations.map((shown) => listOperationSteps(run, shown));
   const operationSteps = [...leadSteps, ...otherSteps.flat()];
   const cited = cause?.cited ?? [];
   const [fault, ...laterFaults] = cause?.faultSteps ?? [];
@@ -58,8 +62,11 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
     const step = drawn ?? describeMessage(run, witness, message);
     return message === rootCause ? { ...step, isGuilty: true } : step;
   }
+  const symptomStep = symptom === undefined || "role" in symptom ? symptom : drawMessage(symptom);
   const steps = [
     ...leadSteps,
+    ...events,
+    ...(symptomStep === undefined ? [] : [{ ...symptomStep, isWrong: true }]),
     ...(fault === undefined ? [] : [{ ...fault, isGuilty: true }, ...laterFaults]),
     ...[...(rootCause === undefined ? [] : [rootCause]), ...cited].map(drawMessage),
     ...otherSteps.flat(),

@@ -25,8 +25,7 @@ import {
 import type { CaseDraft } from "../finding/build-case.ts";
 import { readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
-import { quotedStep } from "../steps/quoted-steps.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -55,7 +54,7 @@ const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|req
 /** The date and time with which Go's `log` begins each line. */
 const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
 
-/** What a node's last output says of its exit. */
+/** The evidence about an exit in a node's last output. */
 interface ExitEvidence {
   readonly exit: Exit;
   readonly error: LoggedError | null;
@@ -107,7 +106,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     facts: [...facts, circumstance],
     lines,
     advice: advice ?? phrase("advice-exit-means-no-verdict"),
-    steps: fatal === null ? [exitStep] : [showMessage(run, fatal.message), exitStep],
+    steps: listWitnessSteps(run, { events: [exitStep], messages: fatal === null ? [] : [fatal.message] }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
       ...quoteOutput("stderr", exit.stderr),
@@ -253,10 +252,6 @@ function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
   if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
   if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
   return null;
-}
-
-function showMessage(run: Run, message: SendEvent): Step {
-  return typeOf(message) === "" ? messageStep(run, message) : quotedStep(run, message);
 }
 
 /** Quotes the error with its frame, or else the complaint about a message, or else the end of stderr. */

@@ -26,7 +26,7 @@ import {
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
@@ -120,7 +120,7 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
     headline: phrase("replied-twice", { node, type: typeOf(request), client: request.src }),
     facts,
     advice,
-    steps: [messageStep(run, request), messageStep(run, first), secondReplyStep(node, second)],
+    steps: listWitnessSteps(run, { messages: [request, first], symptom: secondReplyStep(node, second) }),
     details: [quoteReply(first), ...quoteSecondReply(second)],
     // The history then says that an operation failed which took effect, or the reverse.
     traits: isContradictory(duplicate) ? { reach: "anything" } : undefined,
@@ -130,15 +130,7 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
 }
 
 function secondReplyStep(node: string, second: DuplicateReply["second"]): Step {
-  const repliesAgain = phrase("step-replies-again", { node });
-  const step: Step = {
-    role: "answer",
-    phrase: repliesAgain,
-    at: second.at,
-    node,
-    isWrong: true,
-    isGuilty: true,
-  };
+  const step: Step = { role: "answer", phrase: phrase("step-replies-again", { node }), at: second.at, node };
   return second.kind === "send" ? { ...step, message: second.id } : step;
 }
 

@@ -8,7 +8,7 @@
 
 import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } from "@gossip-glomers/history";
 import type { CaseDraft } from "../finding/build-case.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";
 
@@ -34,10 +34,10 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
   return {
     ...explanation,
     facts: [phrase("open-request-unanswered", { name: typeOf(request), client: request.src })],
-    steps: [
-      messageStep(run, request),
-      { role: "answer", phrase: sentence, at, node, isWrong: true, isGuilty: true },
-    ],
+    steps: listWitnessSteps(run, {
+      messages: [request],
+      symptom: { role: "answer", phrase: sentence, at, node },
+    }),
     messages: unanswered.map(({ request: { id } }) => id),
   };
 }

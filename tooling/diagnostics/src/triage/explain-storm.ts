@@ -23,7 +23,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { FindingTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
-import { quotedStep } from "../steps/quoted-steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MIN_REPEATS } from "./endless-exchange.ts";
 import { findStorm, isCirculating, type Repetition, type Storm } from "./storm.ts";
@@ -36,14 +36,13 @@ export function explainStorm(run: Run): readonly Finding[] {
   if (storm === null) return [];
   const { timeouts } = storm;
   const { facts, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
-  const steps = shown.map((message) => quotedStep(run, message));
   const harm = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
   return buildFindings(run, "flood", "warning", [
     buildCase({
       headline: describeVolume(storm),
       facts: [...facts, ...harm],
       advice,
-      steps: steps.map((step) => (step.message === blamed?.id ? { ...step, isGuilty: true } : step)),
+      steps: listWitnessSteps(run, { messages: shown, rootCause: blamed }),
       node: null,
       traits: { reach: findReach(storm) },
     }),
@@ -63,7 +62,7 @@ function describeVolume({ messageCount, operationCount, standstillCount }: Storm
   return phrase("message-storm", { count: Math.round(messageCount / operationCount) });
 }
 
-/** What drives a storm. */
+/** The behaviour that drives a storm. */
 interface Cause {
   readonly facts: readonly Phrase[];
   readonly advice?: Phrase | undefined;

@@ -23,7 +23,7 @@ import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep, replyStep, requestStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { sketchReply } from "./reply-shapes.ts";
@@ -61,7 +61,8 @@ function explainFromTrace(
     to: request.dest,
     body: { type: typeOf(request) },
   });
-  const marks = typeOf(request) === op.f ? {} : { phrase: sends };
+  const describeMessage = (message: SendEvent) =>
+    message === request && typeOf(request) !== op.f ? { phrase: sends } : undefined;
   return buildCase({
     headline: describeViolation(request, reply, invalid),
     facts: describeExtraField(invalid),
@@ -70,7 +71,7 @@ function explainFromTrace(
       // Only a user's own workload brings its replies along, and Maelstrom does not know that workload.
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
-    steps: [messageStep(run, request, marks), messageStep(run, reply, { isWrong: true, isGuilty: true })],
+    steps: listWitnessSteps(run, { messages: [request], symptom: reply, describeMessage }),
     details: [quoteReply(reply), phrase("detail-expected-reply", { text: expected })],
     at: op.time,
     signature: identifyViolation(request, invalid),
@@ -139,7 +140,7 @@ function explainFromHistory(run: Run, op: Operation): FindingCase {
   return {
     headline: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
     because: [phrase("advice-reply-has-schema-fields"), UNUSABLE],
-    steps: [requestStep(run, op), replyStep(run, op, { isWrong: true, isGuilty: true })],
+    steps: listWitnessSteps(run, { operations: [{ operation: op, reply: { isWrong: true } }] }),
     details: [
       reply === undefined ? phrase("detail-error-message", { text: truncateLine(text) }) : quoteReply(reply),
     ],

@@ -25,8 +25,6 @@ import { cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
-import { quotedStep } from "../steps/quoted-steps.ts";
-import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { abbreviateError, describeThrownError } from "./crash.ts";
 import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
@@ -38,8 +36,8 @@ export interface Evidence extends Pick<CaseDraft, "advice" | "lines" | "signatur
   readonly headline?: Phrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
-  /** The steps between the request and the silence. */
-  readonly steps?: readonly Step[];
+  /** The messages that show it. */
+  readonly cited?: readonly SendEvent[];
 }
 
 /** Quotations are short, because the node's whole log is stored with the run. */
@@ -62,7 +60,7 @@ export function findErrorAfterRequest(run: Run, request: ClientRequest): Evidenc
   const thrown = describeThrownError(node, error);
   return {
     ...thrown,
-    steps: listServiceReplies(run, request, errorAt).map((reply) => quotedStep(run, reply)),
+    cited: listServiceReplies(run, request, errorAt),
     facts: [phrase("logged-then", { node, text: abbreviateError(error) }), ...thrown.facts],
     advice: phrase("advice-answer-every-request"),
     quotes: quoteError(logs, error),
@@ -129,8 +127,12 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
     const repeatsPeerValue = original !== undefined && fields !== "{}" && isBetweenNodes(message);
     if (!repeatsPeerValue || index < lastAnswered) continue;
     const facts: Phrase[] = [phrase("silent-since-duplicate", { node })];
-    const steps = [original, message].map((copy) => quotedStep(run, copy));
-    return { facts, steps, advice: phrase("advice-lock-still-held"), traits: NODE_MISTAKE };
+    return {
+      facts,
+      cited: [original, message],
+      advice: phrase("advice-lock-still-held"),
+      traits: NODE_MISTAKE,
+    };
   }
   return null;
 }
@@ -144,12 +146,7 @@ export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): 
     phrase("request-open-until-end", { type: typeOf(request), client: request.src, duration: end - at }),
   );
   const rpc = findUnansweredCall(run, request, Number.POSITIVE_INFINITY);
-  if (rpc !== null) {
-    return {
-      facts: [...waited.facts, ...rpc.facts],
-      steps: rpc.messages.map((message) => quotedStep(run, message)),
-    };
-  }
+  if (rpc !== null) return { facts: [...waited.facts, ...rpc.facts], cited: rpc.cited };
 
   const journal = Journal.of(run);
   const sent = journal.sentBetween(node, journal.arrivalPosition(request), Number.POSITIVE_INFINITY);

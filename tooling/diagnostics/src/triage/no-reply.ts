@@ -27,7 +27,7 @@ import { quoteLastStderrLines } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import {
@@ -98,11 +98,10 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     signature: evidence.signature,
     lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
-    steps: [
-      messageStep(run, request),
-      ...(evidence.steps ?? []),
-      { role: "silence", phrase: sentence, at: end, node, isWrong: true, isGuilty: true },
-    ],
+    steps: listWitnessSteps(run, {
+      messages: [request, ...(evidence.cited ?? [])],
+      symptom: { role: "silence", phrase: sentence, at: end, node },
+    }),
     details: evidence.quotes ?? quoteLastStderrLines(run, node, end),
     at,
     node,
@@ -138,11 +137,10 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
     signature: evidence.signature,
     lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
-    steps: [
-      messageStep(run, request),
-      ...(evidence.steps ?? []),
-      { role: "silence", phrase: sentence, at: until, node, isWrong: true, isGuilty: true },
-    ],
+    steps: listWitnessSteps(run, {
+      messages: [request, ...(evidence.cited ?? [])],
+      symptom: { role: "silence", phrase: sentence, at: until, node },
+    }),
     details: evidence.quotes ?? quoteLogsAbout(run, skipped),
     label: phrase("label-request", { client, at: request.at }),
     at,

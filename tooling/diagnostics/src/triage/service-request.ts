@@ -23,7 +23,7 @@ import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
-import { messageStep } from "../steps/steps.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -141,7 +141,7 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
         : phrase("advice-service-types", { service, types }),
       phrase("advice-service-reference", { service }),
     ],
-    steps: [messageStep(run, request, { phrase: sends, isGuilty: true })],
+    steps: listWitnessSteps(run, { rootCause: request, describeMessage: () => ({ phrase: sends }) }),
     details: [
       phrase("detail-sent-request", { text: truncateLine(printExactJson(request.body)) }),
       phrase("detail-expected-reply", { text: truncateLine(correctRequest(malformed)) }),
