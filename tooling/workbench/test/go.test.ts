@@ -139,6 +139,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
   test("shows the loop that drives a storm", async () => {
     for (const report of await testAndCheck("go-node", "storm", "-w unique-ids --time-limit 2")) {
       expect(report).toContain("Message storm");
+      expect(report.indexOf("Message storm")).toBeLessThan(report.indexOf("Also found"));
       expect(report).toMatch(/stored\.\(int\).*▲ stored is float64, not int\./);
       expect(report.match(/▲/g)).toHaveLength(1);
     }

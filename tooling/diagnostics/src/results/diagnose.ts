@@ -74,8 +74,9 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     ...[...verdict.parts.values()].flatMap(explainPart),
     ...explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat)),
   ];
-  const proven = options.isCutShort ? findings.filter((finding) => !needsEndOfRun(finding)) : findings;
-  return triage(run, proven);
+  if (!options.isCutShort) return triage(run, findings);
+  const proven = findings.filter((finding) => !needsEndOfRun(finding));
+  return triage(run, proven, { isCutShort: true });
 }
 
 /**

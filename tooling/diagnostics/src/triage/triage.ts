@@ -14,7 +14,7 @@
 
 import { hasFaults, type Run } from "@gossip-glomers/history";
 import type { FindingKind } from "../finding/kinds.ts";
-import { getTraits, QUESTIONS } from "../finding/traits.ts";
+import { getTraits, isStormFinding, QUESTIONS } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-failures.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
@@ -28,7 +28,11 @@ const FAILURE_KINDS: readonly FindingKind[] = [
 ];
 const ANOMALY_RANK = QUESTIONS.length + FAILURE_KINDS.length;
 
-export function triage(run: Run, findings: readonly Finding[]): readonly Finding[] {
+export function triage(
+  run: Run,
+  findings: readonly Finding[],
+  { isCutShort = false }: { readonly isCutShort?: boolean } = {},
+): readonly Finding[] {
   const ordered = findings.filter((finding) => !isRedundant(finding, findings)).sort(compareByQuestion);
   const causes = dropSymptoms(ordered);
   const anomalies = causes.filter(
@@ -40,7 +44,13 @@ export function triage(run: Run, findings: readonly Finding[]): readonly Finding
   const merged = mergeAcrossNodes(causes);
   const errors = merged.filter(({ severity }) => severity === "error");
   const warnings = merged.filter(({ severity }) => severity === "warning");
-  return [...moveToEnd(errors, shouldComeLast), ...moveToEnd(warnings, shouldComeLast)];
+  const ranked = [...moveToEnd(errors, shouldComeLast), ...moveToEnd(warnings, shouldComeLast)];
+  return isCutShort ? leadWithStorm(ranked) : ranked;
+}
+
+/** Other findings may only reflect that a run is incomplete, but a storm is certain, and may be why it is. */
+function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
+  return [...findings.filter(isStormFinding), ...findings.filter((finding) => !isStormFinding(finding))];
 }
 
 /** A finding with a lower rank comes first. */

@@ -8,7 +8,6 @@
  */
 
 import type { SearchMonitor } from "@gossip-glomers/checkers";
-import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import { type DatumRecord, keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { milliseconds, runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { checkInvariants } from "../invariants/check-invariants.ts";
@@ -144,7 +143,7 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     results: interrupted === null ? verdict.datum : markInterrupted(verdict.datum, interrupted),
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
-      return interrupted === null ? verdict.findings : leadWithStorm(verdict.findings);
+      return verdict.findings;
     },
     run,
     machineLoad,
@@ -154,11 +153,6 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     workloadFile: options.workloadFile,
     again: config.again ?? buildTestCommand(options, seed),
   };
-}
-
-/** Other findings may only reflect that a run is incomplete, but a storm is certain, and may be why it is. */
-function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
-  return [...findings.filter(isStormFinding), ...findings.filter((finding) => !isStormFinding(finding))];
 }
 
 export function createCrashedOutcome(

@@ -151,7 +151,8 @@ export function checkRun(
     throw operationError(directory, position, "value", analysis.error, files);
   }
   const unfinished = detectUnfinished(stored, crash);
-  const judged = diagnose(run, verdict, { ...options, isCutShort: unfinished?.crashed === false });
+  const isCutShort = unfinished?.crashed === false;
+  const judged = diagnose(run, verdict, { ...options, isCutShort });
   const recheck = (history: StoredRun["history"]): Validity =>
     judgeWithWorkload(runOfHistory(history), workload, options).valid;
   const mayStartElsewhere = isBareHistory && !config.maelstromCompat && judged.valid === false;
@@ -182,19 +183,23 @@ export function checkRun(
     assumed.push(...noteDefaultModel(workload, workloadVerdict));
   // Findings are lazy, because the table for a folder of runs shows only verdicts.
   const triaged = lazily(() =>
-    triage(run, [
-      ...(unfinished === null ? [] : [unfinished.finding]),
-      ...(dependsOnStart ? [] : judged.findings.filter(isRelevant)),
-      ...(start === null ? [] : [start.finding]),
-      ...silent,
-      ...(stored.trace === null ? findIdlePartitions(stored, run) : []),
-      ...warnOfIgnoredFields(stored),
-      ...assumed.map((content) => plainFinding("assumed", "warning", content)),
-      ...(stored.timed || isBareHistory
-        ? []
-        : [plainFinding("no-times", "warning", { headline: phrase("no-times") })]),
-      ...(comparison?.expected ?? []).map(explainExpectedDifference),
-    ]),
+    triage(
+      run,
+      [
+        ...(unfinished === null ? [] : [unfinished.finding]),
+        ...(dependsOnStart ? [] : judged.findings.filter(isRelevant)),
+        ...(start === null ? [] : [start.finding]),
+        ...silent,
+        ...(stored.trace === null ? findIdlePartitions(stored, run) : []),
+        ...warnOfIgnoredFields(stored),
+        ...assumed.map((content) => plainFinding("assumed", "warning", content)),
+        ...(stored.timed || isBareHistory
+          ? []
+          : [plainFinding("no-times", "warning", { headline: phrase("no-times") })]),
+        ...(comparison?.expected ?? []).map(explainExpectedDifference),
+      ],
+      { isCutShort },
+    ),
   );
   const findings = lazily(() => {
     // The experiments were judged by the run's own settings.
