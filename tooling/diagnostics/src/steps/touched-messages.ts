@@ -56,7 +56,6 @@ export function drawTouchedMessages(
   span: Span,
 ): readonly Step[] {
   const shown = new Set(steps.map(({ message }) => message));
-  const wrongNode = steps.find(({ isWrong }) => isWrong)?.node;
   const isShown = ({ id }: SendEvent): boolean => shown.has(id);
   const drawn: Example[] = [];
   for (const fault of faults) {
@@ -64,7 +63,7 @@ export function drawTouchedMessages(
     const examples: Example[] = [];
     for (const group of groupBy(touched, (message) => identifyGroup(run, message)).values()) {
       if (group.some(isShown)) continue;
-      const weighed = group.map((message) => ({ message, weight: weigh(run, message, wrongNode, span) }));
+      const weighed = group.map((message) => ({ message, weight: weigh(run, message, span) }));
       examples.push(...weighed.sort(compareExamples).slice(0, 1));
     }
     // A fault on links has no step of its own, so a message must stand for it, however harmless that looks.
@@ -146,15 +145,14 @@ function measureAge(run: Run, message: SendEvent): Nanoseconds {
 
 /**
  * Rates how likely a message is to matter, without knowing the protocol. An old message that made its receiver
- * send something is the likeliest. Next is one with content that arrived late, or that the node with the wrong
- * reply lacked. Any other gets 0.
+ * send something is the likeliest. Next is an old one with content. One that had not arrived gets 0: if it
+ * carried a write that the story is about, handler-steps.ts shows it.
  */
-function weigh(run: Run, message: SendEvent, wrongNode: string | undefined, span: Span): number {
+function weigh(run: Run, message: SendEvent, span: Span): number {
   const receivedAt = findDisturbance(run, message)?.receivedAt ?? Number.POSITIVE_INFINITY;
-  const hasContent = excerptBody(message).fields.length > 0;
-  if (receivedAt > span.to) return hasContent && message.dest === wrongNode ? 1 : 0;
+  if (receivedAt > span.to) return 0;
   if (hasProvokedMessage(run, message, receivedAt)) return 2;
-  return hasContent ? 1 : 0;
+  return excerptBody(message).fields.length > 0 ? 1 : 0;
 }
 
 /** Whether the receiver's next act after this arrival was to send, and not to receive again. */
