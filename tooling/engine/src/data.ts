@@ -26,7 +26,7 @@ export { describeLoad } from "./challenges/machine-load.ts";
 export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export * from "./challenges/metrics.ts";
 export * from "./options/command-line.ts";
-export { noteOtherWorkloadsOptions } from "./options/ineffective-options.ts";
+export { noteOtherWorkloadsOptions, usesRecovery } from "./options/ineffective-options.ts";
 export * from "./options/option.ts";
 export * from "./options/parsers.ts";
 export * from "./options/read-options.ts";

@@ -60,15 +60,17 @@ export function noteUnusedOptions(
   }
   noteIf("--nemesis-interval", !hasRandomFaults, "without --nemesis or --faults");
   noteIf("--aim", !hasRandomFaults, "without --nemesis or --faults");
-  noteIf("--latency-dist", options.latencyMs === 0, "without a --latency above 0");
+  noteIf("--latency-dist", !isGiven("--latency"), "without a --latency");
   for (const flag of ["--node", "--nodes", "--nodes-file"])
     noteIf(flag, isGiven("--node-count"), "with --node-count");
-  // The recovery also limits how long a straggler is held back.
-  const needsRecovery =
-    options.finalPhase || options.aim || options.faults.includes("straggle") || options.script !== null;
-  if (isGiven("--recovery") && !needsRecovery) {
-    const lacksFinalOperations = workload.createClients(options).finalGenerator === undefined;
-    noteIf("--recovery", lacksFinalOperations, `on ${workload.name} without --final-phase`);
-  }
+  if (isGiven("--recovery"))
+    noteIf("--recovery", !usesRecovery(options, workload), `on ${workload.name} without --final-phase`);
   return notes;
+}
+
+/** The recovery precedes the final operations, and also limits how long a straggler is held back. */
+export function usesRecovery(options: TestOptions, workload: Workload): boolean {
+  const mayHaveStragglers = options.aim || options.faults.includes("straggle") || options.script !== null;
+  if (options.finalPhase || mayHaveStragglers) return true;
+  return workload.createClients(options).finalGenerator !== undefined;
 }

@@ -112,7 +112,10 @@ Exit codes:
     const note = `${operands.join(" ")} is passed to the program, as in Maelstrom`;
     return { ...options, notes: [...options.notes, note] };
   },
-  run: (options, context) => (options.watch ? watchAndTest(options, context) : testSeeds(options, context)),
+  run(options, context) {
+    if (!options.watch) return testSeeds(options, context);
+    return watchAndTest(options, selectWorkload(options.workload, options.loadedWorkload), context);
+  },
 });
 
 /** Runs `--test-count` seeds, and stops at the first that is not valid. */

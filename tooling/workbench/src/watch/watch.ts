@@ -5,7 +5,7 @@
  */
 
 import { resolve } from "node:path";
-import type { Subject, TestOptions } from "@gossip-glomers/engine";
+import { type Subject, type TestOptions, usesRecovery, type Workload } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
@@ -36,11 +36,9 @@ interface WatchedCommand {
   readonly workloadFile?: string | null;
 }
 
-export function watchAndTest(
-  { subject, store, workloadFile }: TestOptions,
-  context: Context,
-): Promise<ExitCode> {
-  const argv = buildChildOptions(context.argv);
+export function watchAndTest(options: TestOptions, workload: Workload, context: Context): Promise<ExitCode> {
+  const { subject, store, workloadFile } = options;
+  const argv = buildChildOptions(context.argv, usesRecovery(options, workload));
   return watchAndRepeat(
     { subjects: [subject], store, workloadFile, argv, programArgs: subject.args },
     context,
@@ -125,9 +123,11 @@ async function prepareSnapshots(
 }
 
 /** Removes `--watch`, and adds each default that the user has not overridden. */
-function buildChildOptions(argv: readonly string[]): readonly string[] {
+function buildChildOptions(argv: readonly string[], hasRecovery: boolean): readonly string[] {
   const args = argv.filter((argument) => argument !== "--watch");
   for (const [flag, value] of WATCH_DEFAULTS) {
+    // Every round would print a note on an option that the user never gave.
+    if (flag === "--recovery" && !hasRecovery) continue;
     const isSet = argv.some((argument) => argument === flag || argument.startsWith(`${flag}=`));
     if (!isSet) args.push(flag, value);
   }
