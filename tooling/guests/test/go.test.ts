@@ -71,6 +71,25 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       exclusive: "true",
       remove: "<nil>",
       removed: "true",
+      "error text": "no such file or directory",
+    });
+  });
+
+  test("sees the offsets of a native program in a file that is opened to append", async () => {
+    expect(readReports(await run(["offsets"]))).toEqual({
+      "after an append": "6",
+      "after a seek and an append": "4 o!?",
+      "listed again": "[log]",
+    });
+  });
+
+  test("can link a file, and is told in its log why it cannot link symbolically", async () => {
+    expect(readReports(await run(["links"]))).toEqual({
+      link: "<nil> <nil>",
+      content: "hello",
+      "no symbolic link": "true",
+      "symlink fails": "true",
+      glomers: expect.stringMatching(/virtual time has no symbolic links.*--bin/),
     });
   });
 

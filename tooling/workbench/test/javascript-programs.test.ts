@@ -248,6 +248,16 @@ describe("Node's API", () => {
     expect(readFileSync(join(directory.path, "main.mjs"), "utf8")).toContain("import load");
   });
 
+  it.each([
+    'fs.readFileSync(__dirname + "/../x", "utf8")',
+    '(fs.copyFileSync("/tmp/copy", __dirname + "/../y"), fs.readFileSync("/app/y", "utf8"))',
+    '(process.chdir(__dirname + "/.."), fs.readFileSync("x", "utf8"))',
+  ])("a path may leave the program's folder with ..: %s", async (expression) => {
+    const setup = `const fs = require("fs"); fs.writeFileSync("/tmp/copy", "found"); console.error(${expression});`;
+    const directory = writeFiles({ "package.json": "{}", x: "found", "src/main.cjs": echoNode(setup) });
+    expect((await runEcho(directory, "src/main.cjs")).logs).toEqual(["found"]);
+  });
+
   it("an uncaught error ends the node, and names the author's line", async () => {
     const { code, out } = await runEcho(writeFiles({ "main.mjs": echoNode("", "null.x;") }), "main.mjs");
     expect([code, out]).toEqual([255, expect.stringMatching(/crashed: "TypeError.*main\.mjs:2\./s)]);
@@ -299,6 +309,7 @@ describe("limits", () => {
     const { path } = writeFiles({ "main.mjs": echoNode("", code) });
     const result = await glomersInChild(limit, path, ...SHORT_ECHO, "--module", "main.mjs");
     expect([result.code, result.err]).toEqual([255, expect.stringMatching(message)]);
+    expect(result.err).not.toMatch(/\bGo\b/);
   });
 });
 

@@ -35,6 +35,7 @@ const ERROR_TEXTS = {
   ENOSPC: "no space left on device",
   ENOTDIR: "not a directory",
   ENOTEMPTY: "directory not empty",
+  EPERM: "operation not permitted",
 } as const;
 
 export class DiskError extends Error {
@@ -53,8 +54,9 @@ export interface FileInode {
   /** The content is the first `size` bytes. The rest is zero, and lets appends run in amortized O(1). */
   buffer: Uint8Array;
   size: number;
-  /** Directory entries plus open descriptors. The file's space is freed when none is left. */
-  references: number;
+  /** The file's space is freed when it has neither a name nor an open descriptor. */
+  linkCount: number;
+  openCount: number;
   /** The changes since the last `fsync`, oldest first. */
   readonly unsynced: FileChange[];
 }
@@ -113,17 +115,23 @@ export class MemoryDisk {
       modifiedAtMs: this.#readClockMs(),
       buffer: new Uint8Array(0),
       size: 0,
-      references: 1,
+      linkCount: 1,
+      openCount: 0,
       unsynced: [],
     };
     this.#setEntries(place.path, [[place, file]]);
     return file;
   }
 
+  link(place: Place, file: FileInode): void {
+    file.linkCount += 1;
+    this.#setEntries(place.path, [[place, file]]);
+  }
+
   /** Removes a directory entry, and releases its inode. */
   remove(place: Place, inode: Inode): void {
     this.#setEntries(place.path, [[place, undefined]]);
-    this.release(inode);
+    this.#dropName(inode);
   }
 
   /** Moves an inode in one step, and releases the one that it replaces. */
@@ -133,17 +141,12 @@ export class MemoryDisk {
       [from, undefined],
       [to, inode],
     ]);
-    if (replaced !== undefined) this.release(replaced);
+    if (replaced !== undefined) this.#dropName(replaced);
   }
 
-  /** Drops a reference to a file, or the only one to an empty directory. */
-  release(inode: Inode): void {
-    if (inode.kind === "file") {
-      inode.references -= 1;
-      if (inode.references > 0) return;
-      this.#usedBytes -= inode.size;
-    }
-    this.#usedBytes -= INODE_BYTES;
+  close(file: FileInode): void {
+    file.openCount -= 1;
+    this.#freeIfUnused(file);
   }
 
   write(file: FileInode, bytes: Uint8Array, position: number): void {
@@ -210,6 +213,20 @@ export class MemoryDisk {
     this.#countUnsynced(replaced?.kind === "file" ? replaced.size : 0);
   }
 
+  /** Accounts for a name that a file has lost, or for the only one of an empty directory. */
+  #dropName(inode: Inode): void {
+    if (inode.kind === "directory") {
+      this.#usedBytes -= INODE_BYTES;
+      return;
+    }
+    inode.linkCount -= 1;
+    this.#freeIfUnused(inode);
+  }
+
+  #freeIfUnused(file: FileInode): void {
+    if (file.linkCount === 0 && file.openCount === 0) this.#usedBytes -= INODE_BYTES + file.size;
+  }
+
   #countUnsynced(retainedBytes: number): void {
     this.#unsyncedBytes += INODE_BYTES + retainedBytes;
     if (this.#unsyncedBytes <= MAX_UNSYNCED_BYTES) return;
@@ -220,10 +237,17 @@ export class MemoryDisk {
 
   #recountUsage(): void {
     this.#usedBytes = INODE_BYTES;
+    const counted = new Set<FileInode>();
     for (const [, inode] of listInodes(this.#root)) {
+      if (inode.kind === "file" && counted.has(inode)) {
+        inode.linkCount += 1;
+        continue;
+      }
       this.#usedBytes += INODE_BYTES;
       if (inode.kind === "directory") continue;
-      inode.references = 1;
+      counted.add(inode);
+      inode.linkCount = 1;
+      inode.openCount = 0;
       this.#usedBytes += inode.size;
     }
   }

@@ -47,6 +47,15 @@ function createDurably({ write, sync }: Program, path: string, text: string): vo
   sync(".");
 }
 
+test("a link may be lost until its directory is synced, and shows the same content as the other name", () => {
+  const outcomes = listOutcomes((program) => {
+    createDurably(program, "a", "x");
+    program.files.link("a", "b");
+    program.write("b", "y");
+  });
+  expect(outcomes).toEqual(["a=x", "a=x b=x", "a=xy", "a=xy b=xy"]);
+});
+
 test("appends after the last sync are lost from the end, and may be torn", () => {
   const outcomes = listOutcomes((program) => {
     createDurably(program, "log", "a");

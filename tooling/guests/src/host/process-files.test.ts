@@ -43,6 +43,45 @@ test("appends go to the end, and a positioned write leaves the offset alone", ()
   expect(readText(files, "log")).toBe("Xbcde");
 });
 
+test("an append moves the offset to the end of the file", () => {
+  const files = createFiles();
+  writeText(files, "log", "hello");
+  const descriptor = files.open("log", { write: true, append: true });
+  files.lseek(descriptor, 1, "start");
+  files.write(descriptor, encode("!"), null);
+  expect(files.lseek(descriptor, 0, "current")).toBe(6);
+});
+
+test("a path may pass through directories that exist, and end in a slash if it names one", () => {
+  const files = createFiles();
+  files.mkdir("dir/");
+  writeText(files, "dir/./../file", "content");
+  expect(files.readdir("dir/../")).toEqual(["dir", "file"]);
+});
+
+test("the names of a linked file share its content, which takes space until the last is removed", () => {
+  const files = createFiles(20_000);
+  const text = "x".repeat(10_000);
+  writeText(files, "first", text);
+  files.link("first", "second");
+  files.truncate("first", 9_999);
+  expect(files.stat("second")).toMatchObject({ size: 9_999, linkCount: 2 });
+  files.unlink("first");
+  expect(() => writeText(files, "other", text)).toThrow("ENOSPC");
+  files.unlink("second");
+  writeText(files, "other", text);
+});
+
+test("a copy of the disk counts a linked file's names, and its space once", () => {
+  const disk = new MemoryDisk(() => 0, 20_000);
+  const original = new ProcessFiles(disk);
+  writeText(original, "first", "x".repeat(10_000));
+  original.link("first", "second");
+  const files = new ProcessFiles(disk.clone());
+  writeText(files, "other", "x".repeat(1_000));
+  expect(files.stat("first").linkCount).toBe(2);
+});
+
 test("a file that is truncated and extended again has zeros, not its old content", () => {
   const files = createFiles();
   writeText(files, "log", "abcd");
@@ -70,6 +109,14 @@ test.each<[code: string, call: (files: ProcessFiles) => unknown]>([
   ["EISDIR", (files) => files.open("dir", OVERWRITE)],
   ["EISDIR", (files) => files.rename("dir/file", "/tmp")],
   ["ENOTDIR", (files) => files.stat("dir/file/child")],
+  ["ENOTDIR", (files) => files.stat("dir/file/")],
+  ["ENOTDIR", (files) => files.stat("dir/file/../file")],
+  ["ENOTDIR", (files) => files.rename("dir/file", "new/")],
+  ["ENOENT", (files) => files.stat("missing/../dir/file")],
+  ["EISDIR", (files) => files.open("new/", OVERWRITE)],
+  ["EEXIST", (files) => files.link("dir/file", "dir/file")],
+  ["EPERM", (files) => files.link("dir", "new")],
+  ["EINVAL", (files) => files.lseek(files.open("dir/file", { read: true }), -8, "end")],
   ["ENOTEMPTY", (files) => files.rmdir("dir")],
   ["EINVAL", (files) => files.rename("dir", "dir/child")],
   ["EBADF", (files) => files.write(files.open("dir/file", { read: true }), encode("x"), null)],

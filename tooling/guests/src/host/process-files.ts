@@ -1,7 +1,8 @@
 /**
  * The file system calls of one process on a `MemoryDisk`: its descriptors and its working directory.
  *
- * The methods are named after POSIX's calls, and throw a `DiskError`. There are no links or permissions.
+ * The methods are named after POSIX's calls, and throw a `DiskError`. There are no symbolic links or
+ * permissions.
  */
 import type { CrashPoint } from "@gossip-glomers/history";
 import type { DiskCall } from "@gossip-glomers/simulator/host";
@@ -37,8 +38,11 @@ export interface FileStatus {
   readonly kind: "file" | "directory";
   readonly inodeId: number;
   readonly size: number;
+  readonly linkCount: number;
   readonly modifiedAtMs: number;
 }
+
+export type SeekOrigin = "start" | "current" | "end";
 
 interface OpenFile {
   readonly inode: Inode;
@@ -77,7 +81,12 @@ export class ProcessFiles {
 
   /** Returns the absolute path, without `.` and `..`. It need not exist. */
   resolve(path: string): string {
-    return `/${this.#split(path).join("/")}`;
+    const names: string[] = [];
+    for (const name of this.#split(path)) {
+      if (name === "..") names.pop();
+      else if (name !== ".") names.push(name);
+    }
+    return `/${names.join("/")}`;
   }
 
   open(path: string, flags: OpenFlags): number {
@@ -85,10 +94,11 @@ export class ProcessFiles {
     const entry = this.#findEntry(path);
     if (entry.inode === undefined && !flags.create) throw new DiskError("ENOENT", path);
     if (entry.inode !== undefined && flags.create && flags.exclusive) throw new DiskError("EEXIST", path);
+    if (entry.inode === undefined && path.endsWith("/")) throw new DiskError("EISDIR", path);
     const inode = entry.inode ?? this.#perform("write", () => this.#disk.createFile(entry));
     if (inode.kind === "file") {
       if (flags.truncate) this.#truncate(inode, 0);
-      inode.references += 1;
+      inode.openCount += 1;
     } else if (flags.write) {
       throw new DiskError("EISDIR", path);
     }
@@ -100,7 +110,7 @@ export class ProcessFiles {
   close(descriptor: number): void {
     const { inode } = this.#getOpenFile(descriptor);
     this.#openFiles.delete(descriptor);
-    if (inode.kind === "file") this.#disk.release(inode);
+    if (inode.kind === "file") this.#disk.close(inode);
   }
 
   /** Call this when the process ends, to free the space of files that were deleted while open. */
@@ -133,6 +143,14 @@ export class ProcessFiles {
     this.#perform("write", () => this.#disk.write(file, bytes, start));
     if (position === null) openFile.offset = start + bytes.length;
     if (openFile.flags.sync) this.fsync(descriptor);
+  }
+
+  /** Moves the descriptor's offset, and returns it. */
+  lseek(descriptor: number, distance: number, origin: SeekOrigin): number {
+    const openFile = this.#getOpenFile(descriptor);
+    const starts = { start: 0, current: openFile.offset, end: describeInode(openFile.inode).size };
+    openFile.offset = requireOffset(starts[origin] + distance);
+    return openFile.offset;
   }
 
   /** Makes a file's content durable, or a directory's entries. */
@@ -171,6 +189,16 @@ export class ProcessFiles {
     return [...this.#findDirectory(path).entries.keys()].sort();
   }
 
+  /** Gives a file a further name. */
+  link(existing: string, path: string): void {
+    const inode = this.#findInode(existing);
+    const entry = this.#findEntry(path);
+    if (entry.inode !== undefined) throw new DiskError("EEXIST", path);
+    if (path.endsWith("/")) throw new DiskError("ENOENT", path);
+    if (inode.kind === "directory") throw new DiskError("EPERM", existing);
+    this.#perform("write", () => this.#disk.link(entry, inode));
+  }
+
   unlink(path: string): void {
     const file = requireFile(this.#findInode(path), path);
     this.#remove(path, file);
@@ -185,6 +213,7 @@ export class ProcessFiles {
     const inode = this.#findInode(from);
     const source = this.#findEntry(from);
     const target = this.#findEntry(to);
+    if (inode.kind === "file" && to.endsWith("/")) throw new DiskError("ENOTDIR", to);
     if (target.inode === inode) return;
     const isIntoItself = inode === this.#disk.root || this.resolve(to).startsWith(`${this.resolve(from)}/`);
     if (isIntoItself) throw new DiskError("EINVAL", to);
@@ -236,31 +265,37 @@ export class ProcessFiles {
     return inode;
   }
 
-  /** Every directory on the path must exist, but its last name need not. */
+  /**
+   * Every directory on the path must exist, even one that `..` leaves again. The last name need not exist, but
+   * cannot be a file if a slash follows it.
+   */
   #findEntry(path: string): Entry {
     const { root } = this.#disk;
     let entry: Entry = { parent: root, name: "", path: "", inode: root };
+    const ancestors: Entry[] = [];
     for (const name of this.#split(path)) {
       const parent = entry.inode;
       if (parent === undefined) throw new DiskError("ENOENT", path);
       if (parent.kind !== "directory") throw new DiskError("ENOTDIR", path);
-      entry = { parent, name, path: `${entry.path}/${name}`, inode: parent.entries.get(name) };
+      if (name === "..") {
+        entry = ancestors.pop() ?? entry;
+      } else if (name !== ".") {
+        ancestors.push(entry);
+        entry = { parent, name, path: `${entry.path}/${name}`, inode: parent.entries.get(name) };
+      }
     }
+    if (path.endsWith("/") && entry.inode?.kind === "file") throw new DiskError("ENOTDIR", path);
     return entry;
   }
 
-  /** Returns the names from the root to the path. */
+  /** Returns the names from the root to the path, including `.` and `..`. */
   #split(path: string): string[] {
     if (path === "") throw new DiskError("ENOENT", path);
     if (path.includes("\0")) throw new DiskError("EINVAL", path);
     const absolutePath = path.startsWith("/") ? path : `${this.#workingDirectory}/${path}`;
     if (absolutePath.length > MAX_PATH_LENGTH) throw new DiskError("ENAMETOOLONG");
-    const names: string[] = [];
-    for (const name of absolutePath.split("/")) {
-      if (name.length > MAX_NAME_LENGTH) throw new DiskError("ENAMETOOLONG", path);
-      if (name === "..") names.pop();
-      else if (name !== "" && name !== ".") names.push(name);
-    }
+    const names = absolutePath.split("/").filter((name) => name !== "");
+    if (names.some((name) => name.length > MAX_NAME_LENGTH)) throw new DiskError("ENAMETOOLONG", path);
     return names;
   }
 }
@@ -277,5 +312,6 @@ function requireOffset(offset: number): number {
 
 function describeInode(inode: Inode): FileStatus {
   const size = inode.kind === "file" ? inode.size : 0;
-  return { kind: inode.kind, inodeId: inode.id, size, modifiedAtMs: inode.modifiedAtMs };
+  const linkCount = inode.kind === "file" ? inode.linkCount : 1;
+  return { kind: inode.kind, inodeId: inode.id, size, linkCount, modifiedAtMs: inode.modifiedAtMs };
 }

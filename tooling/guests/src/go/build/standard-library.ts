@@ -73,6 +73,12 @@ function listPatches(minorVersion: number): Patch[] {
       declaration: "func Open(path string, openmode int,",
       statement: `if openmode&O_SYNC != 0 { openmode &^= O_SYNC; perm |= ${SYNC_PERMISSION_BIT} }`,
     },
+    // On this target Go counts a file's offset by itself, and overlooks that O_APPEND moves it.
+    {
+      file: "syscall/fs_js.go",
+      declaration: "func Seek(fd int, offset int64, whence int)",
+      statement: "if fd > Stderr { return seekInHost(fd, offset, whence) }",
+    },
     // On this target Go pretends that every connection is refused, which would look like the node's mistake.
     // Listening is harmless, and programs do it for profiles and metrics.
     {
@@ -221,6 +227,32 @@ TEXT ·callHost(SB), NOSPLIT, $0
 	RET
 `;
 
+const FILES_SOURCE = `package syscall
+
+// Programs look for texts such as "no such file or directory", which only this target capitalizes.
+func init() {
+	for code, text := range errorstr {
+		if len(text) > 1 && 'A' <= text[0] && text[0] <= 'Z' && text[1] >= 'a' {
+			errorstr[code] = string(rune(text[0]-'A'+'a')) + text[1:]
+		}
+	}
+}
+
+func seekInHost(fd int, offset int64, whence int) (int64, error) {
+	file, err := fdToFile(fd)
+	if err != nil {
+		return 0, err
+	}
+	position, err := fsCall("lseek", fd, offset, whence)
+	if err != nil {
+		return 0, err
+	}
+	// A directory is listed from its start again.
+	file.dirIdx = 0
+	return int64(position.Int()), nil
+}
+`;
+
 const DIAL_SOURCE = `package net
 
 import "syscall/js"
@@ -273,6 +305,7 @@ export function patchStandardLibrary({ goroot, toolchain }: GoProject): Overlay 
   if (minorVersion < WASMIMPORT_MINOR_VERSION)
     overlay.set(locate("syscall/js/glomers.s"), HOST_IMPORT_ASSEMBLY);
   overlay.set(locate("syscall/glomers.go"), createSignalSource(read("syscall/syscall_js.go")));
+  overlay.set(locate("syscall/glomers_files.go"), FILES_SOURCE);
   overlay.set(locate("runtime/glomers.go"), RUNTIME_SOURCE);
   overlay.set(locate("reflect/glomers.go"), createReflectSource(minorVersion));
   overlay.set(locate("net/glomers.go"), DIAL_SOURCE);

@@ -127,7 +127,7 @@ class GoGuest implements Guest, GoProcess {
     this.system = system;
     this.#shared = shared;
     this.#random = system.random.split("go");
-    const globals = createJsGlobals(system.files, this.#random, (id, args) => {
+    const globals = createJsGlobals(system, this.#random, (id, args) => {
       this.#dueCallbacks.push({ id, args });
     });
     this.#exports = instantiateGo(shared.program.module, {

@@ -3,8 +3,9 @@
  * `crypto` and `Date`. The standard streams do not come through here, but through `HOST_CALLS`.
  */
 import type { Random } from "@gossip-glomers/simulator/host";
+import type { GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
-import type { FileStatus, OpenFlags, ProcessFiles } from "../../host/process-files.ts";
+import type { FileStatus, OpenFlags, SeekOrigin } from "../../host/process-files.ts";
 
 /** Linux's values. Go asks for them, so any distinct bits would do. */
 const OPEN_FLAGS = {
@@ -20,6 +21,13 @@ const OPEN_FLAGS = {
 /** Go refuses O_SYNC on this target, so the patched library passes it as this bit of the permissions. */
 export const SYNC_PERMISSION_BIT = 0x100000;
 
+/** Indexed by Go's `whence`. */
+const SEEK_ORIGINS: readonly SeekOrigin[] = ["start", "current", "end"];
+
+const NO_SYMLINKS_NOTICE =
+  "glomers: os.Symlink fails, because virtual time has no symbolic links. " +
+  "If the program needs them, build it with go build, and run it with --bin.\n";
+
 const MODES = { file: 0o100644, directory: 0o040755, pipe: 0o010600 };
 const LAST_STANDARD_STREAM = 2;
 const BLOCK_BYTES = 512;
@@ -32,7 +40,8 @@ const PID_COUNT = 32_768 - FIRST_PID;
 /** Calls a Go function later, with Node's `(error, result)`. */
 export type QueueCallback = (callback: unknown, args: readonly unknown[]) => void;
 
-export function createJsGlobals(files: ProcessFiles, random: Random, queueCallback: QueueCallback): object {
+export function createJsGlobals(system: GuestSystem, random: Random, queueCallback: QueueCallback): object {
+  const { files } = system;
   const getUserId = (): number => USER_ID;
   return {
     Object: () => ({}),
@@ -54,7 +63,7 @@ export function createJsGlobals(files: ProcessFiles, random: Random, queueCallba
       cwd: () => files.getcwd(),
       chdir: (path: string) => files.chdir(path),
     },
-    fs: createFileSystem(files, queueCallback),
+    fs: createFileSystem(system, queueCallback),
   };
 }
 
@@ -62,7 +71,8 @@ export function fillRandomly(bytes: Uint8Array, random: Random): void {
   for (let index = 0; index < bytes.length; index++) bytes[index] = random.integer(256);
 }
 
-function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): object {
+function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): object {
+  const { files } = system;
   /** Turns a system call into a function of Node's `fs`, whose last argument is a callback. */
   function withCallback<Args extends unknown[]>(systemCall: (...args: Args) => unknown) {
     return (...args: Args): void => {
@@ -75,7 +85,6 @@ function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): ob
       }
     };
   }
-  const unsupported = (...args: unknown[]): void => queueCallback(args.at(-1), [{ code: "ENOSYS" }]);
   const stat = withCallback((path: string) => toNodeStats(files.stat(path)));
   const fstat = withCallback((descriptor: number) =>
     toNodeStats(descriptor <= LAST_STANDARD_STREAM ? null : files.fstat(descriptor)),
@@ -103,6 +112,12 @@ function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): ob
         return buffer.length;
       },
     ),
+    // Node has no such function. The patched library calls it.
+    lseek: withCallback((descriptor: number, distance: number, whence: number) => {
+      const origin = SEEK_ORIGINS[whence];
+      if (origin === undefined) throw new DiskError("EINVAL");
+      return files.lseek(descriptor, distance, origin);
+    }),
     stat,
     lstat: stat,
     fstat,
@@ -123,9 +138,16 @@ function createFileSystem(files: ProcessFiles, queueCallback: QueueCallback): ob
     chown: stat,
     lchown: stat,
     utimes: stat,
-    link: unsupported,
-    symlink: unsupported,
-    readlink: unsupported,
+    link: withCallback((existing: string, path: string) => files.link(existing, path)),
+    // The run goes on, because loggers link to their latest file, and do without if they cannot.
+    symlink(_target: string, _path: string, callback: unknown): void {
+      system.writeStderr(NO_SYMLINKS_NOTICE);
+      queueCallback(callback, [{ code: "ENOSYS" }]);
+    },
+    readlink: withCallback((path: string) => {
+      files.stat(path);
+      throw new DiskError("EINVAL", path);
+    }),
   };
 }
 
@@ -149,7 +171,7 @@ function toNodeStats(status: FileStatus | null): object {
     dev: 1,
     ino: status?.inodeId ?? 0,
     mode: MODES[status?.kind ?? "pipe"],
-    nlink: 1,
+    nlink: status?.linkCount ?? 1,
     uid: USER_ID,
     gid: USER_ID,
     rdev: 0,

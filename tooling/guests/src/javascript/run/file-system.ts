@@ -34,6 +34,8 @@ const SYSTEM_CALLS: Readonly<Record<string, string>> = {
   readdir: "scandir",
 };
 
+const TWO_PATH_FUNCTIONS: ReadonlySet<string> = new Set(["rename", "copyFile"]);
+
 const DEFAULT_READ_BYTES = 16_384;
 
 export interface FileSystemModules {
@@ -86,6 +88,7 @@ function toSync(name: string, call: Call, packageFiles: PackageFiles): Call {
     const path = isPath(args[0]) ? toText(args[0]) : undefined;
     try {
       if (path !== undefined) packageFiles.copy(path);
+      if (TWO_PATH_FUNCTIONS.has(name) && isPath(args[1])) packageFiles.copy(toText(args[1]));
       if (path !== undefined && name === "readdir") packageFiles.copyEntries(path);
       return call(...args);
     } catch (error) {

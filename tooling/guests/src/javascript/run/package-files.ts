@@ -25,11 +25,18 @@ export class PackageFiles {
 
   /** Copies the file or the empty folder at `path`, if a package has one, after the folders that lead to it. */
   copy(path: string): void {
-    const absolutePath = this.#files.resolve(path);
+    // In `__dirname + "/../x"`, the folder that `..` leaves must exist too.
+    for (const { index } of path.matchAll(/(?<=.)\/\.\.(?=\/|$)/g)) {
+      this.#copyResolved(this.#files.resolve(path.slice(0, index)));
+    }
+    this.#copyResolved(this.#files.resolve(path));
+  }
+
+  #copyResolved(absolutePath: string): void {
     const realPath = this.#findRealPath(absolutePath);
     if (realPath === null || this.#visitedPaths.has(absolutePath)) return;
     this.#visitedPaths.add(absolutePath);
-    this.copy(posix.dirname(absolutePath));
+    this.#copyResolved(posix.dirname(absolutePath));
     if (this.#disk.exists(absolutePath)) return;
     const stats = statSync(realPath, { throwIfNoEntry: false });
     if (stats?.isDirectory()) this.#disk.mkdir(absolutePath, { recursive: true });

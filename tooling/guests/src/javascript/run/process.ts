@@ -3,9 +3,11 @@ import { Console } from "node:console";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
+import { PackageFiles } from "./package-files.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { JavaScriptProgram } from "./program.ts";
 import type { StandardStreams } from "./standard-streams.ts";
+import { SyncFileSystem } from "./sync-file-system.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
 /** The parts of one process, from which its globals and built-in modules are made. */
@@ -57,7 +59,10 @@ export function createProcess(
     version: process.version,
     versions: { ...process.versions },
     cwd: () => system.files.getcwd(),
-    chdir: (path: string) => system.files.chdir(path),
+    chdir(path: string): void {
+      new PackageFiles(parts.packageFolders, system.files, new SyncFileSystem(parts)).copy(path);
+      system.files.chdir(path);
+    },
     exit: (code = loop.events.exitCode) => loop.exit(Number(code ?? 0) & 0xff),
     abort: () => loop.exit(134),
     nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) =>
