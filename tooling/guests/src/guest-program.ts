@@ -49,10 +49,10 @@ export async function buildGuestProgram(
 async function buildGo(path: string, args: readonly string[], options: BuildOptions): Promise<GuestProgram> {
   const { buildGoProgram } = await import("./go/build/build.ts");
   const { createInstrumenter } = await import("./go/instrumenter.ts");
-  return {
-    language: "go",
-    ...(await buildGoProgram(path, args, createInstrumenter(options.notify), options.directory)),
-  };
+  const instrumenter = createInstrumenter(options.notify);
+  const { notices, ...program } = await buildGoProgram(path, args, instrumenter, options.directory);
+  for (const notice of notices) options.notify(notice);
+  return { language: "go", ...program };
 }
 
 /** Lists the folders and files in which an edit can change a Go program. */

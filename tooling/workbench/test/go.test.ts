@@ -1,11 +1,11 @@
 /** The commands, with the Go programs of the package `guests`. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { glomers, useTempDirectories } from "./glomers.ts";
+import { glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const FIXTURES = join(import.meta.dirname, "../../guests/test/fixtures");
 const FOLDER = join(FIXTURES, "go-node");
@@ -53,6 +53,22 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       `Data race on s.next: two goroutines write it at go-races/faulty.go:${line}.`,
     );
     expect(out).toMatch(/--preempt \d+/);
+  });
+
+  test("is told that a dependency must not poll, and where it does", async () => {
+    const { path } = createDirectory();
+    mkdirSync(join(path, "lib"));
+    const files = {
+      "go.mod": "module node\ngo 1.19\nrequire lib v0.0.0\nreplace lib => ./lib\n",
+      "main.go": 'package main\nimport "lib"\nfunc main() { lib.Wait() }\n',
+      "lib/go.mod": "module lib\ngo 1.19\n",
+      "lib/lib.go": "package lib\nvar Done bool\n//go:noinline\nfunc Wait() { for !Done {} }\n",
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(path, name), text);
+    const args = ["test", "-w", "echo", "--module", "."];
+    const { code, err } = await glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, path, ...args);
+    expect(err).toMatch(/at lib\.Wait.*only loops in the program's own module may poll/s);
+    expect(code).toBe(exitCode.crashed);
   });
 
   async function testFromAbove(variant: string): Promise<string> {

@@ -18,7 +18,6 @@ export function explainStop(cause: StopCause, node = "a node"): readonly [proble
       return [
         `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
         `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
-          "In Go, only loops in the program's own module may poll: if a dependency does, use --bin. " +
           "If it only needs longer, set GLOMERS_STEP_SECONDS.",
       ];
     case "run":

@@ -29,6 +29,10 @@ const IDLE_TIMEOUT_MS = 10_000;
 /** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
 const YOUNG_GENERATION_MEGABYTES = 96;
 
+/** Only the author's packages are instrumented, so that their polling loops sleep. */
+const GO_POLLING_ADVICE =
+  "In Go, only loops in the program's own module may poll. If a dependency does, use --bin.";
+
 export interface JobListener<Note> {
   /** Gets the events of the run that the job ends with. */
   onEvent(event: TraceEvent): void;
@@ -59,6 +63,7 @@ export class GuestWorker {
   );
   readonly #limits: GuestLimits;
   readonly #thread: Worker;
+  #language: GuestProgram["language"] | null = null;
   #hasEnded = false;
 
   constructor({ url, limits, directory }: WorkerOptions) {
@@ -81,6 +86,7 @@ export class GuestWorker {
 
   /** Call this before the first job, and between jobs to replace a Go program. */
   load(program: GuestProgram): void {
+    this.#language = program.language;
     this.#send({ kind: "load", program });
   }
 
@@ -119,7 +125,7 @@ export class GuestWorker {
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)];
       // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
-      const reason = describeStop(resultOrCause, node, frames);
+      const reason = describeStop(resultOrCause, node, frames, this.#language);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
       const crash = { reason, isNodesFault: true };
       return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
@@ -221,10 +227,16 @@ export class GuestWorker {
 }
 
 /** @param frames - the node's stack, innermost first; empty if that is unknown */
-function describeStop(cause: StopCause, node: string | undefined, frames: readonly string[]): string {
+function describeStop(
+  cause: StopCause,
+  node: string | undefined,
+  frames: readonly string[],
+  language: GuestProgram["language"] | null,
+): string {
   const [problem, advice] = explainStop(cause, node);
   const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
-  return [problem, ...stack, advice].join("\n");
+  const goAdvice = cause.kind === "step" && language === "go" ? [GO_POLLING_ADVICE] : [];
+  return [problem, ...stack, advice, ...goAdvice].join("\n");
 }
 
 function describeReason(reason: unknown): string {

@@ -3,9 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { devNull } from "node:os";
 import { join, relative } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import type { GoPackage, GoProject } from "./project.ts";
+import { type GoPackage, type GoProject, toNativeProject } from "./project.ts";
+import { findUnmetRequirement } from "./required-version.ts";
 import { listPackageFiles } from "./target.ts";
-import { GO_DOWNLOAD_URL, GoCommandError, runGo } from "./toolchain.ts";
+import { GO_DOWNLOAD_URL, GoCommandError, type GoToolchain, runGo } from "./toolchain.ts";
 
 const BIN_ADVICE = "Build it with go build, and pass the result to --bin.";
 
@@ -68,17 +69,20 @@ export async function explainBuildFailure(
   if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
     return `It compiles for this machine, but not for WebAssembly, which virtual time needs. ${BIN_ADVICE}\n${output}`;
   }
-  return describeGoFailure(project, output);
+  return describeGoFailure(project.toolchain, packages, output);
 }
 
-/** Quotes Go's output, and points out if go.mod asks for a newer Go, which old releases hardly do. */
-export function describeGoFailure({ toolchain }: GoProject, output: string): string {
+/** Quotes Go's output, and points out if the program asks for a newer Go, which old releases hardly do. */
+export function describeGoFailure(
+  toolchain: GoToolchain,
+  packages: readonly GoPackage[],
+  output: string,
+): string {
   const failure = `It does not compile with ${toolchain.version}:\n${output}`;
-  const { GOMOD = "" } = toolchain.settings;
-  if (!GOMOD.endsWith("go.mod")) return failure;
-  const requiredMinor = Number(/^go\s+1\.(\d+)/m.exec(readFileSync(GOMOD, "utf8"))?.[1] ?? 0);
-  if (requiredMinor <= toolchain.minorVersion) return failure;
-  return `${failure}\nIts go.mod asks for Go 1.${requiredMinor}. Install that from ${GO_DOWNLOAD_URL}`;
+  const requirement = findUnmetRequirement(toolchain, packages);
+  if (requirement === null) return failure;
+  const { source, minorVersion } = requirement;
+  return `${failure}\nYour Go may be too old: ${source} asks for Go 1.${minorVersion}. Install that from ${GO_DOWNLOAD_URL}`;
 }
 
 /** With cgo turned off, Go lists the files that need it as ignored. */
@@ -86,12 +90,10 @@ function usesCgo({ Dir = "", IgnoredGoFiles = [] }: GoPackage): boolean {
   return IgnoredGoFiles.some((name) => CGO_IMPORT.test(readFileSync(join(Dir, name), "utf8")));
 }
 
-async function buildsNatively({ invocation, flags, patterns }: GoProject): Promise<boolean> {
-  // As close to the user's own `go build` as possible, for which Go has cached the standard library.
-  const env = { ...invocation.env, GOOS: "", GOARCH: "", CGO_ENABLED: process.env.CGO_ENABLED };
-  const nativeFlags = flags.filter((flag) => flag !== "-trimpath");
+async function buildsNatively(project: GoProject): Promise<boolean> {
+  const { invocation, flags, patterns } = toNativeProject(project);
   try {
-    await runGo(["build", "-o", devNull, ...nativeFlags, ...patterns], { ...invocation, env });
+    await runGo(["build", "-o", devNull, ...flags, ...patterns], invocation);
     return true;
   } catch (error) {
     if (error instanceof GoCommandError) return false;

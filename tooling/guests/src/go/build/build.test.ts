@@ -172,6 +172,33 @@ describe.skipIf(!hasGo)("buildGoProgram", { timeout: GO_BUILD_TIMEOUT_MS }, () =
     await expect(buildGoProgram(root, [])).rejects.toThrow(message);
   });
 
+  test.each<[source: string, files: Files]>([
+    ["its go.mod", { "node/go.mod": "module example.com/node\ngo 1.999.0\n" }],
+    ["its go.work", { "go.work": "go 1.999.0\nuse ./node\n" }],
+  ])("says that Go is too old for %s", async (source, files) => {
+    // A newer Go would try to download that release.
+    vi.stubEnv("GOTOOLCHAIN", "local");
+    const root = writeFiles({ ...WITH_REPLACE, ...files });
+    await expect(buildGoProgram(join(root, "node"), [])).rejects.toThrow(`${source} asks for Go 1.999.`);
+  });
+
+  test("names the files for this system that it leaves out, and no others", async () => {
+    const constrain = (constraint: string, code: string) => `//go:build ${constraint}\n\n${code}\n`;
+    const root = writeFiles({
+      ...WITH_REPLACE,
+      "node/sync.go": constrain("unix", "package main"),
+      "node/sync_other.go": constrain("!unix", "package main"),
+      "node/sync_windows.go": "package main\n",
+      "node/tuning.go": constrain("unix && tuned", "package main"),
+      "words/lock.go": constrain("linux || darwin", "package words"),
+      "words/network.go": constrain("!js", "package words"),
+    });
+    const { notices } = await buildGoProgram(join(root, "node"), [], undefined, root);
+    expect(notices).toEqual([
+      expect.stringMatching(/without node\/sync\.go, example\.com\/words\/lock\.go, which.*--bin/),
+    ]);
+  });
+
   test("watches the folders and go.mod files of local dependencies", async () => {
     const root = writeFiles(WITH_REPLACE);
     const paths = await listGoWatchPaths(join(root, "node/main.go"));

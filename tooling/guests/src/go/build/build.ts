@@ -17,10 +17,12 @@ import {
   requireGoFiles,
   requireMainPackage,
 } from "./build-failure.ts";
+import { listBuildNotices } from "./build-notices.ts";
 import { optimizeGoBinary } from "./optimize/optimize.ts";
 import { type Overlay, writeOverlay } from "./overlay.ts";
 import {
   COMMAND_LINE_PACKAGE,
+  findTargetToolchain,
   type GoPackage,
   type GoProject,
   isOwnPackage,
@@ -31,7 +33,7 @@ import {
 } from "./project.ts";
 import { patchStandardLibrary } from "./standard-library.ts";
 import { resolveTarget } from "./target.ts";
-import { GoCommandError, runGo } from "./toolchain.ts";
+import { GoCommandError, type GoToolchain, runGo } from "./toolchain.ts";
 
 /** The settings of `go env` that can change a binary. */
 const BUILD_SETTINGS = ["GOVERSION", "GOROOT", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "GOWASM"];
@@ -55,6 +57,11 @@ export interface Instrumenter {
   reportFailure(reason: string): void;
 }
 
+export interface BuiltGoProgram extends GoProgram {
+  /** The ways in which this build differs from what the author expects. */
+  readonly notices: readonly string[];
+}
+
 /** Everything that determines a binary. */
 interface Build {
   readonly project: GoProject;
@@ -73,7 +80,7 @@ export function buildGoProgram(
   args: readonly string[],
   instrumenter?: Instrumenter,
   directory?: string,
-): Promise<GoProgram> {
+): Promise<BuiltGoProgram> {
   return withProject(path, async (project, packages) => {
     requireMainPackage(project, packages);
     const module = await loadOrCompile({
@@ -87,7 +94,8 @@ export function buildGoProgram(
     const sources = new Map(
       [...ownFiles.values()].map((file) => [file, readSource(join(folder, file), directory ?? folder)]),
     );
-    return { module, args, ownFiles, sources };
+    const notices = await listBuildNotices(project, packages, directory ?? folder);
+    return { module, args, ownFiles, sources, notices };
   });
 }
 
@@ -99,15 +107,16 @@ export async function withProject<Result>(
   const target = resolveTarget(path);
   if (target.files === null) requireGoFiles(target.directory);
   const scratchFolder = mkdtempSync(join(tmpdir(), "glomers-go-"));
-  let project: GoProject | undefined;
+  let toolchain: GoToolchain | undefined;
   try {
-    project = await openProject(target, scratchFolder);
+    toolchain = await findTargetToolchain(target);
+    const project = await openProject(target, toolchain, scratchFolder);
     return await use(project, await listPackages(project));
   } catch (error) {
     if (!(error instanceof GoCommandError)) throw error;
     const { message } = error;
     throw new InvalidValue(
-      project === undefined ? `go failed:\n${message}` : describeGoFailure(project, message),
+      toolchain === undefined ? `go failed:\n${message}` : describeGoFailure(toolchain, [], message),
     );
   } finally {
     rmSync(scratchFolder, { recursive: true, force: true });

@@ -63,10 +63,17 @@ const PACKAGE_FIELDS: readonly (keyof GoPackage)[] = [
   "Module",
 ];
 
-export async function openProject(target: GoTarget, scratchFolder: string): Promise<GoProject> {
+export function findTargetToolchain({ directory }: GoTarget): Promise<GoToolchain> {
+  return findToolchain({ directory, env: { ...process.env, ...WASM_TARGET } });
+}
+
+export async function openProject(
+  target: GoTarget,
+  toolchain: GoToolchain,
+  scratchFolder: string,
+): Promise<GoProject> {
   const { directory } = target;
   const env: NodeJS.ProcessEnv = { ...process.env, ...WASM_TARGET };
-  const toolchain = await findToolchain({ directory, env });
   const { GOMOD = "", GOWORK = "", GOFLAGS = "", GOROOT = "", GOMODCACHE = "" } = toolchain.settings;
   // Outside of a module, GOMOD is the null device.
   const isInModule = GOMOD.endsWith("go.mod");
@@ -146,6 +153,17 @@ export async function listPackages(project: GoProject): Promise<GoPackage[]> {
   // The output is a sequence of indented objects.
   const packages: GoPackage[] = JSON.parse(`[${output.replaceAll("\n}\n{", "},{")}]`);
   return packages.filter((goPackage) => !goPackage.Standard);
+}
+
+/** Returns the project as the user's own `go build` sees it, for which Go has cached the standard library. */
+export function toNativeProject(project: GoProject): GoProject {
+  const { invocation, flags } = project;
+  const env = { ...invocation.env, GOOS: "", GOARCH: "", CGO_ENABLED: process.env.CGO_ENABLED };
+  return {
+    ...project,
+    invocation: { ...invocation, env },
+    flags: flags.filter((flag) => flag !== "-trimpath"),
+  };
 }
 
 /** A package is the author's if it is in their module or workspace. */

@@ -1,0 +1,90 @@
+/** Points out where a build that has succeeded is not the program that its author expects. */
+import { join } from "node:path";
+import { readHead, toUserPath } from "../../files.ts";
+import { type GoPackage, type GoProject, isOwnPackage, listPackages, toNativeProject } from "./project.ts";
+import { findUnmetRequirement } from "./required-version.ts";
+import { GO_DOWNLOAD_URL, GoCommandError } from "./toolchain.ts";
+
+/** Go 1.22 gave each iteration of a loop its own variables. Older releases compile the same code silently. */
+const LOOP_VARIABLES_MINOR_VERSION = 22;
+
+const SYSTEM_IN_NAME = /_(linux|darwin)(_\w+)?\.go$/;
+const SYSTEM_IN_CONSTRAINT = /^\/\/go:build\b.*\b(unix|linux|darwin)\b/m;
+
+/** Enough for a licence above the constraint. */
+const HEAD_BYTES = 4_096;
+
+const MAX_NAMED_FILES = 3;
+
+/** @param directory - the user's working directory */
+export async function listBuildNotices(
+  project: GoProject,
+  packages: readonly GoPackage[],
+  directory: string,
+): Promise<string[]> {
+  const skippedFiles = await listSkippedSystemFiles(project, packages, directory);
+  const notices = [describeOldLoops(project, packages), describeSkippedFiles(skippedFiles)];
+  return notices.filter((notice) => notice !== null);
+}
+
+function describeOldLoops({ toolchain }: GoProject, packages: readonly GoPackage[]): string | null {
+  if (toolchain.minorVersion >= LOOP_VARIABLES_MINOR_VERSION) return null;
+  const requirement = findUnmetRequirement(toolchain, packages);
+  if (requirement === null || requirement.minorVersion < LOOP_VARIABLES_MINOR_VERSION) return null;
+  return (
+    `the program is built with ${toolchain.version}, but ${requirement.source} asks for Go ` +
+    `1.${requirement.minorVersion}. So the iterations of a loop share its variables, which can break correct ` +
+    `code. Install a newer Go from ${GO_DOWNLOAD_URL}`
+  );
+}
+
+function describeSkippedFiles(files: readonly string[]): string | null {
+  if (files.length === 0) return null;
+  const names = files.slice(0, MAX_NAMED_FILES).join(", ");
+  const rest = files.length > MAX_NAMED_FILES ? ` and ${files.length - MAX_NAMED_FILES} more` : "";
+  return (
+    `virtual time builds with GOOS=js, and so without ${names}${rest}, which go build uses on this machine. ` +
+    "To test that code, use --bin."
+  );
+}
+
+/**
+ * Lists the files for this machine's system that the build has left out, the author's first. Files that differ
+ * by processor or exclude only `js` do not count: they are faster variants, or their author has thought of us.
+ */
+async function listSkippedSystemFiles(
+  project: GoProject,
+  packages: readonly GoPackage[],
+  directory: string,
+): Promise<string[]> {
+  const namesByPath = new Map<string, string>();
+  const dependencies = packages.filter((goPackage) => !isOwnPackage(goPackage));
+  for (const goPackage of [...packages.filter(isOwnPackage), ...dependencies]) {
+    const { Dir = "", ImportPath, IgnoredGoFiles = [] } = goPackage;
+    for (const file of IgnoredGoFiles) {
+      const path = join(Dir, file);
+      if (!namesSystem(path)) continue;
+      namesByPath.set(path, isOwnPackage(goPackage) ? toUserPath(path, directory) : `${ImportPath}/${file}`);
+    }
+  }
+  // Most programs have no such file, and are spared another call of `go`.
+  if (namesByPath.size === 0) return [];
+  const nativePaths = await listNativeFiles(project);
+  return [...namesByPath].filter(([path]) => nativePaths.has(path)).map(([, name]) => name);
+}
+
+function namesSystem(path: string): boolean {
+  if (path.endsWith("_test.go")) return false;
+  return SYSTEM_IN_NAME.test(path) || SYSTEM_IN_CONSTRAINT.test(readHead(path, HEAD_BYTES));
+}
+
+async function listNativeFiles(project: GoProject): Promise<ReadonlySet<string>> {
+  try {
+    const packages = await listPackages(toNativeProject(project));
+    return new Set(packages.flatMap(({ Dir = "", GoFiles = [] }) => GoFiles.map((name) => join(Dir, name))));
+  } catch (error) {
+    // The program runs in virtual time all the same.
+    if (error instanceof GoCommandError) return new Set();
+    throw error;
+  }
+}

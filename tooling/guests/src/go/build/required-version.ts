@@ -1,0 +1,36 @@
+/** Finds the release of Go that a program asks for. Before 1.21, Go tries to compile it whatever that is. */
+import { existsSync, readFileSync } from "node:fs";
+import type { GoPackage } from "./project.ts";
+import type { GoToolchain } from "./toolchain.ts";
+
+export interface VersionRequirement {
+  /** Names who asks, such as "its go.mod". */
+  readonly source: string;
+  readonly minorVersion: number;
+}
+
+/** Returns the highest requirement of the workspace and the modules, or null if the toolchain meets them all. */
+export function findUnmetRequirement(
+  toolchain: GoToolchain,
+  packages: readonly GoPackage[],
+): VersionRequirement | null {
+  const { GOMOD = "", GOWORK = "" } = toolchain.settings;
+  // These two are read here, because an old Go cannot parse a version such as 1.23.0.
+  const requirements: VersionRequirement[] = [
+    { source: "its go.mod", minorVersion: readGoDirective(GOMOD) },
+    { source: "its go.work", minorVersion: readGoDirective(GOWORK) },
+  ];
+  for (const { Module } of packages) {
+    if (Module?.GoVersion === undefined) continue;
+    const minorVersion = Number(/^1\.(\d+)/.exec(Module.GoVersion)?.[1] ?? 0);
+    requirements.push({ source: `the module ${Module.Path}`, minorVersion });
+  }
+  const highest = requirements.reduce((best, next) => (next.minorVersion > best.minorVersion ? next : best));
+  return highest.minorVersion > toolchain.minorVersion ? highest : null;
+}
+
+/** Returns the minor version, or 0 if the setting names no such file, as "off" and the null device do not. */
+function readGoDirective(path: string): number {
+  if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;
+  return Number(/^go\s+1\.(\d+)/m.exec(readFileSync(path, "utf8"))?.[1] ?? 0);
+}
