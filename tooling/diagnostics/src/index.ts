@@ -9,7 +9,8 @@ export {
   type Regularity,
 } from "./conversation/conversation.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
-export { applyExperiments, type Experiments, type FaultName, type Trial } from "./experiments/experiments.ts";
+export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
+export type { FaultName } from "./experiments/wording.ts";
 export { isFaultName } from "./experiments/wording.ts";
 export type { FindingKind } from "./finding/kinds.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
@@ -59,5 +60,6 @@ export {
   phrase,
   type Renderer,
 } from "./wording/phrase.ts";
-export { type Overrides, type RenderOptions, render, renderFinding, renderStory } from "./wording/render.ts";
+export { type Overrides, type RenderOptions, render } from "./wording/render.ts";
+export { renderFinding, renderStory } from "./finding/render-finding.ts";
 export { formatDuration, formatTime } from "./wording/time.ts";

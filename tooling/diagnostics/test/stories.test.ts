@@ -12,7 +12,7 @@ import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../src/finding.ts";
 import type { Story } from "../src/story.ts";
-import { renderFinding } from "../src/wording/render.ts";
+import { renderFinding } from "../src/finding/render-finding.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";
 import { chooseChecker } from "./choose-checker.ts";
 import { formatStory } from "./format-story.ts";

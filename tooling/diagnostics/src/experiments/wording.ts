@@ -1,6 +1,9 @@
 /** The results of experiments. */
+import type { ImpairmentEffect, InjectedKind } from "@gossip-glomers/history";
 import { joinWithAnd } from "../wording/english.ts";
-import type { FaultName } from "./experiments.ts";
+
+/** A kind of fault that a run's options can turn on. `delay` is a script's delay of single messages. */
+export type FaultName = Exclude<InjectedKind, "links" | "impairment"> | ImpairmentEffect | "delay";
 
 const FAULT_NOUNS: { readonly [name in FaultName]: string } = {
   partition: "partitions",

@@ -4,6 +4,7 @@
  * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids
  * that word, because here a message is what travels through the network.
  */
+import type { RecordParams } from "./wording.ts";
 import { abbreviate, datumOf, type Identity, type LogAnalysis, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { historyValue, type Operand } from "../wording/phrase.ts";
@@ -19,11 +20,6 @@ export interface SentRecord extends LogRecord {
   readonly offset: number;
   /** The completion of the send. */
   readonly send: Operation;
-}
-
-export interface RecordParams {
-  readonly key: string;
-  readonly value: Operand;
 }
 
 /** Clients' keys and values are short, but a faulty poll may return any JSON, and a headline has to fit. */

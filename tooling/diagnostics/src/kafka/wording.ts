@@ -4,7 +4,11 @@ import { endSentence, formatTimes, joinWithAnd, listNodes, pluralize } from "../
 import { quoteExcerpt } from "../wording/excerpts.ts";
 import type { BodyValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
-import type { RecordParams } from "./records.ts";
+
+export interface RecordParams {
+  readonly key: string;
+  readonly value: Operand;
+}
 
 /** Consecutive offsets, both ends included. */
 export interface OffsetRange {

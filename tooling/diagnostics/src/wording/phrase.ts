@@ -2,7 +2,8 @@
  * Phrases: everything that a finding says, as `{ id, params }`.
  *
  * The types are derived from the wording table (table.ts), so an unknown id or a wrong param does not
- * compile. This file imports only types from the table, so any file may import it without a cycle.
+ * compile. The table in turn needs `Phrase` for its nested phrases, so the two import each other's types. No file
+ * of wording imports one that explains, which keeps the logic out of that circle.
  */
 import { type Datum, type ExactJson, printEdn, printExactJson } from "@gossip-glomers/history";
 import type { Wording } from "./table.ts";

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { plainFinding } from "../finding.ts";
 import { bodyValue, historyValue, phrase } from "./phrase.ts";
-import { render, renderFinding } from "./render.ts";
+import { render } from "./render.ts";
+import { renderFinding } from "../finding/render-finding.ts";
 import { WORDING } from "./table.ts";
 import { fitWordLimit } from "./word-limit.ts";
 

@@ -1,15 +1,6 @@
 /** Turns phrases into text. No other file reads the wording table. */
 import { type Datum, readEdn } from "@gossip-glomers/history";
-import type { Finding } from "../finding.ts";
-import type { Story, StoryCase, StoryStep } from "../story.ts";
-import {
-  listPhrases,
-  type Params,
-  type Phrase,
-  type PhraseId,
-  type PhraseOf,
-  type Renderer,
-} from "./phrase.ts";
+import { listPhrases, type Params, type Phrase, type PhraseId, type PhraseOf, type Renderer } from "./phrase.ts";
 import { WORDING } from "./table.ts";
 
 /** A fixed text, or a function of the params. */
@@ -47,55 +38,3 @@ function renderPhrase<Id extends PhraseId>(
   return typeof entry === "string" ? entry : entry(params, renderer);
 }
 
-/**
- * Returns a finding with all its text rendered again from its phrases. This can be slow: a finding explains
- * its further cases lazily, and rendering forces that work.
- */
-export function renderFinding(finding: Finding, options: RenderOptions): Finding {
-  const { summary } = finding.phrases;
-  const details = dropOmitted(finding.phrases.details, options);
-  return {
-    ...finding,
-    summary: render(summary, options),
-    story: renderStory(finding.story, options),
-    details: details.map((detail) => render(detail, options)),
-    phrases: { summary, details },
-  };
-}
-
-/** Returns a story with all its text rendered again. Like `renderFinding`, it forces the lazy cases. */
-export function renderStory(story: Story, options: RenderOptions): Story {
-  const { quotes: _oldQuotes, ...storyWithoutQuotes } = story;
-  const quotes = dropOmitted(story.phrases.quotes, options);
-  return {
-    ...storyWithoutQuotes,
-    headline: render(story.phrases.headline, options),
-    because: render(story.phrases.because, options),
-    steps: renderSteps(story.steps, options),
-    ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote, options)) }),
-    others: story.others.map((other) => renderCase(other, options)),
-    phrases: { ...story.phrases, quotes },
-  };
-}
-
-/**
- * Drops the phrases that an empty override leaves out. Callers pair lines with their phrases by index, so a
- * phrase must go together with its line.
- */
-function dropOmitted(phrases: readonly Phrase[], options: RenderOptions): readonly Phrase[] {
-  return phrases.filter((phrase) => render(phrase, options) !== "");
-}
-
-function renderCase({ phrases, steps }: StoryCase, options: RenderOptions): StoryCase {
-  return {
-    label: render(phrases.label, options),
-    headline: render(phrases.headline ?? [], options),
-    because: render(phrases.because, options),
-    steps: renderSteps(steps, options),
-    phrases,
-  };
-}
-
-function renderSteps(steps: readonly StoryStep[], options: RenderOptions): readonly StoryStep[] {
-  return steps.map((step) => ({ ...step, sentence: render(step.phrase, options) }));
-}
