@@ -13,6 +13,7 @@ export { applyExperiments, type Experiments, type Trial } from "./experiments/ex
 export type { FaultName } from "./experiments/wording.ts";
 export { isFaultName } from "./experiments/wording.ts";
 export type { FindingKind } from "./finding/kinds.ts";
+export { renderFinding, renderStory } from "./finding/render-finding.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
@@ -61,5 +62,4 @@ export {
   type Renderer,
 } from "./wording/phrase.ts";
 export { type Overrides, type RenderOptions, render } from "./wording/render.ts";
-export { renderFinding, renderStory } from "./finding/render-finding.ts";
 export { formatDuration, formatTime } from "./wording/time.ts";

@@ -37,9 +37,12 @@ export type Story = {
   readonly phrases: {
     readonly headline: Phrase;
     readonly because: readonly Phrase[];
-    readonly quotes: readonly Phrase[];
+    readonly quotes: readonly Quote[];
   };
 };
+
+/** A line of evidence. `repeats` names a view that has the same, so that a report with that view can omit it. */
+export type Quote = Phrase & { readonly repeats?: "code" | "linearization" };
 
 /** A further case of a finding. */
 export type StoryCase = {

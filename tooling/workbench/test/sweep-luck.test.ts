@@ -1,4 +1,4 @@
-/** What a sweep makes of refusals, bad luck and networks that leave a program dead. */
+/** Tests how a sweep judges refusals, bad luck and networks that leave a program dead. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -2,8 +2,9 @@
 
 import type { SourceLine, SourceLocation } from "@gossip-glomers/history";
 import type { FindingCase } from "../finding/build-findings.ts";
+import type { Quote } from "../story.ts";
 import { firstWords } from "../wording/excerpts.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 
 const MAX_EXPRESSION_WORDS = 3;
 
@@ -18,9 +19,12 @@ export function formatExpression(expression: string): string {
 }
 
 /** Quotes each distinct line once. */
-export function quoteLines(lines: readonly SourceLine[]): readonly Phrase[] {
+export function quoteLines(lines: readonly SourceLine[]): readonly Quote[] {
   const distinct = new Map(lines.map((line) => [formatLine(line), line.text]));
-  return [...distinct].map(([line, text]) => phrase("detail-source-line", { line, text }));
+  return [...distinct].map(([line, text]) => ({
+    ...phrase("detail-source-line", { line, text }),
+    repeats: "code",
+  }));
 }
 
 /** The fields of a case that happens at these lines. */

@@ -5,7 +5,7 @@
  * can be repeated without its faults, or without preemption. Either is named as the cause only if the run then
  * passes. The workbench makes those runs, and only after a failure.
  */
-import type { FaultName } from "./wording.ts";
+
 import type { Run } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
@@ -13,6 +13,7 @@ import type { Finding } from "../finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
+import type { FaultName } from "./wording.ts";
 
 /** How a run ended that differed from the failed one in one respect. */
 export type Trial = "passed" | "failed" | "undecided";

@@ -2,7 +2,7 @@
 import { findFate, listOutages, type Run } from "@gossip-glomers/history";
 import type { Finding } from "../finding.ts";
 import type { Story, StoryStep } from "../story.ts";
-import type { Phrase } from "../wording/phrase.ts";
+import { isAdvice, type Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 
 /** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
@@ -36,5 +36,5 @@ export function withdrawDiagnosis(finding: Finding): Finding {
 }
 
 function removeAdvice(phrases: readonly Phrase[]): readonly Phrase[] {
-  return phrases.filter(({ id }) => !id.startsWith("advice-"));
+  return phrases.filter((phrase) => !isAdvice(phrase));
 }

@@ -4,10 +4,11 @@
  * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids
  * that word, because here a message is what travels through the network.
  */
-import type { RecordParams } from "./wording.ts";
+
 import { abbreviate, datumOf, type Identity, type LogAnalysis, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { historyValue, type Operand } from "../wording/phrase.ts";
+import type { RecordParams } from "./wording.ts";
 
 /** Clients never send the same value to a key twice, so these two fields identify a record. */
 export interface LogRecord {

@@ -18,6 +18,7 @@ import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
+import type { Quote } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
@@ -118,9 +119,10 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   );
 
   const abbreviate = createOutcomeAbbreviator(deadEnd);
-  const headline = buildHeadline(deadEnd, abbreviate);
+  const allowed = listAllowedOutcomes(deadEnd);
+  const headline = buildHeadline(blocked, allowed, abbreviate);
   // With one state, whose outcomes the headline lists, quoting the states would only repeat it.
-  const isHeadlineComplete = headline.id === "model-allows-only" && states.length === 1;
+  const isHeadlineComplete = allowed !== null && states.length === 1;
 
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   const kill = findKill(run, calls);
@@ -162,13 +164,22 @@ function createOutcomeAbbreviator({ blocked, states }: DeadEnd): OutcomeAbbrevia
   return (outcome) => abbreviateOutcome(outcome, abbreviateOutput);
 }
 
-function buildHeadline({ blocked, states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): Phrase {
-  const observed = { call: abbreviateCall(blocked), outcome: abbreviate(blocked.outcome) };
+/** Returns null unless the model allows a few outcomes, and all of them are known. */
+function listAllowedOutcomes({ states, hasMoreStates }: DeadEnd): readonly DescribedOutcome[] | null {
   const outcomes = states.flatMap(({ allowed }) => allowed);
   const distinct = [...new Map(outcomes.map((outcome) => [JSON.stringify(outcome), outcome])).values()];
   const canListAll = !hasMoreStates && distinct.length > 0 && distinct.length <= MAX_ALTERNATIVES;
-  if (!canListAll) return phrase("model-forbids", observed);
-  return phrase("model-allows-only", { ...observed, allowed: distinct.map(abbreviate) });
+  return canListAll ? distinct : null;
+}
+
+function buildHeadline(
+  blocked: DescribedCall,
+  allowed: readonly DescribedOutcome[] | null,
+  abbreviate: OutcomeAbbreviator,
+): Phrase {
+  const observed = { call: abbreviateCall(blocked), outcome: abbreviate(blocked.outcome) };
+  if (allowed === null) return phrase("model-forbids", observed);
+  return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
 }
 
 /** Says what the state was when a call got stuck, and what the model allows there. */
@@ -190,7 +201,7 @@ function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: Described
 }
 
 /** Quotes the first few possible states with the outcomes that each allows, and counts the rest. */
-function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): readonly Phrase[] {
+function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): readonly Quote[] {
   const printedStates = states.map(({ state }) => state);
   const abbreviateState = abbreviateToDifference(printedStates, MAX_VALUE_CHARS);
   const quotes: Phrase[] = [];
@@ -201,7 +212,7 @@ function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbr
   }
   const count = states.length - quotes.length;
   if (count > 0) quotes.push(phrase("detail-model-more-states", { count, hasMore: hasMoreStates }));
-  return quotes;
+  return quotes.map((quote) => ({ ...quote, repeats: "linearization" }));
 }
 
 /** Returns the latest suspect whose request reached its node. Any other cannot have taken effect. */

@@ -11,7 +11,7 @@ function formatMaelstromVerdict(valid: Validity): string {
   return valid ? "accepts" : "rejects";
 }
 
-/** What Maelstrom leaves unchecked, by the checker or the anomaly that makes our verdict stricter. */
+/** The gaps in Maelstrom's checks, by the checker or the anomaly that makes our verdict stricter. */
 const OVERSIGHTS = {
   "altered-reply": "does not compare a reply with its request",
   counter: "checks only the final reads",

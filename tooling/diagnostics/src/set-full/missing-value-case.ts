@@ -39,7 +39,7 @@ export function createMissingValueExplainer(
 function findReadsWithout(reads: NodeReads, timeline: ElementTimeline): readonly SetRead[] {
   const lastReads = reads.findLastReadsWithout(timeline);
   if (lastReads.length > 0 || timeline.lastAbsent === null) return lastReads;
-  // Of two concurrent reads at one node, the read that lacks the element may have completed first.
+  // The read that lacks the element may have completed before a concurrent one at its node.
   return [timeline.lastAbsent];
 }
 

@@ -35,22 +35,17 @@ export function sortSteps(steps: readonly Step[]): readonly Step[] {
  * Steps are sorted by send time, which suggests that each message arrives before the next step. This adds a
  * note where that is false: the receiver acts first, or a later message overtakes.
  */
-export function annotateLateArrivals(sortedSteps: readonly Step[]): readonly Step[] {
-  return sortedSteps.map((step, index) => {
-    const { to, arrives } = step;
-    const statesArrival = step.phrase.id === "step-held-back" || step.phrase.id === "step-delivered-twice";
-    if (to === undefined || arrives === undefined || statesArrival) return step;
-    const later = sortedSteps.slice(index + 1);
-    // A request is the client's act, although its step names the node.
-    const doesReceiverActFirst = later.some(
-      (next) => next.node === to && next.role !== "request" && next.at < arrives,
-    );
-    if (doesReceiverActFirst)
-      return { ...step, phrase: phrase("step-arriving-at", { step: step.phrase, at: arrives }) };
-    const isOvertaken = later.some(
-      (next) => next.to === to && next.arrives !== undefined && next.arrives < arrives,
-    );
-    if (isOvertaken) return { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) };
-    return step;
-  });
+export function annotateLateArrival(step: Step, later: readonly Step[]): Step {
+  const { to, arrives } = step;
+  if (to === undefined || arrives === undefined) return step;
+  // A request is the client's act, although its step names the node.
+  const doesReceiverActFirst = later.some(
+    (next) => next.node === to && next.role !== "request" && next.at < arrives,
+  );
+  if (doesReceiverActFirst)
+    return { ...step, phrase: phrase("step-arriving-at", { step: step.phrase, at: arrives }) };
+  const isOvertaken = later.some(
+    (next) => next.to === to && next.arrives !== undefined && next.arrives < arrives,
+  );
+  return isOvertaken ? { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) } : step;
 }

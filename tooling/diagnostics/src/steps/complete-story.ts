@@ -11,7 +11,7 @@
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { annotateLateArrivals, selectSteps, sortSteps } from "./arrange.ts";
+import { annotateLateArrival, selectSteps, sortSteps } from "./arrange.ts";
 import { quoteHandlers } from "./handler-steps.ts";
 import { findStoryFaults } from "./story-faults.ts";
 import { annotateAge, removeRepeatsOfGroups } from "./touched-messages.ts";
@@ -29,8 +29,9 @@ export function completeStory(run: Run, ownSteps: readonly Step[], key?: string)
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
   const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
   const selected = selectSteps([...ownSteps, ...failures, ...context]);
+  const sorted = sortSteps(selected);
   const steps = markRootCause(
-    annotateLateArrivals(sortSteps(selected).map((step) => annotateAge(run, step))),
+    sorted.map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, sorted.slice(index + 1))),
   );
   return { steps, quotes: [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)] };
 }

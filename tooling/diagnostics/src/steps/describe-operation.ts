@@ -2,9 +2,9 @@
 import { printCall, toJson } from "@gossip-glomers/checkers";
 import { type Datum, isRecord, isVector, Keyword, type Operation, toName } from "@gossip-glomers/history";
 import { describeLogRequest } from "../kafka/describe-request.ts";
-import type { RequestedMicroOp } from "./wording.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { historyValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
+import type { RequestedMicroOp } from "./wording.ts";
 
 /** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
 const MAX_SHOWN_MICRO_OPS = 4;

@@ -103,6 +103,13 @@ function describeSilence(node: string, followUp: SendEvent | undefined): Phrase 
   return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp) });
 }
 
+/** An operation without a result, such as a write, completes with the value that it was invoked with. */
+export function isAcknowledgement(run: Run, completion: Operation): boolean {
+  const { f, type, value } = completion;
+  if (type !== "ok" || f === "read" || value === null) return false;
+  return isSameDatum(findInvocation(run, completion).value, value);
+}
+
 function describeOutcome(run: Run, completion: Operation, node: string): Phrase {
   const { f, type, value, error, exception } = completion;
   if (exception !== undefined) {
@@ -113,10 +120,8 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   }
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
+  if (isAcknowledgement(run, completion)) return phrase("step-confirms", { node });
   const argument = findInvocation(run, completion).value;
-  // An operation without a result, such as a write, completes with the value that it was invoked with.
-  const isAcknowledgement = f !== "read" && value !== null && isSameDatum(argument, value);
-  if (isAcknowledgement) return phrase("step-confirms", { node });
   // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
   if (f === "read" && argument === null)
     return phrase("step-replies", { node, reply: phrase("reply-value", { value: historyValue(value) }) });

@@ -18,7 +18,7 @@ import { findHandling } from "../evidence/handling.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { quotedStep } from "./quoted-steps.ts";
-import { messageStep, replyStep, requestStep, type StepOverrides } from "./steps.ts";
+import { isAcknowledgement, messageStep, replyStep, requestStep, type StepOverrides } from "./steps.ts";
 
 export interface WitnessOperation {
   /** The completion, or the invocation if there is no reply to show. */
@@ -72,13 +72,16 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
     ...otherSteps.flat(),
     ...messages.map(drawMessage),
   ];
-  return steps.map((step) => nameConfirmedClient(run, step, operationSteps));
+  return steps.map((step) => nameConfirmedClient(run, witness, step, operationSteps));
 }
 
 /** If another client's step comes between a request and its reply, "n0 confirms it" would not say which. */
-function nameConfirmedClient(run: Run, step: Step, operationSteps: readonly Step[]): Step {
-  if (step.phrase.id !== "step-confirms" || step.operation === undefined) return step;
-  const { request, reply } = exchangeOf(run, step.operation);
+function nameConfirmedClient(run: Run, witness: Witness, step: Step, operationSteps: readonly Step[]): Step {
+  const completion = step.operation === undefined ? undefined : run.operationEvents.get(step.operation)?.op;
+  if (step.role !== "answer" || completion === undefined || !isAcknowledgement(run, completion)) return step;
+  const ownWording = witness.operations.find(({ operation }) => operation.index === completion.index)?.reply;
+  if (ownWording?.phrase !== undefined) return step;
+  const { request, reply } = exchangeOf(run, completion.index);
   if (request === undefined || reply === undefined) return step;
   const isInterrupted = operationSteps.some(
     ({ role, message = reply.id }) => role !== "told" && request.id < message && message < reply.id,

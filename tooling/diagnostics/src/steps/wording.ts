@@ -1,10 +1,17 @@
 /** The wording of the steps that all workloads share, and of the requests and replies within them. */
-import type { HistoryValue, Operand, BodyValue, Phrase, Renderer } from "../wording/phrase.ts";
+
 import { abbreviate } from "@gossip-glomers/checkers";
-import { type Disturbance, type DropReason, type ImpairmentEffect, type Nanoseconds, readExactJson } from "@gossip-glomers/history";
+import {
+  type Disturbance,
+  type DropReason,
+  type ImpairmentEffect,
+  type Nanoseconds,
+  readExactJson,
+} from "@gossip-glomers/history";
 import type { ErrorReply } from "../exceptions/client-failure.ts";
 import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
 import { joinWithAnd, pluralize } from "../wording/english.ts";
+import type { BodyValue, HistoryValue, Operand, Phrase, Renderer } from "../wording/phrase.ts";
 import { formatDuration, formatTime } from "../wording/time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 

@@ -7,6 +7,8 @@ export interface Anomaly {
   /** Null if the literature has no name for it. */
   readonly phenomenon: Phenomenon | null;
   readonly headline: Phrase;
+  /** Set for a cycle that can only be described by its dependencies. */
+  readonly isUnnamed?: boolean;
   /** The rule that was broken. It is shown unless a cause has more specific advice. */
   readonly advice: Advice;
   /** The transaction whose reply the diagram marks as wrong. */

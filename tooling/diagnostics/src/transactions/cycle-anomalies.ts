@@ -61,7 +61,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
     .sort((a, b) => b.from.completion.index - a.from.completion.index);
 
   const transactions = cycle.map(({ from }) => from);
-  const unnamed: Anomaly = {
+  const anomaly: Anomaly = {
     phenomenon: namePhenomenon(cycle, misses.length),
     headline: phrase("txn-cycle", { count: cycle.length }),
     advice: citeBrokenRule(misses.length),
@@ -71,6 +71,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
     missedWrites: misses,
     cycle,
   };
+  const unnamed = { ...anomaly, isUnnamed: true };
   const [miss] = misses;
   if (cycle.length !== 2 || miss === undefined) return unnamed;
 
@@ -87,9 +88,9 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   // The edge that leads back from the writer to the reader. Undefined if it is `process` or `realtime`.
   const back = dataDependencies.find((dependency) => dependency !== miss);
   if (back?.type === "wr") return describePartialRead(context, miss, back);
-  if (isLostUpdate(miss)) return { ...unnamed, ...describeLostUpdate(context, miss) };
+  if (isLostUpdate(miss)) return { ...anomaly, ...describeLostUpdate(context, miss) };
   const isWriteSkew = back?.type === "rw" && back.toStep.keyIdentity !== miss.toStep.keyIdentity;
-  return isWriteSkew ? { ...unnamed, ...describeWriteSkew(context, miss, back) } : unnamed;
+  return isWriteSkew ? { ...anomaly, ...describeWriteSkew(context, miss, back) } : unnamed;
 }
 
 /** Whether the read returned one of the writer's values, but not its final one for the key (Adya's G1b). */

@@ -121,5 +121,5 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
     at: victim.completion.time,
     operations: [...others, victim].map(({ completion }) => completion.index),
   });
-  return { ...explained, hasCause: cause !== undefined, hasCommonName: headline.id !== "txn-cycle" };
+  return { ...explained, hasCause: cause !== undefined, hasCommonName: anomaly.isUnnamed !== true };
 }

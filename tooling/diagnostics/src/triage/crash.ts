@@ -54,7 +54,7 @@ const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|req
 /** The date and time with which Go's `log` begins each line. */
 const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
 
-/** The evidence about an exit in a node's last output. */
+/** An exit, with the error and the message that the node's last output names. */
 interface ExitEvidence {
   readonly exit: Exit;
   readonly error: LoggedError | null;

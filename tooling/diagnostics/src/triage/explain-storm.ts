@@ -62,7 +62,7 @@ function describeVolume({ messageCount, operationCount, standstillCount }: Storm
   return phrase("message-storm", { count: Math.round(messageCount / operationCount) });
 }
 
-/** The behaviour that drives a storm. */
+/** The traffic that drives a storm. */
 interface Cause {
   readonly facts: readonly Phrase[];
   readonly advice?: Phrase | undefined;

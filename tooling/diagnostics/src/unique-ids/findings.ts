@@ -76,7 +76,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
       cause,
     }),
     at: operations[1]?.time ?? 0,
-    // Of several nodes, none is to blame more than the others.
+    // No node is more to blame than the others that gave the id.
     node: nodes.length === 1 ? (nodes[0] ?? null) : null,
     operations: shown.map(({ index }) => index),
     messages: shown.flatMap(({ index }) => operationMessageIds(run, index)),

@@ -37,6 +37,11 @@ export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; para
 /** A suggestion: one phrase, or several that are shown or left out together. */
 export type Advice = Phrase | readonly Phrase[];
 
+/** The id of advice begins with `advice-`. Any other phrase states something about the run. */
+export function isAdvice({ id }: Phrase): boolean {
+  return id.startsWith("advice-");
+}
+
 export function listPhrases(advice: Advice | undefined): readonly Phrase[] {
   if (advice === undefined) return [];
   return "id" in advice ? [advice] : advice;

@@ -1,10 +1,10 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { renderFinding } from "../finding/render-finding.ts";
 import { plainFinding } from "../finding.ts";
 import { bodyValue, historyValue, phrase } from "./phrase.ts";
 import { render } from "./render.ts";
-import { renderFinding } from "../finding/render-finding.ts";
 import { WORDING } from "./table.ts";
 import { fitWordLimit } from "./word-limit.ts";
 

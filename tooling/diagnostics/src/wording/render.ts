@@ -1,6 +1,13 @@
 /** Turns phrases into text. No other file reads the wording table. */
 import { type Datum, readEdn } from "@gossip-glomers/history";
-import { listPhrases, type Params, type Phrase, type PhraseId, type PhraseOf, type Renderer } from "./phrase.ts";
+import {
+  listPhrases,
+  type Params,
+  type Phrase,
+  type PhraseId,
+  type PhraseOf,
+  type Renderer,
+} from "./phrase.ts";
 import { WORDING } from "./table.ts";
 
 /** A fixed text, or a function of the params. */
@@ -37,4 +44,3 @@ function renderPhrase<Id extends PhraseId>(
   const entry: Entry<Id> = overrides[id] ?? table[id];
   return typeof entry === "string" ? entry : entry(params, renderer);
 }
-

@@ -6,7 +6,13 @@
  * the explanation. The proofs are tested in turn: each must reject its fact once any one param is falsified.
  */
 
-import type { Params, Phrase, PhraseId, PhraseOf } from "../../src/wording/phrase.ts";
+import {
+  isAdvice,
+  type Params,
+  type Phrase,
+  type PhraseId,
+  type PhraseOf,
+} from "../../src/wording/phrase.ts";
 import { render } from "../../src/wording/render.ts";
 import { COUNTER_PROOFS } from "./counter.ts";
 import { falsify } from "./falsify.ts";
@@ -78,7 +84,7 @@ function runProof<Id extends PhraseId>(
 
 /** A word that is also in a param does not count, because a node or a client may have written it. */
 function demandProof(fact: Phrase): string | undefined {
-  if (fact.id.startsWith("advice-") || RESTATEMENTS.has(fact.id)) return undefined;
+  if (isAdvice(fact) || RESTATEMENTS.has(fact.id)) return undefined;
   const params = JSON.stringify(fact.params, (name, param: unknown) => (name === "id" ? undefined : param));
   const quotedCount = params.match(UNIVERSAL_WORDS)?.length ?? 0;
   const count = render(fact).match(UNIVERSAL_WORDS)?.length ?? 0;

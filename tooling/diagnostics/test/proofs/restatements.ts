@@ -36,7 +36,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "sent-no-reply",
   "sent-without-type",
   "stdout-has-text",
-  // What Maelstrom or Elle does, in any run
+  // The behaviour of Maelstrom or Elle, in any run
   "maelstrom-overlooks",
   "models-unknown",
   "models-without-anomalies",

@@ -16,7 +16,7 @@ const SEEDS = [1, 2, 3, 4, 5];
 /** It takes this many values to establish which field of a message carries them. */
 const VALUES = Array.from({ length: 20 }, (_, index) => 100 + index);
 
-/** Also verifies every claim and step against the trace. */
+/** Also verifies every fact and step against the trace. */
 function diagnose(scenario: Scenario, seed: number): readonly Finding[] {
   return diagnoseEvents(simulateCluster(scenario, seed));
 }

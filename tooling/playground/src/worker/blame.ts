@@ -1,6 +1,6 @@
 /** Maps the steps of an explanation to source lines, and chooses the line to mark in the editor. */
 import type { Finding, Story, StoryStep } from "@gossip-glomers/diagnostics";
-import { isExactRecord, printExactJson, type Run } from "@gossip-glomers/history";
+import { isExactRecord, isVector, printExactJson, type Run } from "@gossip-glomers/history";
 import type { LineTracker } from "./line-tracker.ts";
 import { type FinishedRun, getStepKey, type LineNote } from "./messages.ts";
 
@@ -43,16 +43,31 @@ export function blameRootCause(
     return line === undefined ? null : { line, text: rootCause.sentence };
   }
   // The read that lacks a value is rarely the bug. More often, the handler that received it did not store it.
-  const { headline } = story.phrases;
-  if (headline.id !== "value-missing" || headline.params.absence !== "never-read") return null;
-  const { value } = headline.params;
+  const value = findGivenValue(story, run);
+  if (value === undefined || hasShown(run, nodeLackingValue, value)) return null;
   const line = findReceivingHandler(value, nodeLackingValue, run, lines);
   if (line === null) return null;
   return { line, text: `A message with ${value} came here, but ${nodeLackingValue} never showed it` };
 }
 
+/** Returns the number that a client adds to the set in a story. */
+function findGivenValue({ steps }: Story, run: Run): number | undefined {
+  for (const { role, operation } of steps) {
+    const op = operation === undefined ? undefined : run.operationEvents.get(operation)?.op;
+    if (role === "request" && typeof op?.value === "number") return op.value;
+  }
+  return undefined;
+}
+
+function hasShown(run: Run, node: string, value: number): boolean {
+  return run.history.some(
+    (op) =>
+      isVector(op.value) && op.value.includes(value) && run.operationEvents.get(op.index)?.node === node,
+  );
+}
+
 /** Returns the first line of the handler that first received a value at a node. */
-function findReceivingHandler(value: string, node: string, run: Run, lines: LineTracker): number | null {
+function findReceivingHandler(value: number, node: string, run: Run, lines: LineTracker): number | null {
   const valuePattern = new RegExp(`\\b${value}\\b`);
   for (const { id, dest, body } of run.messages.values()) {
     if (dest !== node || !run.deliveries.has(id) || !isExactRecord(body)) continue;

@@ -117,7 +117,7 @@ function renderLine(line: ExecutedLine, marker: string, node: string, layout: La
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */
 export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
   // The story of a race or a deadlock quotes its own lines.
-  if (phrases.quotes?.some(({ id }) => id === "detail-source-line")) return [];
+  if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
   const rows = new Set<string>();
   for (const { source } of steps) {
     const text = source === undefined ? "" : quoteSource(code, source);

@@ -50,5 +50,5 @@ export function renderScreen(
 
 /** The listing has the lines that the story of a race or a deadlock quotes. */
 function listQuotesBesideCode({ quotes = [], phrases }: Story): readonly string[] {
-  return quotes.filter((_, index) => phrases.quotes[index]?.id !== "detail-source-line");
+  return quotes.filter((_, index) => phrases.quotes[index]?.repeats !== "code");
 }

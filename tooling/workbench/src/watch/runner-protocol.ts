@@ -1,4 +1,4 @@
-/** What a watch and its runner exchange. The watch's only message starts a round, and SIGTERM cancels one. */
+/** The messages between a watch and its runner. The watch's only message starts a round, and SIGTERM cancels one. */
 
 /** The first argument of a runner. The command to repeat follows it. */
 export const RUNNER_FLAG = "--run-for-watch";

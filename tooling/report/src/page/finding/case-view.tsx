@@ -112,10 +112,7 @@ export function CaseView(props: Props): JSX.Element {
 /** Leaves out the model's possible states, which the linearization shows as a table. */
 function listQuotes({ story }: Finding): readonly string[] {
   const { quotes = [], phrases } = story;
-  return quotes.filter((_, index) => {
-    const id = phrases.quotes?.[index]?.id;
-    return id !== "detail-model-allows" && id !== "detail-model-more-states";
-  });
+  return quotes.filter((_, index) => phrases.quotes?.[index]?.repeats !== "linearization");
 }
 
 /** Returns the index of the step to select first: the root cause, else the wrong reply, else the first. */
