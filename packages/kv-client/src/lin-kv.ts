@@ -1,5 +1,5 @@
 /**
- * The client of `lin-kv`, a linearizable store (Herlihy and Wing 1990; docs/MAELSTROM.md 11.2). Each request
+ * The client of `lin-kv`, a linearizable store (Herlihy and Wing 1990; MAELSTROM.md 11.2). Each request
  * takes effect at one instant between its sending and its reply, so reads are never stale.
  */
 import type { Json, Node } from "@gossip-glomers/protocol";

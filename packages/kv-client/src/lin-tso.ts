@@ -1,5 +1,5 @@
 /**
- * The client of `lin-tso`, a linearizable timestamp oracle that counts 0, 1, 2, … (docs/MAELSTROM.md 11.2).
+ * The client of `lin-tso`, a linearizable timestamp oracle that counts 0, 1, 2, … (MAELSTROM.md 11.2).
  */
 import { type Node, tso } from "@gossip-glomers/protocol";
 import { createRttEstimator, Operation, type Send } from "./operation.ts";

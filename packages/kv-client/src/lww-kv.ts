@@ -1,5 +1,5 @@
 /**
- * The client of `lww-kv`, an eventually consistent, last-write-wins store (docs/MAELSTROM.md 11.2).
+ * The client of `lww-kv`, an eventually consistent, last-write-wins store (MAELSTROM.md 11.2).
  *
  * Any replica may serve a request, and the replicas merge only while they serve requests. A client may miss
  * its own write, two clients may both win the same compare-and-set, and no read is guaranteed to be fresh.

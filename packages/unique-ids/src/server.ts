@@ -1,5 +1,5 @@
 /**
- * Challenge 2: globally unique IDs without coordination (docs/MAELSTROM.md 10.2). This file has the handler,
+ * Challenge 2: globally unique IDs without coordination (MAELSTROM.md 10.2). This file has the handler,
  * and `id-generator.ts` the algorithm.
  */
 import { type Node, uniqueIds } from "@gossip-glomers/protocol";

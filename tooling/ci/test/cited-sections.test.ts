@@ -1,12 +1,13 @@
 /**
- * Comments cite docs/MAELSTROM.md by section, as in `MAELSTROM.md 10.7 and 16 #7`. Those sections must exist.
+ * Comments cite docs/internals/MAELSTROM.md by section, as in `MAELSTROM.md 10.7 and 16 #7`. Those sections
+ * must exist.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
 
 const root = resolve(import.meta.dirname, "../../..");
-const page = readFileSync(join(root, "docs/MAELSTROM.md"), "utf8");
+const page = readFileSync(join(root, "docs/internals/MAELSTROM.md"), "utf8");
 
 /**
  * Lists the citable names: `10`, `10.7`, `2.6` (item 6 of the list in section 2) and `16 #7` (a table row).

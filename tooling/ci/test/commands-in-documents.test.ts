@@ -106,7 +106,7 @@ test("install and pnpm commands name packages and scripts that exist", () => {
 });
 
 test("commands in running text use options that exist", () => {
-  const options = readFileSync(join(root, "docs/options.md"), "utf8").split(/^## glomers /m);
+  const options = readFileSync(join(root, "docs/reference/options.md"), "utf8").split(/^## glomers /m);
   const unknown = documents.flatMap(({ path, text }) =>
     [...text.matchAll(/`glomers ((?:maelstrom )?[a-z]+)( [^`]*)?`/g)].flatMap(
       ([mention, command, rest = ""]) => {

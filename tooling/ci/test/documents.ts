@@ -22,7 +22,7 @@ const listReadmes = (folder: string): readonly string[] =>
 export const documents: readonly Document[] = [
   "README.md",
   "CONTRIBUTING.md",
-  ...listPages("docs"),
+  ...["docs", "docs/guides", "docs/reference", "docs/internals"].flatMap(listPages),
   ...listPages("packages/protocol/docs"),
   ...[".github/actions", "packages", "tooling"].flatMap(listReadmes),
 ].map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));

@@ -1,4 +1,4 @@
-/** Follows the walk-through of docs/your-protocol.md, in a folder without node_modules. */
+/** Follows the walk-through of docs/guides/your-protocol.md, in a folder without node_modules. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), "glomers-protocol-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test("the lock service passes on one node, and two nodes give a lock away twice", async () => {
-  const page = readFileSync(join(root, "docs/your-protocol.md"), "utf8");
+  const page = readFileSync(join(root, "docs/guides/your-protocol.md"), "utf8");
   for (const [name, source] of Object.entries({ ...extractExamples(page), ...extractPrograms(page) })) {
     writeFileSync(join(folder, name), source, { mode: 0o755 });
   }

@@ -1,5 +1,6 @@
 /**
- * Runs each solution in virtual time at rising network latencies, and prints the table of docs/results.md.
+ * Runs each solution in virtual time at rising network latencies, and prints the table of
+ * docs/reference/results.md.
  * `node bench/latency.ts kafka 3` runs only the rows whose name contains "kafka", with 3 seeds.
  */
 import { createServer as createBroadcast } from "@gossip-glomers/broadcast";

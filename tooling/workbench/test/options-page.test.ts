@@ -1,6 +1,6 @@
 /**
- * docs/options.md lists the options in the help of every command. After changing an option, update the
- * page with `npx vitest run test/options-page.test.ts -u`.
+ * docs/reference/options.md lists the options in the help of every command. After changing an option, update
+ * the page with `npx vitest run test/options-page.test.ts -u`.
  */
 import { expect, it } from "vitest";
 import { runProgram } from "../src/cli/program.ts";
@@ -58,7 +58,7 @@ async function renderSection(command: string): Promise<string> {
   return `## glomers ${command}\n\n${lists.join("") || "No options.\n\n"}`;
 }
 
-it("docs/options.md has every option of every command", async () => {
+it("docs/reference/options.md has every option of every command", async () => {
   const topLevel = await listCommands("");
   const maelstrom = await listCommands("maelstrom");
   const commands = [...topLevel.filter((name) => name !== "maelstrom"), ...maelstrom];
@@ -66,5 +66,5 @@ it("docs/options.md has every option of every command", async () => {
   const head =
     "# All options\n\nThis page is generated from the commands' `--help`. See also [Commands](commands.md).\n\n";
   const page = `${head}${sections.join("")}`.trimEnd();
-  await expect(`${page}\n`).toMatchFileSnapshot("../../../docs/options.md");
+  await expect(`${page}\n`).toMatchFileSnapshot("../../../docs/reference/options.md");
 });

@@ -22,11 +22,11 @@ interface AjvError {
   readonly message?: string;
 }
 
-/** Checks that a value is an envelope that Maelstrom accepts from a node (docs/MAELSTROM.md 4.1). */
+/** Checks that a value is an envelope that Maelstrom accepts from a node (MAELSTROM.md 4.1). */
 export const checkEnvelope: Check = /* @__PURE__ */ createCheck(validateEnvelope);
 
 /**
- * Checks that a body is a well-formed error (docs/MAELSTROM.md 7.3). Maelstrom is more lenient, and so is
+ * Checks that a body is a well-formed error (MAELSTROM.md 7.3). Maelstrom is more lenient, and so is
  * `RpcError.fromBody`, which accepts any body.
  */
 export const checkError: Check = /* @__PURE__ */ createCheck(validateError, "error");

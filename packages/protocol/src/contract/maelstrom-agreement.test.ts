@@ -1,7 +1,7 @@
 /**
  * Our checks must accept and reject the same bodies as Maelstrom.
  *
- * The oracle is a second, independent statement of docs/MAELSTROM.md 7.2, 10 and 11, written as predicates.
+ * The oracle is a second, independent statement of MAELSTROM.md 7.2, 10 and 11, written as predicates.
  * The inputs are mutations of the schemas' examples.
  */
 import fc from "fast-check";

@@ -2,7 +2,7 @@
 import type { Json } from "../message.ts";
 import { type ErrorName, errorDefinition } from "./registry.ts";
 
-/** The body of an error reply (docs/MAELSTROM.md 7.3). */
+/** The body of an error reply (MAELSTROM.md 7.3). */
 export interface ErrorBody {
   readonly type: "error";
   readonly in_reply_to: number;

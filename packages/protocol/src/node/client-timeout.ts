@@ -2,10 +2,10 @@
  * The timeouts of Maelstrom's clients.
  *
  * Maelstrom removes a client that has timed out, and permanently stops reading from a node that then replies
- * to it (docs/MAELSTROM.md 4.2). One late reply would lose all later ones, while dropping it loses nothing.
+ * to it (MAELSTROM.md 4.2). One late reply would lose all later ones, while dropping it loses nothing.
  */
 
-/** How long a client waits for a reply (docs/MAELSTROM.md 7.1). */
+/** How long a client waits for a reply (MAELSTROM.md 7.1). */
 export const CLIENT_TIMEOUT_MS = 5_000;
 
 /** How long Maelstrom waits for `init_ok`. */
@@ -21,7 +21,7 @@ export function hasClientTimedOut(sender: string, requestType: unknown, ageMs: n
   return ageMs > timeoutMs - SAFETY_MARGIN_MS;
 }
 
-/** Maelstrom's network also recognises clients by their first letter (docs/MAELSTROM.md 5). */
+/** Maelstrom's network also recognises clients by their first letter (MAELSTROM.md 5). */
 export function isClient(address: string): boolean {
   return address.startsWith("c");
 }

@@ -2,7 +2,7 @@
  * Bounds how long a client's request may have waited before it reached the node.
  *
  * Maelstrom delivers a node's messages from one thread, which sleeps through the latency of the message at
- * the head of the queue (docs/MAELSTROM.md 5). A request that is sent meanwhile waits, while its client's
+ * the head of the queue (MAELSTROM.md 5). A request that is sent meanwhile waits, while its client's
  * timeout is already running. This is head-of-line blocking, and at a latency of 1 s it takes up to 1 s of
  * the client's 5.
  *

@@ -1,5 +1,5 @@
 /**
- * Workloads `g-counter` and `pn-counter` (docs/MAELSTROM.md 10.5). Their schemas are identical: Maelstrom
+ * Workloads `g-counter` and `pn-counter` (MAELSTROM.md 10.5). Their schemas are identical: Maelstrom
  * sends no negative deltas in `g-counter`, but its schema does not forbid them.
  */
 import { integer } from "./json-schema.ts";

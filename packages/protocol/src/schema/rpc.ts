@@ -2,7 +2,7 @@
  * Describes an RPC as data, and derives the schemas of its request and reply.
  *
  * Requests may have additional keys. Replies may not: Maelstrom silently discards a reply with an unknown
- * key (docs/MAELSTROM.md 7.2), which makes the node look slow rather than wrong.
+ * key (MAELSTROM.md 7.2), which makes the node look slow rather than wrong.
  */
 import type { Json } from "../message.ts";
 import { integer, type JsonSchema, literal } from "./json-schema.ts";
@@ -22,7 +22,7 @@ export interface Rpc {
   readonly optional?: readonly string[];
   /** Fields of the reply other than `type`, `msg_id` and `in_reply_to`. */
   readonly reply: Fields;
-  /** Only for `init`, whose reply Maelstrom does not check beyond its type (docs/MAELSTROM.md 2). */
+  /** Only for `init`, whose reply Maelstrom does not check beyond its type (MAELSTROM.md 2). */
   readonly replyIsOpen?: true;
   /** The errors that have a specific meaning for this request, each with an example of its text. */
   readonly errors?: readonly { readonly code: number; readonly text: string }[];

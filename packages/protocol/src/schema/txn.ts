@@ -1,5 +1,5 @@
 /**
- * Workloads `txn-list-append` and `txn-rw-register`: transactions of micro-operations (docs/MAELSTROM.md
+ * Workloads `txn-list-append` and `txn-rw-register`: transactions of micro-operations (MAELSTROM.md
  * 10.8).
  *
  * A micro-operation is `[function, key, value]`. The request's reads carry null; the reply repeats all

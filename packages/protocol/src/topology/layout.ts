@@ -1,5 +1,5 @@
 /**
- * Builds the topologies of Maelstrom's `--topology` option (docs/MAELSTROM.md 10.3), for simulators and for
+ * Builds the topologies of Maelstrom's `--topology` option (MAELSTROM.md 10.3), for simulators and for
  * nodes that prefer another topology to the one they were sent.
  *
  * Neighbours are in exactly Maelstrom's order, which matters when a run is compared message by message.

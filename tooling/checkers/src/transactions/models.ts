@@ -1,5 +1,6 @@
 /**
- * The meaning of each name that `--consistency-models` accepts. docs/consistency-models.md has it as a table.
+ * The meaning of each name that `--consistency-models` accepts. docs/reference/consistency-models.md has it
+ * as a table.
  */
 import { canonicalModelName } from "./elle/model/consistency-models.ts";
 import type { ClientOrder, Guarantee, IsolationLevel } from "./isolation/guarantee.ts";

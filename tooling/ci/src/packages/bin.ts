@@ -162,7 +162,10 @@ async function checkNode(bin: string, project: string): Promise<void> {
     throw new Error(`${bin} did not answer init, but said: ${output}`);
 }
 
-/** Runs `glomers` on a Python node, a Go node and on the bundled solutions, and follows docs/typescript.md. */
+/**
+ * Runs `glomers` on a Python node, a Go node and on the bundled solutions, and follows
+ * docs/guides/typescript.md.
+ */
 async function checkGlomers(project: string): Promise<void> {
   const expectOutput = async (line: string, expected: string): Promise<void> => {
     const output = await run(binPath(project, "glomers"), line.split(" "), project);
@@ -180,7 +183,7 @@ async function checkGlomers(project: string): Promise<void> {
     await expectOutput("test -w unique-ids --module go-node --seed 1 -- plain", "Everything looks good!");
   }
 
-  const examples = extractExamples(readFileSync(join(root, "docs/typescript.md"), "utf8"));
+  const examples = extractExamples(readFileSync(join(root, "docs/guides/typescript.md"), "utf8"));
   writeFiles(project, examples);
   const vitest = dirname(require.resolve("vitest/package.json"));
   symlinkSync(vitest, join(project, "node_modules/vitest"));
@@ -196,10 +199,13 @@ async function checkGlomers(project: string): Promise<void> {
   await run(process.execPath, [join(vitest, "vitest.mjs"), "run"], project);
 }
 
-/** Runs the workload of docs/your-protocol.md in a folder without node_modules, and type-checks the examples. */
+/**
+ * Runs the workload of docs/guides/your-protocol.md in a folder without node_modules, and type-checks the
+ * examples.
+ */
 async function checkOwnWorkload(project: string): Promise<void> {
   const glomers = binPath(project, "glomers");
-  const page = readFileSync(join(root, "docs/your-protocol.md"), "utf8");
+  const page = readFileSync(join(root, "docs/guides/your-protocol.md"), "utf8");
   const files = { ...extractExamples(page), ...extractPrograms(page) };
   const bareFolder = mkdtempSync(join(folder, "bare-"));
   writeFiles(bareFolder, files);

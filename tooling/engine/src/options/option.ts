@@ -1,6 +1,6 @@
 /**
  * Declarative options. One entry gives an option's flags, its description and its parser. The command line,
- * its help, docs/options.md and the types of the values are all derived from tables of entries:
+ * its help, docs/reference/options.md and the types of the values are all derived from tables of entries:
  *
  *     const options = {
  *       keep: option({ flags: "--keep <n>", fallback: "20", parse: integerFrom(0), description: "…" }),

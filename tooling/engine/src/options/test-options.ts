@@ -1,8 +1,8 @@
 /**
  * The options of `glomers test`, with Maelstrom's names and defaults (MAELSTROM.md 1.1).
  *
- * A new option takes one entry in `runOptions` or `callOptions`. The help, docs/options.md and the type
- * `TestOptions` are derived from these tables.
+ * A new option takes one entry in `runOptions` or `callOptions`. The help, docs/reference/options.md and the
+ * type `TestOptions` are derived from these tables.
  */
 import { isClient, isService, SERVICES } from "@gossip-glomers/history";
 import { layouts } from "@gossip-glomers/protocol/topology";

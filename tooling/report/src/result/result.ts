@@ -1,7 +1,8 @@
 /**
  * The result of `test`, `challenges` or `sweep`, for programs: as JSON, as JUnit XML, and as annotations.
  *
- * The JSON is this type verbatim, and docs/ci.md documents it. Fields may be added, but never changed.
+ * The JSON is this type verbatim, and docs/reference/ci.md documents it. Fields may be added, but never
+ * changed.
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 

@@ -1,4 +1,7 @@
-/** `glomers test`: runs one workload and prints the verdict. docs/architecture.md traces a run from here. */
+/**
+ * `glomers test`: runs one workload and prints the verdict. docs/internals/architecture.md traces a run from
+ * here.
+ */
 
 import { resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";

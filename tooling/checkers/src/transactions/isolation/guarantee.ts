@@ -1,4 +1,6 @@
-/** The properties of a history that this folder can decide. docs/consistency-models.md defines them. */
+/**
+ * The properties of a history that this folder can decide. docs/reference/consistency-models.md defines them.
+ */
 import type { Transaction } from "../transaction.ts";
 
 /** Isolation levels, from the weakest to the strongest. Each implies all that come before it. */
