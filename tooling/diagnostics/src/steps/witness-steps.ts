@@ -79,7 +79,7 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
 function nameConfirmedClient(run: Run, witness: Witness, step: Step, operationSteps: readonly Step[]): Step {
   const completion = step.operation === undefined ? undefined : run.operationEvents.get(step.operation)?.op;
   if (step.role !== "answer" || completion === undefined || !isAcknowledgement(run, completion)) return step;
-  const ownWording = witness.operations.find(({ operation }) => operation.index === completion.index)?.reply;
+  const ownWording = witness.operations?.find(({ operation }) => operation.index === completion.index)?.reply;
   if (ownWording?.phrase !== undefined) return step;
   const { request, reply } = exchangeOf(run, completion.index);
   if (request === undefined || reply === undefined) return step;
