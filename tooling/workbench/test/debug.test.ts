@@ -94,3 +94,36 @@ describe.concurrent("debug", () => {
     expect(code).toBe(0);
   });
 });
+
+// Not concurrent: during a run in virtual time, the import of the file loader may count as a node's code.
+describe("debug after a broken invariant", () => {
+  it("says that an invariant is not checked again, and does not accuse a fixed node", async () => {
+    const folder = createTempDirectory();
+    scratches.push(folder);
+    const invariants = join(folder.path, "invariants.js");
+    writeFileSync(
+      invariants,
+      `export default { "reads name their node": () => ({ kind, message }) => {
+        if (kind !== "send" || message.body.type !== "read_ok" || message.body.node) return;
+        return { text: "No name.", messages: [message] };
+      } };`,
+    );
+    const path = await storeRun("forgets_zero.py", 1, "--invariants", invariants);
+    const debug = (...flags: readonly string[]) => glomers(path, "debug", "store/latest", ...flags);
+    const unchanged = await debug("--dry-run");
+    expect(unchanged.out).toMatch(/^n0 repeated (\d+) of \1 messages\. The invariant is not checked again/m);
+    expect(unchanged.code).toBe(0);
+
+    const program = join(path, "right.py");
+    const text = readFileSync(fixture("forgets_zero.py"), "utf8");
+    writeFileSync(program, text.replace("= values", '= values; reply["node"] = node'), { mode: 0o755 });
+    const fixed = await debug("--dry-run", "--bin", program);
+    expect(fixed.out).toMatch(/The invariant is not checked again.*\nThe first difference\./);
+    expect(fixed.out).not.toContain("mistake");
+    expect(fixed.code).toBe(1);
+
+    const shrunk = await debug("--shrink");
+    expect(shrunk.out).toContain("This run broke an invariant, which is not checked again");
+    expect(shrunk.code).toBe(1);
+  });
+});

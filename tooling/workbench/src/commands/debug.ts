@@ -9,6 +9,7 @@ import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { DEBUGGERS, DRIVERS, defaultDebugger, terminalName } from "../debug/debuggers.ts";
 import { writeMinimalInput } from "../debug/minimal-input.ts";
+import { isBlamedByInvariant } from "../debug/recheck.ts";
 import { describeAttempt, describeStopPoints } from "../debug/render.ts";
 import { reproduceMistake } from "../debug/reproduce.ts";
 import { runDebugSession } from "../debug/session.ts";
@@ -64,10 +65,13 @@ Exit codes:
     if (options.shrink) return writeMinimalInput(target.node, checked, program, context);
     const attempt = await reproduceMistake(target, checked, program, context);
     if (interruption.signal.aborted) return interruption.cause?.code ?? exitCode.interrupted;
-    output.print(describeAttempt(target, attempt));
+    const isInvariant = isBlamedByInvariant(target.node, checked);
+    output.print(describeAttempt(target, attempt, isInvariant));
     const { reproduction } = attempt;
     if (reproduction === null) return exitCode.failed;
-    output.print(`\n${describeStopPoints(reproduction)}\nThe cause may also lie in another node.`);
+    output.print(
+      `\n${describeStopPoints(reproduction, isInvariant)}\nThe cause may also lie in another node.`,
+    );
     if (options.dryRun) return exitCode.valid;
     const terminal = terminalName();
     if (terminal === null) {

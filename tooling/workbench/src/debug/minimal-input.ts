@@ -46,6 +46,13 @@ export async function writeMinimalInput(
   program: Program,
   { output, directory, interruption }: Context,
 ): Promise<ExitCode> {
+  // The search looks for the first finding, and has no invariants to find it with.
+  if (checked.findings[0]?.kind === "broken-invariant") {
+    output.print(
+      `This run broke an invariant, which is not checked again here. Use ${getCliName()} shrink with --invariants instead.`,
+    );
+    return exitCode.failed;
+  }
   const { signal } = interruption;
   const [testArguments] = recordedArguments(checked);
   const readFile = (path: string): string => readFileSync(resolve(directory, path), "utf8");

@@ -12,6 +12,8 @@
  *     has a finding of kind K   has no K in the replay    do not matter        none
  *     has a finding of kind K   has a K in the replay     repeat the mistake   the recorded mistake
  *     has a finding of kind K   has a K in the replay     differ               the new mistake
+ *
+ * A broken invariant is not a usable finding: its event stays in the spliced trace whatever the node does.
  */
 
 import type { Finding } from "@gossip-glomers/diagnostics";
@@ -48,6 +50,8 @@ export async function recheckReplay(
   const nodes = checked.header?.nodes ?? [];
   const exactRepeat = repeatsMistake(target, peers) ? { target, headline: null } : null;
 
+  if (isBlamedByInvariant(node, checked)) return exactRepeat;
+
   // A finding is usable if it blames this node, and if the trace alone shows it. Some findings come only from
   // Maelstrom's log.
   const kind = findFindingFor(node, checked.findings, nodes)?.kind;
@@ -62,6 +66,12 @@ export async function recheckReplay(
   const newTarget = findReplayTarget(node, spliced, [finding]);
   if (newTarget.transcript[0]?.at !== replayed[0]?.at) return null;
   return exactRepeat ?? { target: newTarget, headline: finding.story.headline };
+}
+
+/** Whether the node's mistake is a broken invariant, which only the user's code could check again. */
+export function isBlamedByInvariant(node: string, { findings, header }: CheckedRun): boolean {
+  const finding = findFindingFor(node, findings, header?.nodes ?? []) ?? findings[0];
+  return finding?.kind === "broken-invariant";
 }
 
 function findingsOfKind(kind: Finding["kind"], run: Run, checked: CheckedRun): readonly Finding[] {

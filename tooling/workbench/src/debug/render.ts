@@ -9,16 +9,29 @@ import type { Output } from "./transcript.ts";
 
 const MAX_BODY_LENGTH = 300;
 
-/** Says whether the node repeated its mistake, and how many of its messages were the same. */
+const INVARIANT_NOTE =
+  "The invariant is not checked again, so this does not show whether it holds now. To find out, repeat the test.";
+
+/**
+ * Says whether the node repeated its mistake, and how many of its messages were the same.
+ *
+ * @param isInvariant - the mistake is a broken invariant, so only the messages were compared
+ */
 export function describeAttempt(
   { node, transcript }: ReplayTarget,
   { peers, tries, reproduction }: ReproductionAttempt,
+  isInvariant: boolean,
 ): string {
   const end = transcript.at(-1)?.at ?? 0;
   const total = transcript.filter(({ kind }) => kind === "output").length;
   const differences = peers.differences.filter(({ expected }) => expected.at <= end);
   const isIdentical = differences.length === 0;
   const count = `${total - differences.length} of ${total} messages`;
+  if (isInvariant) {
+    const divergence =
+      isIdentical && reproduction !== null ? [] : describeDivergence(node, peers, differences);
+    return [`${node} repeated ${count}. ${INVARIANT_NOTE}`, ...divergence].join("\n");
+  }
   if (reproduction !== null) {
     const caveat = tries > 2 ? ` It took ${tries} tries, so the debugger may see it do right.` : "";
     if (reproduction.headline !== null)
@@ -50,7 +63,7 @@ function describeDivergence(
 }
 
 /** Lists the messages before which the debugger will stop, and the mistake to expect. */
-export function describeStopPoints({ target, headline }: Reproduction): string {
+export function describeStopPoints({ target, headline }: Reproduction, isInvariant: boolean): string {
   const { node, stopPoints, wrongOutput } = target;
   const lines = [
     `${node} will stop before ${stopPoints.length === 1 ? "this message" : "each of these messages"}:`,
@@ -58,7 +71,8 @@ export function describeStopPoints({ target, headline }: Reproduction): string {
   for (const { message } of stopPoints) lines.push(`  ${message.src} → ${node}  ${formatBody(message.body)}`);
   if (wrongOutput !== null) {
     // If the values changed in this replay, they will change again under the debugger.
-    lines.push(headline === null ? "Its mistake will be:" : "This was its mistake just now:");
+    const mistakeLabel = headline === null ? "Its mistake will be:" : "This was its mistake just now:";
+    lines.push(isInvariant ? "It will send:" : mistakeLabel);
     lines.push(`  ${formatOutput(node, wrongOutput)}`);
   }
   return lines.join("\n");
