@@ -47,6 +47,7 @@ export {
   UserFunction,
 } from "./workloads/define/user-code.ts";
 export {
+  type CodeRole,
   createWorkloadError,
   type Locate,
   type PartPath,

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Invariants, OptionError } from "@gossip-glomers/engine";
+import { Sources } from "../workload/sources.ts";
 
 const SHAPE =
   'an object with a function for each invariant, such as { "one leader": () => (event) => { … } }';
@@ -20,13 +21,8 @@ export async function loadInvariants(
   const path = resolve(directory, file);
   if (!existsSync(path)) throw new OptionError(`--invariants ${file}: There is no file ${path}`);
   // The compiler is large, and most commands do not need it.
-  const { loadModule } = await import("../workload/load-file.ts");
-  let exports: unknown;
-  try {
-    exports = loadModule(path, directory);
-  } catch (error) {
-    throw new OptionError(`--invariants ${file} cannot be loaded: ${Object(error).message ?? error}`);
-  }
+  const { loadInvariantsFile } = await import("../workload/load-file.ts");
+  const exports = loadInvariantsFile(path, new Sources(directory));
   const invariants: unknown = Object(exports).default;
   assertInvariants(invariants, `The default export of ${file}`);
   return { invariants };

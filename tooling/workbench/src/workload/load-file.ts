@@ -11,6 +11,7 @@ import { dirname, resolve } from "node:path";
 import { compileFunction } from "node:vm";
 import {
   buildWorkload,
+  type CodeRole,
   createWorkloadError,
   explainThrown,
   isWorkload,
@@ -47,7 +48,7 @@ export function loadWorkloadFile(
   const locate = sources.createLocate(path);
   let exports: unknown;
   try {
-    exports = runDeterministically(() => new ModuleLoader(sources).load(path));
+    exports = runDeterministically(() => new ModuleLoader(sources, "workload").load(path));
   } catch (error) {
     throw error instanceof WorkloadError ? error : explainThrown(locate, [], error);
   }
@@ -62,16 +63,29 @@ export function loadWorkloadFile(
   });
 }
 
-/** Evaluates another file of the user's in the same way as a workload's, and returns its exports. */
-export function loadModule(path: string, directory: string): unknown {
-  return new ModuleLoader(new Sources(directory)).load(path);
+/**
+ * Evaluates a file of invariants in the same way as a workload's, and returns its exports.
+ *
+ * @throws {WorkloadError} if the file cannot be loaded
+ */
+export function loadInvariantsFile(path: string, sources: Sources): unknown {
+  const role = "invariants file";
+  try {
+    return new ModuleLoader(sources, role).load(path);
+  } catch (error) {
+    throw error instanceof WorkloadError
+      ? error
+      : explainThrown(sources.createLocate(path), [], error, [], role);
+  }
 }
 
 class ModuleLoader {
   readonly #sources: Sources;
+  readonly #role: CodeRole;
   readonly #modules = new Map<string, { exports: unknown }>();
 
-  constructor(sources: Sources) {
+  constructor(sources: Sources, role: CodeRole) {
+    this.#role = role;
     this.#sources = sources;
   }
 
@@ -108,6 +122,7 @@ class ModuleLoader {
     // Sucrase gives the position in `loc` and at the end of its message, and V8 in the stack's first line.
     const line = Number(Object(error).loc?.line ?? /^.*:(\d+)\n/.exec(error.stack ?? "")?.[1] ?? 1);
     return createWorkloadError(() => this.#sources.locateLine(path, line), {
+      role: this.#role,
       part: [],
       problem: `has a syntax error: ${error.message.replace(/ \(\d+:\d+\)$/, "")}`,
     });
@@ -122,6 +137,7 @@ class ModuleLoader {
     } catch (error) {
       const [reason] = String(Object(error).message).split("\n");
       throw createWorkloadError(() => this.#sources.locateText(importer, specifier), {
+        role: this.#role,
         part: [],
         problem: `cannot import ${specifier}: ${reason}`,
       });

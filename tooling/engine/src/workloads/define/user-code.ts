@@ -4,7 +4,13 @@
  */
 import { isMutationError, printCanonically } from "@gossip-glomers/checkers";
 import { ForbiddenCall, runDeterministically } from "./determinism.ts";
-import { createWorkloadError, type Locate, type PartPath, WorkloadError } from "./workload-error.ts";
+import {
+  type CodeRole,
+  createWorkloadError,
+  type Locate,
+  type PartPath,
+  WorkloadError,
+} from "./workload-error.ts";
 
 /** The function that is being called. */
 let running: UserFunction | null = null;
@@ -124,6 +130,7 @@ export function explainThrown(
   part: PartPath,
   cause: unknown,
   notes: readonly string[] = [],
+  role: CodeRole = "workload",
 ): WorkloadError {
   if (cause instanceof ForbiddenCall) {
     const advice = `With it, a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`;
@@ -137,7 +144,7 @@ export function explainThrown(
     return createWorkloadError(locate, { part, problem, notes: [...notes, advice], cause });
   }
   const thrown = cause instanceof Error ? `${cause.name}: ${cause.message}` : quote(cause);
-  return createWorkloadError(locate, { part, problem: `threw ${thrown}`, notes, cause });
+  return createWorkloadError(locate, { role, part, problem: `threw ${thrown}`, notes, cause });
 }
 
 const MAX_QUOTE_CHARS = 200;

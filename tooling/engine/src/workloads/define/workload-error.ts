@@ -23,7 +23,12 @@ export interface SourceLocation {
  */
 export type Locate = (part: PartPath, stack: string) => SourceLocation | null;
 
+/** The kind of user's code that has a mistake, as messages name it. */
+export type CodeRole = "workload" | "invariants file";
+
 export interface Mistake {
+  /** Default: "workload". */
+  readonly role?: CodeRole;
   readonly part: PartPath;
   /** Completes a sentence that begins with the name of the part. */
   readonly problem: string;
@@ -34,13 +39,13 @@ export interface Mistake {
 }
 
 export function createWorkloadError(locate: Locate, mistake: Mistake): WorkloadError {
-  const { part, problem, notes = [], cause } = mistake;
+  const { role = "workload", part, problem, notes = [], cause } = mistake;
   const location = locate(part, String(Object(cause).stack ?? ""));
-  const subject = part.length === 0 ? "the workload" : part.join(".");
+  const subject = part.length === 0 ? `the ${role}` : part.join(".");
   const lines = [`${subject} ${problem}`];
   if (location !== null) lines[0] = `${location.file}:${location.line}: ${lines[0]}`;
   if (location?.text !== undefined) lines.push(`  ${location.line} | ${location.text.trim()}`);
-  lines.push(...notes, "This is a mistake in the workload. It says nothing about the nodes.");
+  lines.push(...notes, `This is a mistake in the ${role}. It says nothing about the nodes.`);
   return new WorkloadError(lines.join("\n"), { cause });
 }
 
