@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type CliResult, fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { type CliResult, fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
 const LOCK = join(import.meta.dirname, "workloads", "lock.ts");
@@ -32,4 +32,17 @@ test.each([
     await glomers(writeInvariants(line), ...SERVER, ...OPTIONS),
     `the invariants file ${problem}`,
   );
+});
+
+const IN_MONITOR = 'export default { "one holder": () => () => { for (;;); } };';
+const STUCK_INVARIANT = 'the invariant "one holder" does not return';
+const PROGRAM = ["sweep", "--module", fixture("local-locks.mjs"), "--seeds", "1"];
+
+test.each([
+  ["at the top level", "for (;;);", SERVER, "the invariants file does not finish loading"],
+  ["in a monitor", IN_MONITOR, SERVER, STUCK_INVARIANT],
+  ["in a monitor that a worker thread calls", IN_MONITOR, PROGRAM, STUCK_INVARIANT],
+])("an endless loop %s is stopped, and reported with its line", async (_, line, command, message) => {
+  const path = writeInvariants(line);
+  expectMistake(await glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, path, ...command, ...OPTIONS), message);
 });

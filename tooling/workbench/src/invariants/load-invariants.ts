@@ -1,7 +1,8 @@
 /** Loads the file that `--invariants` names. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { type Invariants, OptionError } from "@gossip-glomers/engine";
+import { type Invariants, type Locate, OptionError, UserFunction } from "@gossip-glomers/engine";
+import { getEndlessLoopHandler } from "../workload/resolve-workload.ts";
 import { Sources } from "../workload/sources.ts";
 
 const SHAPE =
@@ -22,10 +23,26 @@ export async function loadInvariants(
   if (!existsSync(path)) throw new OptionError(`--invariants ${file}: There is no file ${path}`);
   // The compiler is large, and most commands do not need it.
   const { loadInvariantsFile } = await import("../workload/load-file.ts");
-  const exports = loadInvariantsFile(path, new Sources(directory));
+  const sources = new Sources(directory);
+  const exports = loadInvariantsFile(path, sources, getEndlessLoopHandler());
   const invariants: unknown = Object(exports).default;
   assertInvariants(invariants, `The default export of ${file}`);
-  return { invariants };
+  return { invariants: watchInvariants(invariants, sources.createLocate(path)) };
+}
+
+/** Marks each call as the invariant's, so that the watchdogs stop an endless loop and blame no node for it. */
+function watchInvariants(invariants: Invariants, locate: Locate): Invariants {
+  const entries = Object.entries(invariants).map(([name, start]): [string, Invariants[string]] => {
+    const caller = new UserFunction(locate, [name], "invariants file");
+    const startWatched: Invariants[string] = () => {
+      const monitor = caller.watch(start);
+      // The engine reports a result that is not a function.
+      if (typeof monitor !== "function") return monitor;
+      return (event) => caller.watch(() => monitor(event));
+    };
+    return [name, startWatched];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** An empty object is refused, because every run would pass it. */

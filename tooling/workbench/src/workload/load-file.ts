@@ -66,9 +66,15 @@ export function loadWorkloadFile(
 /**
  * Evaluates a file of invariants in the same way as a workload's, and returns its exports.
  *
+ * @param onEndlessLoop - as for `loadWorkloadFile`
  * @throws {WorkloadError} if the file cannot be loaded
  */
-export function loadInvariantsFile(path: string, sources: Sources): unknown {
+export function loadInvariantsFile(
+  path: string,
+  sources: Sources,
+  onEndlessLoop: EndlessLoopHandler | null,
+): unknown {
+  if (onEndlessLoop !== null) watchWorkloads(readGuestLimits(process.env).stepSeconds, onEndlessLoop);
   const role = "invariants file";
   try {
     return new ModuleLoader(sources, role).load(path);
@@ -97,7 +103,7 @@ class ModuleLoader {
       this.#modules.set(path, module);
       const evaluate = runUnguarded(() => this.#compile(path));
       const args = [module.exports, (specifier: string) => this.#require(specifier, path), module];
-      const topLevel = new UserFunction(this.#sources.createLocate(path), []);
+      const topLevel = new UserFunction(this.#sources.createLocate(path), [], this.#role);
       topLevel.watch(() => evaluate(...args));
     }
     return module.exports;

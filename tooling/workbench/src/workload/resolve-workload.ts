@@ -5,9 +5,13 @@ import type { EndlessLoopHandler } from "../run/watchdog.ts";
 /** Null in a thread or a process that is not the command line's own, and so must not be ended. */
 let endlessLoopHandler: EndlessLoopHandler | null = null;
 
-/** Makes `resolveWorkload` watch the files that it loads for endless loops. */
+/** Makes `resolveWorkload` and `loadInvariants` watch the files that they load for endless loops. */
 export function setEndlessLoopHandler(handler: EndlessLoopHandler): void {
   endlessLoopHandler = handler;
+}
+
+export function getEndlessLoopHandler(): EndlessLoopHandler | null {
+  return endlessLoopHandler;
 }
 
 /**

@@ -39,20 +39,24 @@ export function explainStuckWorkload(limitSeconds: number): WorkloadError | null
 export class UserFunction {
   readonly #locate: Locate;
   readonly #part: PartPath;
+  readonly #role: CodeRole;
 
-  constructor(locate: Locate, part: PartPath) {
+  constructor(locate: Locate, part: PartPath, role: CodeRole = "workload") {
+    this.#role = role;
     this.#locate = locate;
     this.#part = part;
   }
 
   /** Creates the error for a wrong result. `problem` completes a sentence that begins with the function's name. */
   mistake(problem: string, ...notes: readonly string[]): WorkloadError {
-    return createWorkloadError(this.#locate, { part: this.#part, problem, notes });
+    return createWorkloadError(this.#locate, { role: this.#role, part: this.#part, problem, notes });
   }
 
   explainStuck(limitSeconds: number): WorkloadError {
-    const symptom = this.#part.length === 0 ? "file does not finish loading" : "does not return";
+    const loading = this.#role === "workload" ? "file does not finish loading" : "does not finish loading";
+    const symptom = this.#part.length === 0 ? loading : "does not return";
     return createWorkloadError(this.#locate, {
+      role: this.#role,
       part: this.#part,
       problem: `${symptom}, and is probably in an endless loop`,
       notes: [`If it only needs more than ${limitSeconds} s, set GLOMERS_STEP_SECONDS.`],
@@ -82,7 +86,13 @@ export class UserFunction {
       result = this.watch(action);
     } catch (error) {
       if (error instanceof WorkloadError) throw error;
-      throw explainThrown(this.#locate, this.#part, error, [`It was called with ${describeArguments()}.`]);
+      throw explainThrown(
+        this.#locate,
+        this.#part,
+        error,
+        [`It was called with ${describeArguments()}.`],
+        this.#role,
+      );
     }
     if (!(result instanceof Promise)) return result;
     // A rejection would otherwise end the process before this mistake is printed.

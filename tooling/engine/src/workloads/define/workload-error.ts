@@ -41,12 +41,17 @@ export interface Mistake {
 export function createWorkloadError(locate: Locate, mistake: Mistake): WorkloadError {
   const { role = "workload", part, problem, notes = [], cause } = mistake;
   const location = locate(part, String(Object(cause).stack ?? ""));
-  const subject = part.length === 0 ? `the ${role}` : part.join(".");
-  const lines = [`${subject} ${problem}`];
+  const lines = [`${nameSubject(role, part)} ${problem}`];
   if (location !== null) lines[0] = `${location.file}:${location.line}: ${lines[0]}`;
   if (location?.text !== undefined) lines.push(`  ${location.line} | ${location.text.trim()}`);
   lines.push(...notes, `This is a mistake in the ${role}. It says nothing about the nodes.`);
   return new WorkloadError(lines.join("\n"), { cause });
+}
+
+function nameSubject(role: CodeRole, part: PartPath): string {
+  if (part.length === 0) return `the ${role}`;
+  const name = part.join(".");
+  return role === "workload" ? name : `the invariant ${JSON.stringify(name)}`;
 }
 
 export interface StackFrame {
