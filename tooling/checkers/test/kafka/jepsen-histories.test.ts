@@ -1,4 +1,4 @@
-/** What Jepsen's histories have beyond Maelstrom's: keys of any type, JSON, subscribers and transactions. */
+/** Tests the features that only Jepsen's histories have: any keys, JSON, subscribers and transactions. */
 import { itemsOf, type Operation, printEdn, readEdn, runOfHistory, toName } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkKafka } from "../../src/maelstrom/kafka.ts";

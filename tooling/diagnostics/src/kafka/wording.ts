@@ -135,7 +135,7 @@ export const KAFKA_WORDING = {
     `Polls always got an empty list for key ${p.key}.`,
   "no-key-polled": "No successful poll had a key, so nothing was checked.",
 
-  // What was left open or assumed
+  // Warnings about assumptions and unchecked messages
   "no-poll-succeeded": "No poll succeeded, so the history does not show what the logs hold.",
   "final-polls-unrecorded": (p: { count: number }): string =>
     `The history lacks the results of the final polls, so ${pluralize(p.count, "message")} could not be checked.`,
@@ -258,8 +258,8 @@ function formatLogCompletion(completion: LogCompletion, renderer: Renderer): str
   );
   if (offsets.length > 0) results.push(`gets ${joinWithAnd(offsets)}`);
   if (polled !== null) {
-    const ofKey = polled.id === "polled-nothing" ? "" : ` of key ${key}`;
-    results.push(`${noun === "poll" ? "returns" : "polls"} ${renderer.phrase(polled)}${ofKey}`);
+    const keySuffix = polled.id === "polled-nothing" ? "" : ` of key ${key}`;
+    results.push(`${noun === "poll" ? "returns" : "polls"} ${renderer.phrase(polled)}${keySuffix}`);
   }
   const subject = `${client}'s ${noun}`;
   const result = results.join(" and ");

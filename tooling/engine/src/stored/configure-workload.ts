@@ -63,7 +63,7 @@ function configureQueue({ trace, history }: StoredRun, models: readonly string[]
   if (models !== null) return { workload: buildQueue(models), assumed: [] };
   if (trace !== null) return { workload: queue, assumed: [] };
   if (!history.some(({ f }) => f === "drain")) return { workload: buildQueue(["linearizable"]), assumed: [] };
-  // Of Jepsen's checkers, only `total-queue` reads a drain.
+  // `total-queue` is the only checker of Jepsen that reads a drain.
   const assumption = {
     headline: phrase("assumed-total-queue"),
     because: [phrase("advice-forbid-duplicates")],
