@@ -1,6 +1,6 @@
 /**
- * The types of `glomers/workload`, with which a file defines a workload. docs/guides/your-protocol.md is the
- * manual.
+ * The types of `glomers/workload`, with which a file defines a workload. docs/reference/workload-files.md is
+ * the manual.
  *
  * These declarations are published as they are, so this file imports nothing.
  */
