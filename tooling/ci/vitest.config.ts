@@ -4,7 +4,7 @@ import { defineConfig } from "vitest/config";
 
 /** These run the actions, git, and the commands and examples of the documents. */
 const SLOW_FILES = [
-  "test/{action,sweep-action,your-protocol}.test.ts",
+  "test/{action,sweep-action}.test.ts",
   "test/*-in-documents.test.ts",
   "src/changesets/*.test.ts",
 ];

@@ -10,9 +10,3 @@ export function extractExamples(page: string): Readonly<Record<string, string>> 
     }),
   );
 }
-
-/** Returns a page's Python programs by file name, which a comment below the shebang sets: `# node.py`. */
-export function extractPrograms(page: string): Readonly<Record<string, string>> {
-  const blocks = [...page.matchAll(/```python\n(#!.*?\n# (\S+\.py)\n.*?)```/gs)];
-  return Object.fromEntries(blocks.map(([, source = "", name = ""]) => [name, source]));
-}

@@ -1,10 +1,9 @@
 /**
- * Runs the commands in the docs. Each page gets a folder with its examples, in which its `sh`
- * blocks run in order, as if a reader typed them. Long commands are shortened (`short-glomers.js`). Commands
- * that need a registry are only checked for their names, and those that need an account belong in `bash`
- * blocks.
+ * Runs the commands in the docs, and compares their output with the samples (`samples.ts`). Each page gets a
+ * folder with its examples, in which its `sh` blocks run in order, as if a reader typed them. A block without
+ * a sample is shortened (`short-glomers.js`). Commands that need a registry are only checked for their names,
+ * and those that need an account belong in `bash` blocks.
  */
-import { execFile } from "node:child_process";
 import {
   mkdirSync,
   mkdtempSync,
@@ -16,23 +15,27 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { afterAll, expect, test } from "vitest";
-import { extractExamples, extractPrograms } from "../src/examples.ts";
+import { extractExamples } from "../src/examples.ts";
 import { documents, root } from "./documents.ts";
+import { runProgram } from "./run-program.ts";
+import { matchesSample, parseSteps, type Step } from "./samples.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-pages-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 const bins = join(scratch, "bin");
 mkdirSync(bins);
-symlinkSync(join(root, "tooling/ci/test/short-glomers.js"), join(bins, "glomers"));
+symlinkSync(join(root, "tooling/ci/test/short-glomers.js"), join(bins, "short-glomers"));
+symlinkSync(join(root, "tooling/glomers/dist/bin.js"), join(bins, "glomers"));
 for (const name of ["echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn"]) {
   symlinkSync(join(root, `packages/${name}/dist/bin.js`), join(bins, `glomers-${name}`));
 }
 
-// The project that the pages assume: an ES module with `glomers` installed.
+// The project that the pages assume: an ES module with our packages installed.
 mkdirSync(join(scratch, "node_modules"));
+symlinkSync(join(root, "packages"), join(scratch, "node_modules/@gossip-glomers"));
 symlinkSync(join(root, "tooling/glomers"), join(scratch, "node_modules/glomers"));
 symlinkSync(join(root, "tooling/ci/node_modules/@types"), join(scratch, "node_modules/@types"));
 writeFileSync(join(scratch, "package.json"), '{ "type": "module" }');
@@ -47,6 +50,10 @@ const env = {
   // `glomers open` would open a browser.
   DISPLAY: "",
   WAYLAND_DISPLAY: "",
+  // Colours and annotations would end up in the samples.
+  FORCE_COLOR: undefined,
+  GITHUB_ACTIONS: undefined,
+  XDG_STATE_HOME: join(scratch, "state"),
   PATH: `${bins}:${process.env.PATH}`,
   GLOMERS_MAELSTROM: join(root, "tooling/workbench/test/fixtures/stand-in-maelstrom.mjs"),
   STAND_IN_REPLAY: JSON.stringify(
@@ -54,33 +61,67 @@ const env = {
   ),
 };
 
-/** Any verdict (exit codes 0 to 2) is accepted. Another code means that the command itself is wrong. */
+/**
+ * Without a sample, any verdict (exit codes 0 to 2) is accepted, and another code means that the command
+ * itself is wrong. A sample may show an error, so there the output alone decides.
+ */
 const PRELUDE = `
+exec 2>&1
 npx() { "$@"; }
-glomers() { command glomers "$@" || [ $? -le 2 ]; }
-set -ex
+glomers() {
+  if $has_sample; then
+    command glomers "$@" || true
+  else
+    short-glomers "$@" || [ $? -le 2 ]
+  fi
+}
+set -e
 `;
 
 const REGISTRY_COMMAND = /^(npm install|npx -y pnpm@12) (.*)$/;
 
-const pages = documents.flatMap(({ path, text }) => {
-  const blocks = [...text.matchAll(/```sh\n(.*?)```/gs)].map(([, block = ""]) => block);
-  // A JSON block after a sentence such as "Add a `tsconfig.json`:" is that file's content.
-  const jsonBlocks = [...text.matchAll(/`([\w.]+\.json)`:\n\n```json\n(.*?)```/gs)];
-  const configs = Object.fromEntries(jsonBlocks.map(([, name = "", json = ""]) => [name, json]));
-  const files = { ...extractExamples(text), ...extractPrograms(text), ...configs };
-  return blocks.length === 0 ? [] : [{ path, lines: blocks.join("").split("\n"), files }];
-});
+/** A page runs in one shell, so that a `cd` lasts. This line separates the outputs of its blocks. */
+const END_OF_STEP = "-- end of block --";
 
-test.concurrent.each(pages)("the commands in $path run", async ({ path, lines, files }) => {
-  const folder = join(scratch, path.replaceAll("/", "-"));
-  mkdirSync(folder);
-  symlinkSync(join(root, "packages"), join(folder, "packages"));
-  for (const [name, source] of Object.entries(files)) writeFileSync(join(folder, name), source);
-  const script = lines.filter((line) => !REGISTRY_COMMAND.test(line)).join("\n");
-  const run = promisify(execFile)("sh", ["-c", PRELUDE + script], { cwd: folder, env });
-  await run.catch(({ stdout, stderr }) => expect.fail(`${path}:\n${stdout}\n${stderr}`));
-});
+function renderStep({ commands, samples }: Step): string {
+  const lines = commands.filter((line) => !REGISTRY_COMMAND.test(line));
+  return [`has_sample=${samples.length > 0}`, ...lines, `echo "${END_OF_STEP}"`].join("\n");
+}
+
+const pages = documents
+  // Its JSON is generated from the schemas, and protocol's own tests keep it up to date.
+  .filter(({ path }) => path !== "packages/protocol/docs/messages.md")
+  .map((document) => ({ ...document, steps: parseSteps(document.text) }))
+  .filter(({ steps }) => steps.length > 0);
+
+test.concurrent.for(pages)(
+  "the commands in $path run, and print its samples",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async ({ path, text, steps }, { expect, skip }) => {
+    const script = PRELUDE + steps.map(renderStep).join("\n");
+    skip(script.includes("--lang go") && !hasGo);
+    const folder = join(scratch, path.replaceAll("/", "-"));
+    mkdirSync(folder);
+    // Beside the solutions, `challenges` would test them in place of the page's own program.
+    if (script.includes("packages/")) symlinkSync(join(root, "packages"), join(folder, "packages"));
+    for (const [name, source] of Object.entries(extractExamples(text))) {
+      writeFileSync(join(folder, name), source);
+    }
+
+    const options = { cwd: folder, env, timeoutMs: GO_BUILD_TIMEOUT_MS };
+    const { code, output } = await runProgram("sh", ["-c", script], options);
+
+    expect(code, output).toBe(0);
+    const outputs = output.split(`${END_OF_STEP}\n`);
+    for (const [index, { samples }] of steps.entries()) {
+      const printed = outputs[index] ?? "";
+      for (const { line, content } of samples) {
+        const message = `${path}:${line} must be part of what the sh block before it prints:\n\n${printed}\n`;
+        expect.soft(matchesSample(printed, content), message).toBe(true);
+      }
+    }
+  },
+);
 
 test("install and pnpm commands name packages and scripts that exist", () => {
   const manifests = ["packages", "tooling"].flatMap((group) =>
@@ -92,9 +133,9 @@ test("install and pnpm commands name packages and scripts that exist", () => {
     return [name, ...Object.keys({ ...dependencies, ...devDependencies })];
   });
   const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-  for (const [, tool, rest = ""] of pages.flatMap(({ lines }) =>
-    lines.map((line) => REGISTRY_COMMAND.exec(line) ?? []),
-  )) {
+  const lines = pages.flatMap(({ steps }) => steps).flatMap(({ commands }) => commands);
+  for (const line of lines) {
+    const [, tool, rest = ""] = REGISTRY_COMMAND.exec(line) ?? [];
     const words = rest
       .replace(/#.*/, "")
       .trim()

@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+// bin.ts
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import { serveBroadcast } from "./server.ts";
 

@@ -24,7 +24,7 @@ import { dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
-import { extractExamples, extractPrograms } from "../examples.ts";
+import { extractExamples } from "../examples.ts";
 import {
   consumerEnv,
   findUnwantedFiles,
@@ -206,13 +206,12 @@ async function checkGlomers(project: string): Promise<void> {
 async function checkOwnWorkload(project: string): Promise<void> {
   const glomers = binPath(project, "glomers");
   const page = readFileSync(join(root, "docs/guides/your-protocol.md"), "utf8");
-  const files = { ...extractExamples(page), ...extractPrograms(page) };
+  const files = extractExamples(page);
   const bareFolder = mkdtempSync(join(folder, "bare-"));
   writeFiles(bareFolder, files);
-  chmodSync(join(bareFolder, "node.py"), 0o755);
   await run(
     glomers,
-    "test -w ./lock.ts --bin node.py --node-count 1 --time-limit 1 --rate 50".split(" "),
+    "test -w ./lock.ts --module node.ts --node-count 1 --time-limit 1 --rate 50 --seed 1".split(" "),
     bareFolder,
   );
 
