@@ -28,7 +28,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findFailureThatResolves } from "./applied-failure.ts";
 import { explainLocalAnswer } from "./local-answer.ts";
-import { findMissedUpdate } from "./missed-update.ts";
+import { findMissedUpdate, followsAllSuppliers } from "./missed-update.ts";
 import {
   type Conflict,
   describeCall,
@@ -153,7 +153,7 @@ function findLastUpdate({ history, partners, unlinearizable }: Conflict): Regist
 
 function findCause(
   run: Run,
-  { partners, unlinearizable: stale }: Conflict,
+  { history, partners, unlinearizable: stale }: Conflict,
   update: RegisterCall | undefined,
 ): CauseWithFaults | undefined {
   if (update === undefined || stale.f === "write") return undefined;
@@ -164,9 +164,9 @@ function findCause(
     stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
   const known = atService ?? restart;
   if (known !== undefined) return known;
-  // A node that executed an update outside the witness may have got the old value back from another update.
-  const isDoubtful = !partners.includes(update) && nameHandler(run, update.end) === node;
-  if (isDoubtful) return undefined;
+  // The node that executed the update may have got the other value from an update that came after it.
+  const isSurelyMissed = partners.includes(update) && followsAllSuppliers(history, stale, update);
+  if (!isSurelyMissed && nameHandler(run, update.end) === node) return undefined;
   // A successful cas waits for its own replication, during which any message may arrive.
   const oldMessage = stale.written === undefined ? explainOldMessage(run, stale.end) : undefined;
   return oldMessage ?? explainLocalAnswer(run, stale, update);

@@ -21,14 +21,31 @@ export function findMissedUpdate(
   call: RegisterCall,
 ): RegisterCall | undefined {
   if (call.expected === undefined) return undefined;
-  const updates = history.filter(
-    (other) => other !== call && mayHaveWritten(other) && other.invokedAt < call.completedAt,
-  );
-  const suppliers = updates.filter(({ written }) => isSameDatum(written, call.expected));
+  const suppliers = listSuppliers(history, call);
   if (suppliers.length === 0) return undefined;
-  return updates.findLast(
+  return listUpdatesBefore(history, call).findLast(
     (update) =>
       update.completedAt < call.invokedAt && suppliers.every((supplier) => precedes(supplier, update)),
+  );
+}
+
+/** Whether `update` came after every update which may have written what `call` found. */
+export function followsAllSuppliers(
+  history: readonly RegisterCall[],
+  call: RegisterCall,
+  update: RegisterCall,
+): boolean {
+  return listSuppliers(history, call).every((supplier) => precedes(supplier, update));
+}
+
+function listSuppliers(history: readonly RegisterCall[], call: RegisterCall): readonly RegisterCall[] {
+  return listUpdatesBefore(history, call).filter(({ written }) => isSameDatum(written, call.expected));
+}
+
+/** Lists the updates that may have taken effect before `call`. */
+function listUpdatesBefore(history: readonly RegisterCall[], call: RegisterCall): readonly RegisterCall[] {
+  return history.filter(
+    (other) => other !== call && mayHaveWritten(other) && other.invokedAt < call.completedAt,
   );
 }
 

@@ -48,3 +48,26 @@ test("a reply that came later is not said to come right after the message", () =
 test("ordinary gossip that arrives while a node answers alone is no cause", () => {
   expect(explainRead({ asksPeer: false })?.because).toMatch(/^n0 handled the read without a round trip/);
 });
+
+test("a node is not said to miss its own write if a peer's write may have replaced it", () => {
+  const run = new RunBuilder();
+  const read = (node: string, value: number) =>
+    run.reply(
+      run.callRegister(node, { type: "read", key: 0 }),
+      { type: "read_ok", value },
+      { type: "ok", value: [0, value] },
+    );
+  run.reply(run.callRegister("n1", { type: "write", key: 0, value: 1 }), { type: "write_ok" });
+  run.timeOut(run.callRegister("n0", { type: "write", key: 0, value: 2 }));
+  const ownWrite = run.callRegister("n2", { type: "write", key: 0, value: 2 });
+  const peerWrite = run.callRegister("n1", { type: "write", key: 0, value: 1 });
+  run.wait(1).reply(ownWrite, { type: "write_ok" });
+  read("n2", 1);
+  // This is the stale read, although the checker gets stuck at the next.
+  read("n0", 2);
+  read("n2", 1);
+  run.timeOut(peerWrite);
+  const [finding] = run.diagnose((built) => checkLinearizableByKey(built));
+  expect(finding?.severity).toBe("error");
+  expect(finding?.story.because).not.toContain("same copy");
+});
