@@ -74,7 +74,7 @@ function explainFromTrace(
 
   // A step's `gives` makes the diagram mark a node as having the value. An unmarked node looks as if it
   // lacked the value, so either all nodes that received it are marked, or none.
-  const steps = sortSteps(built.steps);
+  const steps = sortSteps(missing.flow.run, built.steps);
   if (showsAllArrivals(missing, steps)) return { ...built, steps };
   return { ...built, steps: steps.map(({ gives: _, ...step }) => step) };
 }

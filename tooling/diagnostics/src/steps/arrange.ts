@@ -1,4 +1,5 @@
 /** Selects and orders the steps of a story. */
+import { Journal, type Run } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
@@ -25,10 +26,18 @@ function identify(step: Step): string {
   return JSON.stringify(step.phrase);
 }
 
-/** Sorts by time. Without latency many steps share a time, so the message id breaks ties. */
-export function sortSteps(steps: readonly Step[]): readonly Step[] {
-  const getTieBreaker = ({ message = Number.MAX_VALUE }: Step): number => message;
-  return steps.toSorted((a, b) => a.at - b.at || getTieBreaker(a) - getTieBreaker(b));
+/** Sorts by time. Without latency many steps share a time, so the order of the trace breaks ties. */
+export function sortSteps(run: Run, steps: readonly Step[]): readonly Step[] {
+  return steps.toSorted((a, b) => a.at - b.at || findPosition(run, a) - findPosition(run, b));
+}
+
+/** A step that is neither a message nor a fault comes last in its instant. */
+function findPosition(run: Run, { message, operation }: Step): number {
+  const sent = message === undefined ? undefined : run.messages.get(message);
+  if (sent !== undefined) return Journal.of(run).sendPosition(sent);
+  const event = operation === undefined ? undefined : run.operationEvents.get(operation);
+  if (event?.op.process !== "nemesis") return Number.MAX_VALUE;
+  return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
 }
 
 /**

@@ -28,8 +28,10 @@ export function completeStory(run: Run, ownSteps: readonly Step[], key?: string)
   const { failures, others } = quoteHandlers(run, ownSteps, key);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
   const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
-  const selected = selectSteps([...ownSteps, ...failures, ...context]);
-  const sorted = sortSteps(selected);
+  const faultSteps = context.filter((step) => faults.steps.includes(step));
+  const essential = selectSteps([...ownSteps, ...failures, ...faultSteps]);
+  const selected = selectSteps([...essential, ...faults.drawRemaining(essential), ...context]);
+  const sorted = sortSteps(run, selected);
   const steps = markRootCause(
     sorted.map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, sorted.slice(index + 1))),
   );

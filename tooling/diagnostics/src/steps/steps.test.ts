@@ -95,5 +95,5 @@ test("only operations of the nemesis that had an effect become steps", () => {
     "3 killed: n1 is killed",
     "5 healed: the network is whole again",
   ]);
-  expect(sortSteps(steps.toReversed())).toEqual(steps);
+  expect(sortSteps(runOfHistory(history), steps.toReversed())).toEqual(steps);
 });

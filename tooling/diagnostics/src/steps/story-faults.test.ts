@@ -88,12 +88,12 @@ test("a stall is drawn by the straggler that arrived during the story, not by th
   expect(sentences?.[0]).toMatch(/^n2 sends n0 "vote"/);
 });
 
-test("of a scripted delay, the message that made its receiver act is drawn, and the others are counted", () => {
+test("of a long scripted delay, the message that made its receiver act is drawn, and the others are counted", () => {
   const { sentences, quotes } = tell((run) => {
     run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
-    const types = ["status", "status", "vote", "status"];
+    const types = [...Array.from({ length: 12 }, () => "status"), "vote"];
     const delayed = types.map((type) => ({ type, id: run.wait(1).sendInFlight("n1", "n0", { type }) }));
-    run.wait(1996);
+    run.wait(1987);
     const reactions: number[] = [];
     for (const { type, id } of delayed) {
       run.wait(1).deliver(id);
@@ -102,10 +102,45 @@ test("of a scripted delay, the message that made its receiver act is drawn, and 
     return reactions;
   });
   expect(sentences).toEqual([
-    'n1 sends n0 "vote", held back for 2 s, until 2.004 s',
+    'n1 sends n0 "vote", held back for 2 s, until 2.014 s',
     'n0 sends n2 "elected"',
   ]);
-  expect(quotes).toEqual(['Also held back, up to 2 s old: 3 "status" n1→n0.']);
+  expect(quotes).toEqual(['Also held back, up to 2 s old: 12 "status" n1→n0.']);
+});
+
+test("every late arrival of a script is drawn with its age, also beside an outage that does not fit", () => {
+  const { sentences, quotes } = tell((run) => {
+    run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
+    const delayed = Array.from({ length: 30 }, () => run.wait(1).sendInFlight("n1", "n0", PING));
+    run.wait(1970);
+    for (const id of delayed.slice(0, 5)) run.wait(1).deliver(id);
+    return [run.send("n0", "n2", PING)];
+  });
+  expect(sentences?.filter((sentence) => sentence.includes("held back for 2 s"))).toHaveLength(5);
+  expect(quotes).toEqual(['Also held back: 25 "ping" n1→n0.']);
+});
+
+test.each([
+  ["whose copy is still on its way", 2],
+  ["that escaped a delay which began at the same instant", 1],
+])("a message %s is not called held back", (_, copies) => {
+  const { sentences } = tell((run) => {
+    run.nemesis("harm-links", [["n1", "n0", 2000, copies]]);
+    const id = run.sendInFlight("n1", "n0", PING);
+    run.wait(10).deliver(id);
+    return [id];
+  });
+  expect(sentences).toEqual(['n1 sends n0 "ping"']);
+});
+
+test("a cut is drawn before a message that it drops in the same instant", () => {
+  const { sentences } = tell((run) => {
+    run.nemesis("start-partition", isolate("n0", "n1"));
+    const id = run.sendInFlight("n0", "n1", PING);
+    run.drop(id);
+    return [id];
+  });
+  expect(sentences?.[0]).toBe("the network is cut: n0 | n1");
 });
 
 test("a thousand touched messages add three steps at most, and each is drawn or counted", () => {
@@ -130,13 +165,13 @@ test("the messages that a script lost before the story ended are counted", () =>
       run.events.push({ kind: "drop", at: run.events.at(-1)?.at ?? 0, id, reason: "loss" });
     };
     run.nemesis("harm-links", [["n1", "n0", 0, 0]]);
-    for (let count = 0; count < 3; count++) dropPing("n1", "n0");
+    for (let count = 0; count < 20; count++) dropPing("n1", "n0");
     const last = run.wait(1).send("n0", "n2", PING);
     dropPing("n1", "n0");
     return [last];
   });
   expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
-  expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
+  expect(quotes).toEqual(['Also lost: 19 "ping" n1→n0.']);
 });
 
 test("a fault that does not fit is named beneath the story", () => {

@@ -23,7 +23,13 @@ import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart } from "./fault-steps.ts";
-import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
+import {
+  drawRemainingMessages,
+  drawTouchedMessages,
+  isScripted,
+  quoteTouchedMessages,
+  type Span,
+} from "./touched-messages.ts";
 
 /** A story that spans a long run may cross dozens of faults, which must not bury its own steps. */
 const MAX_ADDED_STEPS = 4;
@@ -32,13 +38,15 @@ const MAX_QUOTED_STEPS = 2;
 export interface StoryFaults {
   /** The steps to add. They fit beside the story's own. */
   readonly steps: readonly Step[];
+  /** Draws the other messages that a script's faults touched, if they fit beside the steps so far. */
+  readonly drawRemaining: (drawn: readonly Step[]) => readonly Step[];
   /** Names the faults, and the messages that they touched, which have no step in the finished story. */
   readonly quoteOmissions: (finished: readonly Step[]) => readonly Phrase[];
 }
 
 export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFaults {
   const own = selectSteps(ownSteps);
-  if (own.length === 0) return { steps: [], quoteOmissions: () => [] };
+  if (own.length === 0) return { steps: [], drawRemaining: () => [], quoteOmissions: () => [] };
   const span = {
     from: Math.min(...own.map(({ at }) => at)),
     to: Math.max(...own.map(({ at, arrives }) => arrives ?? at)),
@@ -59,6 +67,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   const drawnEnds = listNew(ends).slice(0, MAX_ADDED_STEPS - drawnStarts.length);
   return {
     steps: [...drawnStarts, ...touched, ...drawnEnds].slice(0, room),
+    drawRemaining: (drawn) => drawRemainingMessages(run, faults, drawn, span),
     quoteOmissions: (finished) => [
       ...quoteUndrawn(newStarts.slice(drawnStarts.length)),
       ...quoteTouchedMessages(run, faults, finished, span),

@@ -2,8 +2,9 @@
  * Shows the messages between nodes that faults lost, held back or repeated.
  *
  * The shrinker keeps only faults that a failure needs, so one of the messages that they touched is decisive. The
- * trace cannot tell which, and a fault may touch hundreds. So those of one type on one link form a group, the
- * likeliest groups get a step, and a script's other messages are counted beneath the story.
+ * trace cannot tell which, so a script's messages are all drawn if they fit. But an outage may touch hundreds. So
+ * those of one type on one link form a group, the likeliest groups get a step, and the rest are counted beneath
+ * the story.
  */
 import {
   type Fault,
@@ -21,6 +22,7 @@ import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { MAX_STEPS } from "./arrange.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
 const MAX_DRAWN_GROUPS = 3;
@@ -99,6 +101,38 @@ export function removeRepeatsOfGroups(run: Run, steps: readonly Step[]): readonl
   return [...groups.values()].flatMap((group) => group.slice(0, 1));
 }
 
+/**
+ * Returns steps for the other messages that a script's faults touched. Those that arrived during the story are
+ * drawn all or not at all, and then likewise the rest: a part would look like the whole.
+ */
+export function drawRemainingMessages(
+  run: Run,
+  faults: readonly Fault[],
+  steps: readonly Step[],
+  span: Span,
+): readonly Step[] {
+  const undrawn = listUndrawn(run, faults, steps, span);
+  const arrived = undrawn.filter((message) => findReceiptTime(run, message) <= span.to);
+  const fitting = [undrawn, arrived].find(({ length }) => steps.length + length <= MAX_STEPS) ?? [];
+  return fitting.map((message) => quotedStep(run, message));
+}
+
+function listUndrawn(
+  run: Run,
+  faults: readonly Fault[],
+  steps: readonly Step[],
+  span: Span,
+): readonly SendEvent[] {
+  const shown = new Set(steps.map(({ message }) => message));
+  const touched = new Set(faults.filter(isScripted).flatMap((fault) => listCandidates(run, fault, span)));
+  return [...touched].filter(({ id }) => !shown.has(id));
+}
+
+/** Returns Infinity if the message was never received. */
+function findReceiptTime(run: Run, message: SendEvent): Nanoseconds {
+  return findDisturbance(run, message)?.receivedAt ?? Number.POSITIVE_INFINITY;
+}
+
 /** Counts the messages that a script's faults touched and that have no step, in one line for each kind of harm. */
 export function quoteTouchedMessages(
   run: Run,
@@ -106,9 +140,7 @@ export function quoteTouchedMessages(
   steps: readonly Step[],
   span: Span,
 ): readonly Phrase[] {
-  const shown = new Set(steps.map(({ message }) => message));
-  const touched = new Set(faults.filter(isScripted).flatMap((fault) => listCandidates(run, fault, span)));
-  const undrawn = [...touched].filter(({ id }) => !shown.has(id));
+  const undrawn = listUndrawn(run, faults, steps, span);
   const quotes: Phrase[] = [];
   for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
     if (kind === undefined) continue;
@@ -152,7 +184,7 @@ function measureAge(run: Run, message: SendEvent): Nanoseconds {
  * carried a write that the story is about, handler-steps.ts shows it.
  */
 function weigh(run: Run, message: SendEvent, span: Span): number {
-  const receivedAt = findDisturbance(run, message)?.receivedAt ?? Number.POSITIVE_INFINITY;
+  const receivedAt = findReceiptTime(run, message);
   if (receivedAt > span.to) return 0;
   if (hasProvokedMessage(run, message, receivedAt)) return 2;
   return excerptBody(message).fields.length > 0 ? 1 : 0;

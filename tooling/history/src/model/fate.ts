@@ -47,9 +47,20 @@ export function findDisturbance(run: Run, message: SendEvent): Disturbance | und
   }
   const faults = listFaultsOnMessage(run, message);
   const pause = faults.find(({ kind }) => kind === "pause");
-  if (pause === undefined && !faults.some((fault) => "links" in fault)) return undefined;
+  if (pause === undefined && !faults.some((fault) => hasDelayed(fault, message, fate))) return undefined;
   const receivedAt = fate.kind === "delivered" ? (pause?.to ?? fate.at) : Number.POSITIVE_INFINITY;
   return { kind: "held-back", receivedAt: Number.isFinite(receivedAt) ? receivedAt : null };
+}
+
+/** A repeat delays only the copy. A message from the instant at which a delay starts or ends may have escaped it. */
+function hasDelayed(fault: Fault, message: SendEvent, fate: Fate): boolean {
+  if (!("links" in fault)) return false;
+  const ageMs =
+    fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : Math.ceil((fate.at - message.at) / 1e6);
+  return fault.links.some(
+    ([src, dest, delayMs, copies]) =>
+      src === message.src && dest === message.dest && copies === 1 && ageMs >= delayMs,
+  );
 }
 
 function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
