@@ -120,7 +120,7 @@ describe("a malformed journal", () => {
   ])("%s is rejected", (_, write) => {
     writeStripe("0.fressian", write);
     expect(() => readJournalFromDisk(directory)).toThrow(
-      `store: ${join(directory, "net-journal/0.fressian")} is not a valid journal: Fressian, byte 0: expected an event with a message; `,
+      `${join(directory, "net-journal/0.fressian")} is not a valid journal: Fressian, byte 0: expected an event with a message; `,
     );
   });
 

@@ -148,20 +148,20 @@ describe("a malformed history", () => {
     ["line 2, column 22: an operation's :type should be :invoke", "{:index 1, :time 1,  :type :okay}"],
   ])("is rejected: %s", (message, line) => {
     const directory = createFolder("run", { "history.edn": `${good}\n${line}\n` });
-    expect(() => readStoredRun(directory)).toThrow(`store: ${join(directory, "history.edn")}, ${message}`);
+    expect(() => readStoredRun(directory)).toThrow(`${join(directory, "history.edn")}, ${message}`);
   });
 
   test("in history.txt is rejected with its line and column", () => {
     const directory = createFolder("run", { "history.txt": "0\t:invoke\t:echo\t[1\n" });
     expect(() => readStoredRun(directory)).toThrow(
-      `store: ${join(directory, "history.txt")}, line 1, column 17: the text ends before the ]`,
+      `${join(directory, "history.txt")}, line 1, column 17: the text ends before the ]`,
     );
   });
 
   test("is located by operationError after it was parsed", () => {
     const directory = createFolder("run", { "history.edn": `\n${good}\n` });
     expect(operationError(directory, 0, "value", "why", disk).message).toBe(
-      `store: ${join(directory, "history.edn")}, line 2, column 58: why; correct that line`,
+      `${join(directory, "history.edn")}, line 2, column 58: why; correct that line`,
     );
   });
 });

@@ -8,7 +8,7 @@ export class StoreError extends Error {
   constructor(failure: string, cause: unknown, advice: string) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     const problem = `${failure}: ${reason}`;
-    super(`store: ${problem}; ${advice}`, { cause });
+    super(`${problem}; ${advice}`, { cause });
     this.problem = problem;
     this.advice = advice;
   }

@@ -150,7 +150,7 @@ describe("the store of a run", () => {
     writeFileSync(file, "");
     expect(() => createRunStore(file, DESCRIPTION)).toThrow(StoreError);
     expect(() => createRunStore(file, DESCRIPTION)).toThrow(
-      /^store: .*file.*; choose a folder that can be written to$/,
+      /file.*; choose a folder that can be written to$/,
     );
   });
 

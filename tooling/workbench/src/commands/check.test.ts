@@ -437,7 +437,7 @@ describe("several runs", () => {
     const { code, out, err } = await check(["echo"], {}, false, store);
     expect(code).toBe(exitCode.badArguments);
     expect(out).toMatch(/echo\/015/);
-    expect(err).toMatch(/^store: .*echo\/012\/history\.edn, line 8, column 91: /);
+    expect(err).toMatch(/echo\/012\/history\.edn, line 8, column 91: /);
   });
 });
 
