@@ -24,5 +24,6 @@ export type {
 } from "./run/config.ts";
 export { runSimulation } from "./run/run-simulation.ts";
 export type { Script, ScriptedFault, ScriptedOperation } from "./run/script.ts";
+export { expandToLinks } from "./run/script.ts";
 export { attachServices } from "./service/attach-services.ts";
 export * from "./workloads.ts";

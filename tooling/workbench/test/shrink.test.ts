@@ -1,6 +1,6 @@
 /** `glomers shrink`, and the shrinking at the end of a sweep. */
 import { execFile } from "node:child_process";
-import { cpSync, symlinkSync } from "node:fs";
+import { cpSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
@@ -108,6 +108,27 @@ describe("shrinking", () => {
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     expect(parseSize(out).slice(0, 3)).toEqual([2, 3, 1]);
     expect(out).toMatch(/^Again .* -- --bug tells-once$/m);
+  });
+
+  it("names the invariants in the command that continues after the budget", async () => {
+    const path = createScratch();
+    const rules =
+      'export default { silent: () => ({ message }) => ({ text: "Sent.", messages: [message] }) };';
+    writeFileSync(join(path, "rules.mjs"), rules);
+    const invariants = ["--invariants", "rules.mjs"];
+    await glomers(
+      path,
+      "test",
+      "-w",
+      "echo",
+      "--module",
+      variant("echo"),
+      "--time-limit",
+      "1",
+      ...invariants,
+    );
+    const { out } = await glomers(path, "shrink", "store/latest", "--budget", "0.000001", ...invariants);
+    expect(out).toContain("glomers shrink --invariants rules.mjs --budget");
   });
 
   it("leaves a valid run alone, and rejects a missing run", async () => {

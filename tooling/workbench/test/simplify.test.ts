@@ -1,11 +1,12 @@
 /** The shrinker's mechanisms, one at a time. Most failures here are patterns of messages, which a test can choose freely. */
 import { parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/history";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { runCase } from "../src/run/run-case.ts";
 import { getScript, withScript } from "../src/shrink/changes.ts";
 import { listOperationRemovals, listWitnessEdits } from "../src/shrink/edits.ts";
 import { getRun } from "../src/shrink/extract-script.ts";
+import { narrowFaults } from "../src/shrink/narrow-faults.ts";
 import { Search } from "../src/shrink/search.ts";
 import { simplify } from "../src/shrink/simplify.ts";
 import { measureRun } from "../src/shrink/size.ts";
@@ -89,4 +90,21 @@ test("an edit that loses the failure with the run's seed is tried with others", 
   expect(search.best).toBe(found);
   await search.applyEach([keepFirst], 20);
   expect(getScript(search.best.options).operations).toHaveLength(1);
+});
+
+test("a delay is narrowed to the one message that must be late", async () => {
+  const isLate = (run: Run): boolean =>
+    [...run.messages.values()].some(({ id, at }) => at === 5e9 && (run.deliveries.get(id) ?? at) > at);
+  const { found, trials } = await prepare(SEND_ONCE, ["0s delay n0->n1 100ms", ...BROADCASTS], isLate);
+  const search = new Search(found, trials);
+  await narrowFaults(search);
+  expect(getScript(search.best.options).faults).toMatchObject([{ from: 4.5e9, to: 5.5e9 }]);
+});
+
+test("the search goes on after one step has used up its part of the budget", async () => {
+  const { found, trials } = await prepare(SEND_ONCE, BROADCASTS, () => true);
+  vi.spyOn(trials, "budgetUsed", "get").mockReturnValue(0.8);
+  await trials.runUntil(0.7, async () => expect(await trials.tryCandidate(found)).toBeNull());
+  expect(await trials.tryCandidate(found)).not.toBeNull();
+  expect(trials.hasRunOutOfTime).toBe(true);
 });

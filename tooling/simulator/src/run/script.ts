@@ -177,7 +177,7 @@ function toLinkFaults(faults: readonly ScriptedFault[], nodes: readonly string[]
 }
 
 /** Expands the targets of a network fault (see `ScriptedFault.targets`) into directed links. */
-function expandToLinks(targets: readonly string[], nodes: readonly string[]): readonly Link[] {
+export function expandToLinks(targets: readonly string[], nodes: readonly string[]): readonly Link[] {
   const listed = targets.filter((target) => nodes.includes(target));
   const unlisted = nodes.filter((node) => !listed.includes(node));
   const links: Link[] = [];

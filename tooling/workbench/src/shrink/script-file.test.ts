@@ -4,7 +4,7 @@ import { buildTestCommand, parseTestArguments, splitShellWords } from "@gossip-g
 import { expect, onTestFinished, test } from "vitest";
 import { createTempDirectory } from "../../test/glomers.ts";
 import { splitAtTerminator } from "../cli/argv.ts";
-import { shortenReplayCommand } from "./script-file.ts";
+import { quoteScript, shortenReplayCommand } from "./script-file.ts";
 
 function shortenScriptOf(operationCount: number) {
   const { path, remove } = createTempDirectory();
@@ -30,4 +30,9 @@ test("a long script moves to a file, and the command gives the same options", ()
 test("a short script stays in the command", () => {
   const { path, again, command } = shortenScriptOf(2);
   expect([command, readdirSync(path)]).toEqual([again, []]);
+});
+
+test("a script is quoted only if it fits on the screen", () => {
+  expect(quoteScript(shortenScriptOf(2).options)).toEqual(["", "  0s n0 generate", "  1s n0 generate"]);
+  expect(quoteScript(shortenScriptOf(30).options)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Moves a long script out of a run's replay command, and into a file in the run's folder. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildRepeatCommand, formatScript, toTestArguments } from "@gossip-glomers/engine";
+import { buildRepeatCommand, formatScript, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import { displayPath } from "../files.ts";
 import type { CompletedRun } from "../run/run-case.ts";
@@ -10,6 +10,16 @@ const SCRIPT_FILE = "script.txt";
 
 /** A command up to this length fits a line of a report, and is best read with its script in view. */
 const MAX_COMMAND_CHARS = 120;
+
+/** A longer script would push the report off the screen. */
+const MAX_QUOTED_LINES = 15;
+
+/** Returns the lines that show a script in a report, or none if it is too long. */
+export function quoteScript({ script, nodes }: TestOptions): readonly string[] {
+  const lines = script === null ? [] : formatScript(script, nodes);
+  if (lines.length === 0 || lines.length > MAX_QUOTED_LINES) return [];
+  return ["", ...lines.map((line) => `  ${line}`)];
+}
 
 /**
  * Returns the command to print for a stored run. If that names a script file, the file has been written.

@@ -21,7 +21,7 @@ import {
   runsToCatch,
 } from "./regression-test.ts";
 import { showsSameFailure } from "./same-failure.ts";
-import { shortenReplayCommand } from "./script-file.ts";
+import { quoteScript, shortenReplayCommand } from "./script-file.ts";
 import { FINAL_REPEATS, shrink } from "./shrink.ts";
 import { measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
@@ -76,9 +76,11 @@ export async function shrinkAndReport(
   if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
   if (setup.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
   lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
+  const replayCommand = shortenReplayCommand(shrunk, folder, directory);
+  if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
   await saveCode(shrunk, folder, setup);
-  printRun(withCommand(shrunk, shortenReplayCommand(shrunk, folder, directory)), folder, context);
+  printRun(withCommand(shrunk, replayCommand), folder, context);
   return { ...shrunk, folder };
 }
 
@@ -91,9 +93,10 @@ function noteUnofficialFaults({ options }: CompletedRun): readonly string[] {
 }
 
 function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSeconds: number): string {
-  const { workloadFile } = options;
+  const { workloadFile, invariantsFile } = options;
   const workload = workloadFile === null ? [] : ["-w", workloadFile];
-  const words = ["shrink", ...workload, "--budget", String(Math.ceil(budgetSeconds)), folder];
+  const invariants = invariantsFile === null ? [] : ["--invariants", invariantsFile];
+  const words = ["shrink", ...workload, ...invariants, "--budget", String(Math.ceil(budgetSeconds)), folder];
   return [getCliName(), ...words.map(shellQuote)].join(" ");
 }
 

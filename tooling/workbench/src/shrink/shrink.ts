@@ -17,6 +17,9 @@ import type { Trials } from "./trials.ts";
 /** The number of small failing runs to simplify. */
 const MAX_STARTING_RUNS = 8;
 
+/** A run this small, such as two requests to one node, is not worth the wait for other starting points. */
+const TRIVIAL_PART_COUNT = 3;
+
 /** In real time, each of the last results is repeated this often. */
 export const FINAL_REPEATS = 10;
 
@@ -36,6 +39,7 @@ export async function shrink(found: CompletedRun, trials: Trials): Promise<Shrin
   let smallest = await simplify(found, trials, limit);
   // A random run would lose the scenario that the user wrote.
   if (getScript(found.options).operations.length > 0) return { run: smallest, failures: null };
+  if (countParts(smallest) <= TRIVIAL_PART_COUNT) return { run: smallest, failures: null };
 
   const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
   // A bug that happened to show in the final reads may show in a smaller run without them.
@@ -76,6 +80,11 @@ async function pickReliableRun(runs: readonly CompletedRun[], trials: Trials): P
     lowestCost = cost;
   }
   return cheapest;
+}
+
+function countParts({ outcome, options }: CompletedRun): number {
+  const { nodes, operations, faults } = measureRun(getRun(outcome), options);
+  return nodes + operations + faults;
 }
 
 /** A line of the script takes the reader's attention. Of the messages, a report shows only those that matter. */

@@ -12,6 +12,7 @@
  * 5. Remove and merge faults, and remove operations and nodes, on a pinned network if it is still random
  *    (pin-network.ts).
  * 6. Round the times.
+ * 7. Narrow the delays and repeats to the messages that matter (narrow-faults.ts).
  *
  * A node draws its random numbers in turn, so with one request less, another node may win an election, and the
  * script's faults miss it. No script can prevent that. So once step 5 is stuck, it tries other seeds too.
@@ -41,6 +42,7 @@ import {
   TIDYING_EDITS,
 } from "./edits.ts";
 import { extractScript, getRun } from "./extract-script.ts";
+import { narrowFaults } from "./narrow-faults.ts";
 import { pinNetwork } from "./pin-network.ts";
 import { formatCommand, measureSize, Search } from "./search.ts";
 import { isWithinSize, measureRun, type RunSize } from "./size.ts";
@@ -61,6 +63,9 @@ const WARM_UP_SECONDS = 1;
 /** With this many seeds, a given node of three wins an election at least once in nine cases of ten. */
 const SEEDS_PER_EDIT = 6;
 
+/** Other seeds can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
+const MAX_RESEEDING_FRACTION = 0.7;
+
 /**
  * Returns the simplest run found in virtual time, which may be `found`.
  *
@@ -79,7 +84,9 @@ export async function simplify(
   await search.applyFirst(listWitnessEdits(search.best));
   await reduceWithPinnedNetwork(search, limit);
   await search.repeatUntilMinimal(listReductions);
-  await search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT);
+  await trials.runUntil(MAX_RESEEDING_FRACTION, () =>
+    search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
+  );
   await search.applyFirst(listTimeCuts(search.best));
   // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
   if (hasRandomNetwork(search.best.options)) {
@@ -88,6 +95,7 @@ export async function simplify(
     await reduceWithPinnedNetwork(search, limit);
   }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
+  await narrowFaults(search);
   const results = isTooLong(search.best, found) ? [unscripted] : [search.best, unscripted];
   return results.find((run) => isWithinSize(run, limit)) ?? found;
 }

@@ -24,9 +24,11 @@ export class Trials {
   readonly #showsFailure: FailureTest;
   readonly #start = performance.now();
   readonly #budgetMs: number;
+  /** The fraction of the budget at which the current step must stop. */
+  #deadlineFraction = 1;
   /** The number of runs so far. */
   count = 0;
-  /** Whether the search wanted to go on when the budget had run out. */
+  /** Whether a step of the search wanted to go on when its time had run out. */
   hasRunOutOfTime = false;
 
   /** @param budgetMs - after this time, `tryCandidate` rejects every candidate without running it */
@@ -52,8 +54,19 @@ export class Trials {
 
   /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfTime`. */
   mustStop(): boolean {
-    if (this.budgetUsed > 1) this.hasRunOutOfTime = true;
-    return this.isInterrupted || this.hasRunOutOfTime;
+    const isOverdue = this.budgetUsed > this.#deadlineFraction;
+    if (isOverdue) this.hasRunOutOfTime = true;
+    return this.isInterrupted || isOverdue;
+  }
+
+  /** Runs a step of the search, and stops it once a fraction of the budget has elapsed. */
+  async runUntil(fraction: number, step: () => Promise<void>): Promise<void> {
+    this.#deadlineFraction = fraction;
+    try {
+      await step();
+    } finally {
+      this.#deadlineFraction = 1;
+    }
   }
 
   /** The fraction of the budget that has elapsed. */

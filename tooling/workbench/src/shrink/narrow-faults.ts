@@ -1,0 +1,68 @@
+/**
+ * Narrows the faults that make messages arrive late, until a story can draw the few that the failure needs.
+ *
+ * A replay of two seconds repeats dozens of heartbeats, and one request that matters. Each end of its interval is
+ * moved inwards by a binary search over the times of those messages. Outages keep their length: in a brief one,
+ * a single retry would pass the regression test without fixing the bug.
+ */
+import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { expandToLinks, milliseconds, type ScriptedFault } from "@gossip-glomers/simulator";
+import type { CompletedRun } from "../run/run-case.ts";
+import { getScript } from "./changes.ts";
+import type { Edit } from "./edits.ts";
+import { getRun } from "./extract-script.ts";
+import type { Search } from "./search.ts";
+
+/** Whole milliseconds keep a script short. */
+const GRID_NS = milliseconds(1);
+
+export async function narrowFaults(search: Search): Promise<void> {
+  for (const [index, { verb }] of getScript(search.best.options).faults.entries()) {
+    if (verb !== "delay" && verb !== "repeat") continue;
+    const ends = listBoundaries(search.best, index).toReversed();
+    await applyBoldest(
+      search,
+      ends.map((to) => changeFault(index, { to })),
+    );
+    const starts = listBoundaries(search.best, index);
+    await applyBoldest(
+      search,
+      starts.map((from) => changeFault(index, { from })),
+    );
+  }
+}
+
+/** @param edits - from the mildest to the boldest; each replaces the effect of those before it */
+async function applyBoldest(search: Search, edits: readonly Edit[]): Promise<void> {
+  const middle = Math.floor(edits.length / 2);
+  const edit = edits[middle];
+  if (edit === undefined) return;
+  const stillFails = await search.applyFirst([edit]);
+  await applyBoldest(search, stillFails ? edits.slice(middle + 1) : edits.slice(0, middle));
+}
+
+/** Returns the times halfway between the messages that a fault touched, in ascending order. */
+function listBoundaries({ outcome, options }: CompletedRun, faultIndex: number): readonly Nanoseconds[] {
+  const fault = getScript(options).faults[faultIndex];
+  if (fault === undefined) return [];
+  const links = expandToLinks(fault.targets, options.nodes);
+  const isTouched = ({ at, src, dest }: SendEvent): boolean =>
+    fault.from <= at && at < fault.to && links.some((link) => link[0] === src && link[1] === dest);
+  const times = [...getRun(outcome).messages.values()].filter(isTouched).map(({ at }) => at);
+
+  const boundaries: Nanoseconds[] = [];
+  for (const [index, time] of times.entries()) {
+    const next = times[index + 1] ?? time;
+    const boundary = Math.round((time + next) / 2 / GRID_NS) * GRID_NS;
+    if (time < boundary && boundary < next) boundaries.push(boundary);
+  }
+  return boundaries;
+}
+
+function changeFault(faultIndex: number, change: Partial<ScriptedFault>): Edit {
+  return (options) => {
+    const { faults, operations } = getScript(options);
+    const changed = faults.map((fault, index) => (index === faultIndex ? { ...fault, ...change } : fault));
+    return { ...options, script: { faults: changed, operations } };
+  };
+}
