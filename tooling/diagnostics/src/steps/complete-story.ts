@@ -30,7 +30,7 @@ export function completeStory(run: Run, ownSteps: readonly Step[], key?: string)
   const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
   const faultSteps = context.filter((step) => faults.steps.includes(step));
   const essential = selectSteps([...ownSteps, ...failures, ...faultSteps]);
-  const selected = selectSteps([...essential, ...faults.drawRemaining(essential), ...context]);
+  const selected = selectSteps([...essential, ...faults.drawArrivals(essential), ...context]);
   const sorted = sortSteps(run, selected);
   const steps = markRootCause(
     sorted.map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, sorted.slice(index + 1))),

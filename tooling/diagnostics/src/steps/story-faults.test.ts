@@ -108,7 +108,7 @@ test("of a long scripted delay, the message that made its receiver act is drawn,
   expect(quotes).toEqual(['Also held back, up to 2 s old: 12 "status" n1→n0.']);
 });
 
-test("every late arrival of a script is drawn with its age, also beside an outage that does not fit", () => {
+test("every late arrival of a script is drawn with its age, and messages in flight are counted", () => {
   const { sentences, quotes } = tell((run) => {
     run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
     const delayed = Array.from({ length: 30 }, () => run.wait(1).sendInFlight("n1", "n0", PING));
@@ -165,13 +165,13 @@ test("the messages that a script lost before the story ended are counted", () =>
       run.events.push({ kind: "drop", at: run.events.at(-1)?.at ?? 0, id, reason: "loss" });
     };
     run.nemesis("harm-links", [["n1", "n0", 0, 0]]);
-    for (let count = 0; count < 20; count++) dropPing("n1", "n0");
+    for (let count = 0; count < 3; count++) dropPing("n1", "n0");
     const last = run.wait(1).send("n0", "n2", PING);
     dropPing("n1", "n0");
     return [last];
   });
   expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
-  expect(quotes).toEqual(['Also lost: 19 "ping" n1→n0.']);
+  expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
 });
 
 test("a fault that does not fit is named beneath the story", () => {

@@ -24,7 +24,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart } from "./fault-steps.ts";
 import {
-  drawRemainingMessages,
+  drawLateArrivals,
   drawTouchedMessages,
   isScripted,
   quoteTouchedMessages,
@@ -38,15 +38,15 @@ const MAX_QUOTED_STEPS = 2;
 export interface StoryFaults {
   /** The steps to add. They fit beside the story's own. */
   readonly steps: readonly Step[];
-  /** Draws the other messages that a script's faults touched, if they fit beside the steps so far. */
-  readonly drawRemaining: (drawn: readonly Step[]) => readonly Step[];
+  /** Draws the other late and repeated messages of a script, if they fit beside the steps so far. */
+  readonly drawArrivals: (drawn: readonly Step[]) => readonly Step[];
   /** Names the faults, and the messages that they touched, which have no step in the finished story. */
   readonly quoteOmissions: (finished: readonly Step[]) => readonly Phrase[];
 }
 
 export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFaults {
   const own = selectSteps(ownSteps);
-  if (own.length === 0) return { steps: [], drawRemaining: () => [], quoteOmissions: () => [] };
+  if (own.length === 0) return { steps: [], drawArrivals: () => [], quoteOmissions: () => [] };
   const span = {
     from: Math.min(...own.map(({ at }) => at)),
     to: Math.max(...own.map(({ at, arrives }) => arrives ?? at)),
@@ -67,7 +67,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   const drawnEnds = listNew(ends).slice(0, MAX_ADDED_STEPS - drawnStarts.length);
   return {
     steps: [...drawnStarts, ...touched, ...drawnEnds].slice(0, room),
-    drawRemaining: (drawn) => drawRemainingMessages(run, faults, drawn, span),
+    drawArrivals: (drawn) => drawLateArrivals(run, faults, drawn, span),
     quoteOmissions: (finished) => [
       ...quoteUndrawn(newStarts.slice(drawnStarts.length)),
       ...quoteTouchedMessages(run, faults, finished, span),

@@ -2,9 +2,9 @@
  * Shows the messages between nodes that faults lost, held back or repeated.
  *
  * The shrinker keeps only faults that a failure needs, so one of the messages that they touched is decisive. The
- * trace cannot tell which, so a script's messages are all drawn if they fit. But an outage may touch hundreds. So
- * those of one type on one link form a group, the likeliest groups get a step, and the rest are counted beneath
- * the story.
+ * trace cannot tell which, so all that arrived are drawn if they fit. But an outage may touch hundreds. So those
+ * of one type on one link form a group, the likeliest groups get a step, and a script's other messages are counted
+ * beneath the story.
  */
 import {
   type Fault,
@@ -102,10 +102,10 @@ export function removeRepeatsOfGroups(run: Run, steps: readonly Step[]): readonl
 }
 
 /**
- * Returns steps for the other messages that a script's faults touched. Those that arrived during the story are
- * drawn all or not at all, and then likewise the rest: a part would look like the whole.
+ * Returns steps for all late and repeated messages of a script that the story lacks, or none if they do not fit.
+ * Messages that never arrived only show an outage, and would bury the story's own steps.
  */
-export function drawRemainingMessages(
+export function drawLateArrivals(
   run: Run,
   faults: readonly Fault[],
   steps: readonly Step[],
@@ -113,8 +113,8 @@ export function drawRemainingMessages(
 ): readonly Step[] {
   const undrawn = listUndrawn(run, faults, steps, span);
   const arrived = undrawn.filter((message) => findReceiptTime(run, message) <= span.to);
-  const fitting = [undrawn, arrived].find(({ length }) => steps.length + length <= MAX_STEPS) ?? [];
-  return fitting.map((message) => quotedStep(run, message));
+  if (steps.length + arrived.length > MAX_STEPS) return [];
+  return arrived.map((message) => quotedStep(run, message));
 }
 
 function listUndrawn(
