@@ -6,7 +6,8 @@
  * 1. the operations, and the messages that a cause cites (witness-steps.ts);
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
  * 3. the faults that touched any of these (story-faults.ts), and the messages that they touched;
- * 4. the handlers' other messages and calls.
+ * 4. the handlers' other messages and calls;
+ * 5. all other late and repeated messages of a script.
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
@@ -28,10 +29,8 @@ export function completeStory(run: Run, ownSteps: readonly Step[], key?: string)
   const { failures, others } = quoteHandlers(run, ownSteps, key);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
   const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
-  const faultSteps = context.filter((step) => faults.steps.includes(step));
-  const essential = selectSteps([...ownSteps, ...failures, ...faultSteps]);
-  const selected = selectSteps([...essential, ...faults.drawArrivals(essential), ...context]);
-  const sorted = sortSteps(run, selected);
+  const selected = selectSteps([...ownSteps, ...failures, ...context]);
+  const sorted = sortSteps(run, [...selected, ...faults.drawArrivals(selected)]);
   const steps = markRootCause(
     sorted.map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, sorted.slice(index + 1))),
   );
