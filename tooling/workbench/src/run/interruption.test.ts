@@ -72,7 +72,7 @@ describe("an interruption", () => {
     const { signals, ended, errors, interruption } = setUp();
     const full = new StoreError("trace.jsonl", "ENOSPC", "make room");
     for (const error of [full, full]) signals.emit("uncaughtException", error);
-    expect(interruption.cause?.reason).toMatch(/^cut short, as store: trace\.jsonl.*ENOSPC/);
+    expect(interruption.cause?.reason).toMatch(/^cut short, as trace\.jsonl.*ENOSPC/);
     expect([errors, ended]).toEqual([[], []]);
   });
 

@@ -43,7 +43,7 @@ export class Trials {
     return this.#setup.subject.kind !== "bin";
   }
 
-  /** The number of candidates to try at once. In virtual time it is 1, so that every machine gets the same result. */
+  /** The number of candidates to try at once. In virtual time it is 1, so that the search ignores the number of cores. */
   get batchSize(): number {
     return this.isDeterministic ? 1 : REAL_TIME_RUNS_PER_CORE * availableParallelism();
   }
