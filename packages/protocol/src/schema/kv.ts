@@ -75,7 +75,7 @@ export const kv: Protocol = {
   exportName: "kv",
   kind: "service",
   description:
-    "The services `lin-kv` (linearizable), `seq-kv` (sequentially consistent) and `lww-kv` (last write wins) support the same requests.",
+    "The services `lin-kv` (linearizable), `seq-kv` (sequentially consistent) and `lww-kv` (last write wins) support the same requests. Send these bodies with the name of the service as `dest`.",
   guarantees: {
     "lin-kv":
       "Linearizability. A read returns the latest value, whichever node wrote it, and a cas compares with that value.",
