@@ -71,7 +71,15 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   const delay = findUnansweredCall(run, request, at);
   const facts: Phrase[] = [];
   if (until < Number.POSITIVE_INFINITY) {
-    facts.push(phrase("client-timed-out", { client: request.src, timeout: until - request.at }));
+    const timeout = until - request.at;
+    facts.push(phrase("client-timed-out", { client: request.src, timeout }));
+    // The wait matters if the node was in time by its own clock, which starts when the request arrives.
+    const arrivedAt = run.deliveries.get(request.id);
+    if (arrivedAt !== undefined && at - arrivedAt < timeout) {
+      facts.push(
+        phrase("request-delayed", { node, transit: arrivedAt - request.at, handling: at - arrivedAt }),
+      );
+    }
   }
   facts.push(...(delay?.facts ?? []));
   return {

@@ -139,6 +139,19 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on.
     ]);
   });
 
+  test("a late reply shows the request's wait in the network, if the node itself was in time", () => {
+    const script = new Script();
+    script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });
+    const arrival = script.events.findIndex(({ kind }) => kind === "recv");
+    script.events.splice(arrival, 1);
+    script.events.splice(-1, 0, { kind: "recv", at: 1_850e6, id: 0 });
+    const line = '{"src":"n1","dest":"c4","body":{"type":"echo_ok","in_reply_to":1}}';
+    script.fault(6_200, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
+    expect(check(script).findings[0]?.story.because).toContain(
+      "The request waited 850 ms in the network, and n1 answered 4.3 s after it arrived.",
+    );
+  });
+
   test("a reply to the wrong client is not excused by a busy machine", () => {
     const script = new Script();
     script.message(50, "c0", "n1", { type: "init", msg_id: 1 });

@@ -41,6 +41,9 @@ export const FAULT_WORDING = {
     `${p.node} took ${formatRoughDuration(p.latency)} to answer ${withArticle(p.type)}.`,
   "client-timed-out": (p: { client: string; timeout: Nanoseconds }): string =>
     `${p.client} had left after ${formatRoughDuration(p.timeout)}.`,
+  "request-delayed": (p: { node: string; transit: Nanoseconds; handling: Nanoseconds }): string =>
+    `The request waited ${formatRoughDuration(p.transit)} in the network, and ${p.node} answered ` +
+    `${formatRoughDuration(p.handling)} after it arrived.`,
   "reply-to-closed-client": (p: { node: string; client: string }): string =>
     `${p.node} answered ${p.client} when it had left.`,
 
