@@ -10,9 +10,9 @@
  * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
  * chooses the trade-off between latency and messages.
  */
-import { broadcast, type Json, type Node, requireSafeIntegers } from "@gossip-glomers/protocol";
+import { broadcast, type Json, type Node } from "@gossip-glomers/protocol";
 import { GossipLog, type GossipLogOptions } from "@gossip-glomers/protocol/gossip";
-import { type Profile, serverOptions } from "./options.ts";
+import type { Profile } from "./options.ts";
 
 /**
  * The times below are the longest that a value travels, with 100 ms of latency and no faults. Maelstrom's
@@ -33,14 +33,11 @@ export function createFinalServer(profile: Profile): (node: Node) => void {
   return (node) => node.onInit(() => serveBroadcast(node, PROFILES[profile]));
 }
 
-/** Registers the broadcast handlers on a node, with the default options. */
-export const server: (node: Node) => void = createFinalServer(serverOptions.profile.default);
-
 function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
   const messages: Json[] = [];
   const log = new GossipLog<Json>(node, logOptions, { apply: (message) => messages.push(message) });
 
-  node.serve(requireSafeIntegers(broadcast), {
+  node.serve(broadcast, {
     topology() {
       // The suggested topology is ignored: a star needs two hops, and Maelstrom's grid of 25 up to eight.
       // But this first request shows that all nodes are running, so gossip can begin.

@@ -2,7 +2,7 @@
 import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { server } from "./index.ts";
 
 test("a restarted node answers as before", async () => {
   const plans = drawCrashPlans({

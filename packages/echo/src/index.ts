@@ -1,8 +1,6 @@
 /** The package's entry point. */
-import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
-import { server } from "./server.ts";
-
-export { server };
+import { completeOptions, echo, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { server as serveEcho } from "./server.ts";
 
 export const options = {
   part: {
@@ -19,5 +17,11 @@ export const options = {
  */
 export function createServer(overrides: Partial<ValuesOf<typeof options>> = {}): (node: Node) => void {
   completeOptions("createServer", options, overrides);
-  return server;
+  return (node) => {
+    node.refuseUnsafeIntegers(echo);
+    serveEcho(node);
+  };
 }
+
+/** Registers the `echo` handler on a node. */
+export const server: (node: Node) => void = createServer();

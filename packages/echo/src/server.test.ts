@@ -2,7 +2,7 @@ import { probe } from "@gossip-glomers/protocol/testing";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { createServer, server } from "./index.ts";
 
 test("the reply carries the echo and the msg_id of the request", async () => {
   const node = await probe(server);
@@ -13,10 +13,22 @@ test("the reply carries the echo and the msg_id of the request", async () => {
   });
 });
 
-test("any JSON value comes back unchanged", async () => {
+function hasUnsafeInteger(value: unknown): boolean {
+  if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  return typeof value === "object" && value !== null && Object.values(value).some(hasUnsafeInteger);
+}
+
+test.each(["final", "1"] as const)("%s: an integer that may have been rounded is refused", async (part) => {
+  const node = await probe(createServer({ part }));
+  const reply = await node.request("c1", { type: "echo", echo: 2 ** 53 });
+  expect(reply).toMatchObject({ type: "error", code: 12 });
+});
+
+test("any other JSON value comes back unchanged", async () => {
   const node = await probe(server);
   await fc.assert(
     fc.asyncProperty(fc.jsonValue(), async (value) => {
+      fc.pre(!hasUnsafeInteger(value));
       const sent = JSON.parse(JSON.stringify(value));
       const reply = await node.request("c1", { type: "echo", echo: sent });
       expect(reply.echo).toEqual(sent);

@@ -2,7 +2,7 @@
 import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { server } from "./index.ts";
 
 test("an acknowledged add counts exactly once, however many nodes crash", async () => {
   const plans = drawCrashPlans({

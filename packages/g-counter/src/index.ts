@@ -1,11 +1,9 @@
 /** The package's entry point. It validates the options, and selects the final solution or that of part 4. */
-import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { completeOptions, gCounter, type Node, type ValuesOf } from "@gossip-glomers/protocol";
 import { deprecatedOptions } from "./deprecated.ts";
 import { serverOptions } from "./options.ts";
 import { partOption, parts } from "./parts/index.ts";
 import { createFinalServer } from "./server.ts";
-
-export { server } from "./server.ts";
 
 type Options = { readonly part: typeof partOption } & typeof serverOptions & typeof deprecatedOptions;
 
@@ -22,5 +20,12 @@ export type CounterOptions = Omit<Values, "part"> & Partial<Pick<Values, "part">
  */
 export function createServer(overrides: Partial<CounterOptions> = {}): (node: Node) => void {
   const { part, maxStale } = completeOptions("createServer", options, overrides);
-  return part === "final" ? createFinalServer(maxStale) : parts[part];
+  const serve = part === "final" ? createFinalServer(maxStale) : parts[part];
+  return (node) => {
+    node.refuseUnsafeIntegers(gCounter);
+    serve(node);
+  };
 }
+
+/** Registers the counter's handlers on a node, with the default options. */
+export const server: (node: Node) => void = createServer();

@@ -1,13 +1,12 @@
 /** Challenge 4: a G-Counter stored in seq-kv. This file has the handlers, and `counter.ts` the algorithm. */
-import { gCounter, type Node, RpcError, requireSafeIntegers } from "@gossip-glomers/protocol";
+import { gCounter, type Node, RpcError } from "@gossip-glomers/protocol";
 import { createCounter } from "./counter.ts";
-import { serverOptions } from "./options.ts";
 
 export function createFinalServer(maxStaleMs: number): (node: Node) => void {
   return (node) =>
     node.onInit(() => {
       const counter = createCounter(node, maxStaleMs);
-      node.serve(requireSafeIntegers(gCounter), {
+      node.serve(gCounter, {
         async add({ delta }) {
           if (delta < 0) {
             throw RpcError.malformedRequest(`add: /delta is ${delta}, but this counter only grows`);
@@ -22,6 +21,3 @@ export function createFinalServer(maxStaleMs: number): (node: Node) => void {
       });
     });
 }
-
-/** Registers the counter's handlers on a node, with the default options. */
-export const server: (node: Node) => void = createFinalServer(serverOptions.maxStale.default);

@@ -1,11 +1,9 @@
 /** The package's entry point. It validates the options, and selects the final solution or that of one part. */
-import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { completeOptions, kafka, type Node, type ValuesOf } from "@gossip-glomers/protocol";
 import { deprecatedOptions } from "./deprecated.ts";
 import { serverOptions } from "./options.ts";
 import { partOption, parts } from "./parts/index.ts";
 import { createFinalServer } from "./server.ts";
-
-export { server } from "./server.ts";
 
 type Options = { readonly part: typeof partOption } & typeof serverOptions & typeof deprecatedOptions;
 
@@ -22,5 +20,12 @@ export type KafkaOptions = Omit<Values, "part"> & Partial<Pick<Values, "part">>;
  */
 export function createServer(overrides: Partial<KafkaOptions> = {}): (node: Node) => void {
   const { part, ...values } = completeOptions("createServer", options, overrides);
-  return part === "final" ? createFinalServer(values) : parts[part];
+  const serve = part === "final" ? createFinalServer(values) : parts[part];
+  return (node) => {
+    node.refuseUnsafeIntegers(kafka);
+    serve(node);
+  };
 }
+
+/** Registers the Kafka handlers on a node, with the default options. */
+export const server: (node: Node) => void = createServer();

@@ -1,9 +1,9 @@
 import { probe } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
-import { server } from "./index.ts";
+import { createServer, options } from "./index.ts";
 
-test("an integer that may have been rounded is refused", async () => {
-  const node = await probe(server);
+test.each(options.part.choices)("%s: an integer that may have been rounded is refused", async (part) => {
+  const node = await probe(createServer({ part }));
   const reply = await node.request("c1", { type: "send", key: "k", msg: 2 ** 53 });
   expect(reply).toMatchObject({ type: "error", code: 12 });
 });

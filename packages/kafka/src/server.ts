@@ -10,18 +10,12 @@
  *
  * This file splits each request into one operation per key.
  */
-import {
-  completeOptions,
-  type KafkaEntry,
-  kafka,
-  type Node,
-  requireSafeIntegers,
-} from "@gossip-glomers/protocol";
+import { type KafkaEntry, kafka, type Node } from "@gossip-glomers/protocol";
 import { commitOffsets } from "./commit-offsets.ts";
 import { GossipLogs } from "./gossip-logs.ts";
 import { LinKvLogs } from "./lin-kv-logs.ts";
 import type { Logs } from "./logs.ts";
-import { type KafkaOptions, serverOptions } from "./options.ts";
+import type { KafkaOptions } from "./options.ts";
 
 export function createFinalServer(values: KafkaOptions): (node: Node) => void {
   return (node) =>
@@ -31,12 +25,9 @@ export function createFinalServer(values: KafkaOptions): (node: Node) => void {
     });
 }
 
-/** Registers the Kafka handlers on a node, with the default options. */
-export const server: (node: Node) => void = createFinalServer(completeOptions("server", serverOptions, {}));
-
 function serveKafka(node: Node, logs: Logs): void {
   // Replies are collected in a Map, because assigning to an object would mishandle the key `__proto__`.
-  node.serve(requireSafeIntegers(kafka), {
+  node.serve(kafka, {
     async send({ key, msg }) {
       return { offset: await logs.send(key, msg) };
     },

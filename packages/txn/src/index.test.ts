@@ -1,10 +1,26 @@
+import { cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { createServer, type TxnOptions } from "./index.ts";
-import { server as part6b } from "./parts/6b.ts";
 
-test("the option `part` selects a part's solution", () => {
-  expect(createServer({ part: "6b" })).toBe(part6b);
-});
+test.each([
+  { part: "6a", messages: 0 },
+  { part: "6b", messages: 2 },
+  { part: "6c", messages: 1 },
+] as const)(
+  "the option `part` selects $part, which sends a peer $messages messages for two writes",
+  async (row) => {
+    const { node } = await cluster(createServer({ part: row.part }));
+    await node("n0").request("c1", {
+      type: "txn",
+      txn: [
+        ["w", 1, 5],
+        ["w", 2, 6],
+      ],
+    });
+    const replicated = node("n0").sent.filter(({ dest, body }) => dest === "n1" && body.type === "replicate");
+    expect(replicated).toHaveLength(row.messages);
+  },
+);
 
 test("a complete set of options needs no `part`", () => {
   const values: TxnOptions = { interval: 50, partSize: 5, patience: 5 };

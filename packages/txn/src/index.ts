@@ -1,12 +1,11 @@
 /** The package's entry point. It validates the options, and selects the final solution or that of one part. */
-import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { completeOptions, type Node, txnRwRegister, type ValuesOf } from "@gossip-glomers/protocol";
 import { type CommitHook, createReportingServer, deprecatedOptions } from "./deprecated.ts";
 import { serverOptions } from "./options.ts";
 import { partOption, parts } from "./parts/index.ts";
 import { createFinalServer } from "./server.ts";
 
 export type { Commit } from "./deprecated.ts";
-export { server } from "./server.ts";
 
 type Options = { readonly part: typeof partOption } & typeof serverOptions & typeof deprecatedOptions;
 
@@ -32,7 +31,14 @@ export function createServer(
   onCommit?: CommitHook,
 ): (node: Node) => void {
   const { part, interval } = completeOptions("createServer", options, overrides);
-  if (part !== "final") return parts[part];
-  if (onCommit !== undefined) return createReportingServer(interval, onCommit);
-  return createFinalServer(interval);
+  const finalServer =
+    onCommit === undefined ? createFinalServer(interval) : createReportingServer(interval, onCommit);
+  const serve = part === "final" ? finalServer : parts[part];
+  return (node) => {
+    node.refuseUnsafeIntegers(txnRwRegister);
+    serve(node);
+  };
 }
+
+/** Registers the transaction handler on a node, with the default options. */
+export const server: (node: Node) => void = createServer();

@@ -1,6 +1,6 @@
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { server } from "./index.ts";
 
 const FAULTS = ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"] as const;
 

@@ -13,14 +13,14 @@
  *   sticky client, one that stays with its node, as Maelstrom's do. Another node may not have its writes yet.
  * - Convergence: all replicas resolve concurrent writes alike. See `registers.ts`.
  */
-import { type Node, requireSafeIntegers, txnRwRegister } from "@gossip-glomers/protocol";
+import { type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { GossipLog } from "@gossip-glomers/protocol/gossip";
 import type { Registers, WriteSet } from "./registers.ts";
 
 export function serveTransactions(node: Node, registers: Registers, intervalMs: number): void {
   const log = new GossipLog<WriteSet>(node, { intervalMs }, registers);
 
-  node.serve(requireSafeIntegers(txnRwRegister), {
+  node.serve(txnRwRegister, {
     txn({ txn }) {
       const { results, writeSet } = registers.execute(txn);
       // This is the commit: the log applies the entry to `registers` now, and replicates it later.

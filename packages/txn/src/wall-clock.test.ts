@@ -1,7 +1,7 @@
 /** Pins down how last-write-wins depends on the wall clock, as the README describes it. */
 import { cluster, TestNode } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { server } from "./index.ts";
 
 const NODE_IDS = ["n0", "n1", "n2"];
 const HOUR_MS = 3_600_000;

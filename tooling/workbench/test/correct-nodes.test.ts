@@ -19,7 +19,7 @@ const READ_COMMITTED = ["--consistency-models", "read-committed"];
 
 /** The solutions' tests depend on the workbench, so it cannot depend on their packages. */
 async function loadSolution(name: string): Promise<Server> {
-  const solution: { readonly server: Server } = await import(`../../../packages/${name}/src/server.ts`);
+  const solution: { readonly server: Server } = await import(`../../../packages/${name}/src/index.ts`);
   return solution.server;
 }
 

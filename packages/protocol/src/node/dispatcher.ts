@@ -13,6 +13,7 @@ import { hasClientTimedOut } from "./client-timeout.ts";
 import type { RequestContext } from "./handler.ts";
 import { findRequestViolation, getMsgId, type Incoming, isRequest } from "./incoming.ts";
 import { assertDefinition, buildReplyBody } from "./outgoing.ts";
+import { findUnsafeInteger } from "./safe-integers.ts";
 import { isThenable } from "./thenable.ts";
 
 type AnyDefinition = Definition<object, object>;
@@ -50,6 +51,8 @@ export class Dispatcher {
   readonly #inFlight = new Set<ReceivedRequest>();
   /** Resolvers of the promises that `settled` returned. */
   readonly #idleWaiters: (() => void)[] = [];
+  /** The request types in which a number that may have been rounded is an error. */
+  readonly #safeIntegerTypes = new Set<string>();
 
   constructor(log: Logger, callbacks: DispatcherCallbacks) {
     this.#log = log;
@@ -73,6 +76,10 @@ export class Dispatcher {
     this.#routes.set(type, { definition, handler });
   }
 
+  refuseUnsafeIntegers(type: string): void {
+    this.#safeIntegerTypes.add(type);
+  }
+
   /** Passes a request to its handler. Never throws. */
   dispatch(request: ReceivedRequest): void {
     const { message } = request;
@@ -89,7 +96,8 @@ export class Dispatcher {
       return;
     }
     const { definition, handler } = route;
-    const parsed = parseRequest(definition, body);
+    const violation = this.#safeIntegerTypes.has(body.type) ? findUnsafeInteger(body) : null;
+    const parsed = violation ? { violation } : parseRequest(definition, body);
     if (parsed.violation) {
       const text = `${body.type}: ${formatViolation(parsed.violation)}`;
       this.replyWithError(request, RpcError.malformedRequest(text));

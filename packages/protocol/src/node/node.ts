@@ -134,6 +134,11 @@ export class Node {
     this.#dispatcher.register(definition, handler);
   }
 
+  /** Answers a contract's requests with error 12 if they have a number beyond ±(2⁵³ − 1), which may be rounded. */
+  refuseUnsafeIntegers(contract: Contract): void {
+    for (const { type } of Object.values(contract)) this.#dispatcher.refuseUnsafeIntegers(type);
+  }
+
   /**
    * Sends a one-way message. It may be lost.
    * @throws {TypeError} if `dest` is not a string, or the payload is not an object or has `type` or `msg_id`.
