@@ -5,7 +5,7 @@ export const serverOptions = {
     choices: ["quick", "frugal"],
     default: "quick",
     description:
-      "quick meets the limits of 3d and 3e; frugal only those of 3e, with a third of the messages.",
+      "quick meets the limits of 3d and 3e; frugal only those of 3e, with a quarter of the messages.",
   },
 } as const;
 
