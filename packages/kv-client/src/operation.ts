@@ -142,7 +142,8 @@ export class Operation {
           // The retry loop only paces the requests: it sends the next one after a failure or a timeout.
           return this.#raceWithTimeout(reply);
         };
-        this.retry(attempt, attempts.signal).catch(reject);
+        // Passing `resolve` lets V8 trace a retry back to the caller's `await`, whose line reports show.
+        this.retry(attempt, attempts.signal).then(resolve, reject);
       });
     } finally {
       unsubscribe();

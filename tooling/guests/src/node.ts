@@ -1,4 +1,5 @@
 /** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
+export { readSource, toUserPath } from "./files.ts";
 export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
 export {

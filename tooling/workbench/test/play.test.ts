@@ -61,7 +61,9 @@ test.skipIf(!hasBrowser)(
   })`);
     // The solution of 3b sends each value only once, so the partition loses some.
     expect(exitCode).toBe(1);
-    expect(pageResult).toEqual([false, directory.readCurrentRun("trace.jsonl").trimEnd()]);
+    // The page's code is in no file, so only the command line names the senders' lines.
+    const trace = directory.readCurrentRun("trace.jsonl").replaceAll(/,"source":\{[^}]*\}/g, "");
+    expect(pageResult).toEqual([false, trace.trimEnd()]);
   },
 );
 

@@ -115,10 +115,10 @@ it("--junit and the annotations come in addition to the report", async () => {
   expect(code).toBe(1);
   expect(out).toMatch(/^INVALID/m);
   expect(out).not.toContain("--junit");
-  expect(err).toMatch(/^::error title=glomers%3A unique-ids%2C seed 1::/m);
+  expect(err).toMatch(/^::error file=\S*same-id\.mjs,line=4,title=glomers%3A unique-ids%2C seed 1::/m);
   const xml = readFileSync(join(directory.path, "reports/ids.xml"), "utf8");
   expect(xml).toContain('type="duplicate-id"');
-  expect(xml).toMatch(/<testcase [^>]* time="(?!0\.000)\d+\.\d{3}">/);
+  expect(xml).toMatch(/<testcase [^>]* time="(?!0\.000)\d+\.\d{3}" file="[^"]+" line="4">/);
 });
 
 it.each([

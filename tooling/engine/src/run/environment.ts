@@ -7,6 +7,7 @@ import {
   InProcessHost,
   type NodeGuard,
   type Random,
+  type SenderLocator,
   VirtualClock,
 } from "@gossip-glomers/simulator";
 
@@ -32,8 +33,13 @@ export type CreateEnvironment = (options: EnvironmentOptions) => Environment;
 /**
  * Runs nodes in this process, in virtual time.
  * @param guard - stops nodes from using real time and randomness; without one, give them `simulatedGlobals`
+ * @param createLocator - gives messages the lines that sent them
  */
-export function inVirtualTime(server: Server, guard?: NodeGuard): CreateEnvironment {
+export function inVirtualTime(
+  server: Server,
+  guard?: NodeGuard,
+  createLocator?: (node: Node) => SenderLocator,
+): CreateEnvironment {
   return ({ random, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
     const host = new InProcessHost({
@@ -41,6 +47,7 @@ export function inVirtualTime(server: Server, guard?: NodeGuard): CreateEnvironm
       setup: server,
       random,
       muteOnFault,
+      createLocator,
       ...(guard !== undefined && { guard }),
     });
     return { clock, host };

@@ -46,6 +46,8 @@ export interface RunStore extends TraceSink {
   readonly directory: string;
   /** @throws {StoreError} if this event, or a buffered earlier one, cannot be written */
   write(event: TraceEvent): void;
+  /** Replaces the events of the trace with more detailed ones of the same run. Nothing may be written after it. */
+  replaceTrace(events: readonly TraceEvent[]): void;
   /** Writes files that the nodes left into the run's folder. */
   saveFiles(files: readonly SavedFile[]): void;
   finish(results: DatumRecord): void;
@@ -112,6 +114,16 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     scheduledFlush ??= realSetImmediate(flush);
   }
 
+  function replaceTrace(events: readonly TraceEvent[]): void {
+    closeWriters();
+    const path = join(directory, TRACE_FILE);
+    const replacement = new LineWriter(`${path}.new`);
+    replacement.append(traceHeaderLine(header));
+    for (const event of events) replacement.append(traceLine(event));
+    replacement.close();
+    renameSync(`${path}.new`, path);
+  }
+
   function saveFiles(files: readonly SavedFile[]): void {
     for (const file of files) {
       const path = join(directory, file.path);
@@ -146,7 +158,7 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   trace.flush();
   // `exit` listeners also run after an uncaught exception, so a crash loses no events.
   process.on("exit", flush);
-  return { directory, write, saveFiles, finish, close };
+  return { directory, write, replaceTrace, saveFiles, finish, close };
 }
 
 /** Node names come from the command line, and one such as `../n1` must not escape the folder. */

@@ -94,10 +94,14 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
 }
 
 /** Sends a message that was never a line. Returns false if it may have a fault, whose report needs the line. */
-export function sendIfFaultless(value: ExactJson, network: SimulatedNetwork): boolean {
+export function sendIfFaultless(
+  value: ExactJson,
+  network: SimulatedNetwork,
+  source?: SourceLocation,
+): boolean {
   if (!isEnvelope(value) || !network.isAttached(value.src) || !network.isAttached(value.dest)) return false;
   const { src, dest, body = null } = value;
-  network.send({ src, dest, body });
+  network.send({ src, dest, body }, source);
   return true;
 }
 

@@ -25,7 +25,7 @@ import { createLocationResolver } from "../result/locate.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, runTest } from "../run/run-test.ts";
+import { type CompletedRun, runTest, runTrial, withSourceLines } from "../run/run-test.ts";
 import { createBuiltInTest, type ResolvedSubject, type Test, vary } from "../run/test.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { getTestArguments } from "./challenge-options.ts";
@@ -125,7 +125,7 @@ export async function runChallenge(
     const controls = createControls(test, testArguments, ({ text }) =>
       onProgress({ stage: `${name} run`, text }),
     );
-    return runTest(test, { ...controls, signal: runSignal });
+    return runTrial(test, { ...controls, signal: runSignal });
   }
 
   /** In real time, nothing slow follows, and a busy machine may yet excuse the failure. */
@@ -156,7 +156,7 @@ export async function runChallenge(
   const last = completed.at(-1);
   if (last !== undefined && (last.verdict === "failed" || signal.aborted)) {
     showHeadline(last.run);
-    const failed = await withExperiments(last.run, signal);
+    const failed = await withExperiments(await withSourceLines(last.run, { signal }), signal);
     const folder = storeRun(failed, storeConfig);
     return reportFailure(failed, summarizeHardRun(last, signal), folder, last);
   }

@@ -2,9 +2,11 @@
  * Stores the code behind a run's findings: the source of its program and, for a failure in Go, the lines that the
  * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
  */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { RunOutcome } from "@gossip-glomers/engine";
-import { digestRun, type GuestPool } from "@gossip-glomers/guests/node";
+import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
+import { digestRun, type GuestPool, readSource } from "@gossip-glomers/guests/node";
 import {
   type Execution,
   isExactRecord,
@@ -37,7 +39,7 @@ interface Failure {
 
 export async function saveCode(completed: CompletedRun, folder: string, signal: AbortSignal): Promise<void> {
   const { subject } = completed;
-  if (subject.kind !== "guest") return;
+  if (subject.kind !== "guest") return saveServerCode(completed, folder);
   const failure = findFailure(completed.outcome);
   if (failure === null) return;
   const { pool } = subject;
@@ -46,6 +48,16 @@ export async function saveCode(completed: CompletedRun, folder: string, signal: 
   const namedFiles = listNamedFiles(failure, executions);
   const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
   writeCodeFile(folder, { sources, executions });
+}
+
+/** Stores the files of a server that have sent messages. Only the trace of a failed run names any. */
+export function saveServerCode({ subject, outcome }: CompletedRun, folder: string): void {
+  if (subject.kind !== "module" || subject.sourceRoot === undefined) return;
+  if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
+  const { directory } = subject.sourceRoot;
+  const paths = [...listSendingFiles(outcome.judged.run)].map((file) => resolve(directory, file));
+  const sources = paths.filter((path) => existsSync(path)).map((path) => readSource(path, directory));
+  if (sources.length > 0) writeCodeFile(folder, { sources, executions: [] });
 }
 
 function findFailure(outcome: RunOutcome): Failure | null {
@@ -58,11 +70,11 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const { judged } = outcome;
   const [first] = judged.findings;
   if (first === undefined) return null;
-  const hasFailed = judged.status !== "valid";
+  const isFailure = judged.status !== "valid";
   const isStorm = isStormFinding(first);
   // The story of a storm is over before the storm is. Any other story may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || judged.findings.some(isStormFinding));
-  return { run: judged.run, steps: first.story.steps, isWorthRepeating: hasFailed && !isSlow, isStorm };
+  return { run: judged.run, steps: first.story.steps, isWorthRepeating: isFailure && !isSlow, isStorm };
 }
 
 async function recordStory(
@@ -118,11 +130,17 @@ function markMissingReply(execution: Execution, run: Run): Execution {
 /** A page may be shared, so it gets only the files that it can show. */
 function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
-  for (const { source } of run.messages.values()) {
-    if (source !== undefined) files.add(source.file);
-  }
+  for (const file of listSendingFiles(run)) files.add(file);
   for (const { visit } of steps) {
     if (visit !== undefined) files.add(visit.file);
+  }
+  return files;
+}
+
+function listSendingFiles(run: Run): ReadonlySet<string> {
+  const files = new Set<string>();
+  for (const { source } of run.messages.values()) {
+    if (source !== undefined) files.add(source.file);
   }
   return files;
 }

@@ -15,7 +15,7 @@ import { saveCode } from "../code/save-code.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { exploreGuests } from "../run/run-guests.ts";
-import { runTest } from "../run/run-test.ts";
+import { runTest, runTrial } from "../run/run-test.ts";
 import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -76,7 +76,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  const runSchedule = (hooks: ScheduleHooks) => runTest(scenario, { again, ...hooks });
+  const runSchedule = (hooks: ScheduleHooks) => runTrial(scenario, { again, ...hooks });
   const result =
     subject.kind === "guest"
       ? await exploreGuests(subject.pool, { ...scenario, again, signal }, limits, showProgress)

@@ -13,10 +13,10 @@ import { getStatus, hasFailed, type TestOptions } from "@gossip-glomers/engine";
 import { toExperimentsFile } from "@gossip-glomers/engine/stored";
 import { listBaselineSends } from "@gossip-glomers/simulator";
 import { listFaultNames, selectUnofficial, withoutFaults } from "./fault-options.ts";
-import { type CompletedRun, runTest } from "./run-test.ts";
+import { type CompletedRun, runTrial } from "./run-test.ts";
 import { vary } from "./test.ts";
 
-type RunTrial = (options: TestOptions) => Promise<Trial>;
+type TryVariant = (options: TestOptions) => Promise<Trial>;
 
 /** Returns the run with the results in its first finding, and among the files to store. */
 export async function withExperiments(run: CompletedRun, signal: AbortSignal): Promise<CompletedRun> {
@@ -30,15 +30,15 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
 
   // With the baseline, every message keeps its latency, so a repeat cannot pass by drawing luckier ones.
   const controls = { signal, baseline: listBaselineSends(outcome.events) };
-  const runTrial: RunTrial = async (variant) =>
-    classify(await runTest(vary(run, { options: variant }), controls));
-  const faultless = faults.length === 0 ? null : await runTrial(withoutFaults(options, faults));
-  const needed = faultless === "passed" ? await findNeededFaults(options, faults, runTrial) : [];
+  const tryVariant: TryVariant = async (variant) =>
+    classify(await runTrial(vary(run, { options: variant }), controls));
+  const faultless = faults.length === 0 ? null : await tryVariant(withoutFaults(options, faults));
+  const needed = faultless === "passed" ? await findNeededFaults(options, faults, tryVariant) : [];
   const experiments: Experiments = {
     withoutFaults: faultless,
     needed,
     unofficial: selectUnofficial(options, needed.length > 0 ? needed : findJointlyNeeded(options, faults)),
-    withoutPreemption: hasPreemption ? await runTrial({ ...options, preemptMs: 0 }) : null,
+    withoutPreemption: hasPreemption ? await tryVariant({ ...options, preemptMs: 0 }) : null,
   };
   if (signal.aborted) return run;
 
@@ -53,12 +53,12 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
 async function findNeededFaults(
   options: TestOptions,
   faults: readonly FaultName[],
-  runTrial: RunTrial,
+  tryVariant: TryVariant,
 ): Promise<readonly FaultName[]> {
   if (faults.length === 1) return faults;
   const needed: FaultName[] = [];
   for (const fault of faults) {
-    if ((await runTrial(withoutFaults(options, [fault]))) === "passed") needed.push(fault);
+    if ((await tryVariant(withoutFaults(options, [fault]))) === "passed") needed.push(fault);
   }
   return needed;
 }

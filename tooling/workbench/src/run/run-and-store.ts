@@ -4,7 +4,7 @@ import { toFindingsFile, toRecordedOptions } from "@gossip-glomers/engine/stored
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { withExperiments } from "./experiments.ts";
-import { type CompletedRun, type RunControls, runTest } from "./run-test.ts";
+import { type CompletedRun, type RunControls, runTrial, withSourceLines } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
 
 export interface StoreConfig {
@@ -44,9 +44,11 @@ export async function runAndStore(
     config.trace?.write(event);
   };
   try {
-    const judged = await runTest(test, { ...config, trace: { write } });
+    const judged = await runTrial(test, { ...config, trace: { write } });
     onJudged?.(judged);
-    const run = await withExperiments(judged, config.signal);
+    const located = await withSourceLines(judged, config);
+    if (located !== judged) store.replaceTrace(located.outcome.events);
+    const run = await withExperiments(located, config.signal);
     store.saveFiles(listFiles(run));
     store.finish(run.outcome.results);
     return { ...run, folder: store.directory };

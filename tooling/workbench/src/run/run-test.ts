@@ -6,16 +6,24 @@
 import {
   buildTestCommand,
   type CreateEnvironment,
+  getStatus,
+  hasFailed,
   inVirtualTime,
   type MachineLoad,
   type RunConfig,
   type RunOutcome,
   runAndJudge,
-  type Server,
 } from "@gossip-glomers/engine";
-import type { SavedFile } from "@gossip-glomers/history";
-import { forbiddenGlobals, ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
+import { createSendEvent, type SavedFile, type TraceEvent, traceLine } from "@gossip-glomers/history";
+import {
+  forbiddenGlobals,
+  muteNodeConsole,
+  ProcessHost,
+  RunFolders,
+  WallClock,
+} from "@gossip-glomers/simulator/node";
 import { getCliName } from "../cli/cli-name.ts";
+import { createSenderLocator } from "../code/sender-locator.ts";
 import { type Executable, toHostOptions } from "../subject/executable.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
@@ -42,10 +50,50 @@ export interface CompletedRun extends Test {
 export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
 /** Runs and judges a test. Stores nothing. */
-export async function runTest(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
+export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
+  return withSourceLines(await runTrial(test, controls), controls);
+}
+
+/** Like `runTest`, for a run that nobody may read: a server's failure gets no source lines. */
+export async function runTrial(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
   return { ...test, again, ...(await execute(test, { ...controls, again })) };
+}
+
+/**
+ * Repeats the failed run of a server, and finds the line that sent each message. A stack costs more than the rest
+ * of a message, so runs that pass take none. A guest has its lines already.
+ */
+export async function withSourceLines(
+  run: CompletedRun,
+  { trace: _, ...controls }: RunControls,
+): Promise<CompletedRun> {
+  const { subject, workload, invariants, options, seed, again, outcome } = run;
+  if (subject.kind !== "module" || subject.sourceRoot === undefined) return run;
+  if (outcome.kind === "crashed" || !hasFailed(getStatus(outcome))) return run;
+  const { server, sourceRoot } = subject;
+  const environment = inVirtualTime(server, forbiddenGlobals, (node) =>
+    createSenderLocator(node, sourceRoot),
+  );
+  const config = { ...controls, workload, invariants, options, seed, again };
+  // Whoever debugs with `console.log` would otherwise see every handler run twice.
+  const unmute = muteNodeConsole();
+  const repeated = await runModule(environment, config).finally(unmute);
+  // The repeat differs if the server keeps state in its module, or if it was interrupted.
+  const isSame =
+    getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
+  return isSame ? { ...run, ...repeated } : run;
+}
+
+function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]): boolean {
+  if (first.length !== second.length) return false;
+  return first.every((event, index) => {
+    const other = second[index];
+    if (other === undefined) return false;
+    const bare = other.kind === "send" ? createSendEvent(other.at, other, undefined) : other;
+    return traceLine(event) === traceLine(bare);
+  });
 }
 
 function execute({ subject, ...test }: Test, controls: RunControls): Promise<Execution> {
@@ -54,7 +102,7 @@ function execute({ subject, ...test }: Test, controls: RunControls): Promise<Exe
     case "bin":
       return runProcesses(subject, config);
     case "module":
-      return runModule(subject.server, config);
+      return runModule(inVirtualTime(subject.server, forbiddenGlobals), config);
     case "guest":
       return runGuests(subject.pool, config);
   }
@@ -89,8 +137,10 @@ async function runProcesses(program: Executable, config: BaseRunConfig): Promise
  * The observer is dropped, because a run in virtual time ends too quickly for a progress line. All nodes
  * share one instance of the module, so the engine checks that they do not communicate through its variables.
  */
-async function runModule(server: Server, { observer: _, ...config }: BaseRunConfig): Promise<Execution> {
-  const environment = inVirtualTime(server, forbiddenGlobals);
+async function runModule(
+  environment: CreateEnvironment,
+  { observer: _, ...config }: BaseRunConfig,
+): Promise<Execution> {
   const stopWatchdog = watchRun(config.seed);
   const beforeJudging = async () => {
     if (config.beforeJudging === undefined) return {};

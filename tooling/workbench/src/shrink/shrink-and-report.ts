@@ -10,7 +10,7 @@ import { withExperiments } from "../run/experiments.ts";
 import { listFaultNames, selectUnofficial } from "../run/fault-options.ts";
 import { printRun } from "../run/print-run.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
-import type { CompletedRun } from "../run/run-test.ts";
+import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isPreemptible } from "../run/test.ts";
 import { describeFailure, writeFailureRecord } from "../sweep/failure-record.ts";
 import { describeProgress } from "./describe-progress.ts";
@@ -52,7 +52,7 @@ export async function shrinkAndReport(
     signal,
   });
   const { run: smallest, failures } = await shrink(found, trials);
-  const shrunk = await withExperiments(smallest, signal);
+  const shrunk = await withExperiments(await withSourceLines(smallest, { signal }), signal);
   const { outcome, again } = shrunk;
   // The stored command and the regression test keep the whole script, so that they work wherever they move.
   const folder = storeRun(shrunk, { root, version });

@@ -5,7 +5,7 @@
 
 import { availableParallelism } from "node:os";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import { type CompletedRun, type RunControls, runTest } from "../run/run-test.ts";
+import { type CompletedRun, type RunControls, runTrial } from "../run/run-test.ts";
 import { type Test, type TestCase, vary } from "../run/test.ts";
 
 /** Runs in real time mostly wait, so many share a core. */
@@ -90,7 +90,7 @@ export class Trials {
   async #run(candidate: TestCase): Promise<CompletedRun | null> {
     if (this.isInterrupted) return null;
     this.count += 1;
-    const result = await runTest(vary(this.#original, candidate), this.#controls);
+    const result = await runTrial(vary(this.#original, candidate), this.#controls);
     return this.#showsFailure(result.outcome) ? result : null;
   }
 }

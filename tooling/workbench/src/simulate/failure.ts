@@ -7,6 +7,7 @@ import { shellQuote } from "@gossip-glomers/engine";
 import { createStyle, escapeControls, renderEvidence } from "@gossip-glomers/report/terminal";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
+import { saveServerCode } from "../code/save-code.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 
@@ -48,6 +49,7 @@ function storeAndDescribe(result: CompletedRun): string {
   try {
     const root = mkdtempSync(join(tmpdir(), "glomers-"));
     const folder = storeRun(result, { root, version: manifest.version });
+    saveServerCode(result, folder);
     const program = fileURLToPath(new URL("../bin.js", import.meta.url));
     const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
     return `${seed} To see every message, run:\n${glomers} open ${shellQuote(folder)}`;

@@ -15,7 +15,7 @@ import { escapeControls } from "@gossip-glomers/report/terminal";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { assertInvariants, loadInvariants } from "../invariants/load-invariants.ts";
 import { createEventLogger } from "../run/event-logger.ts";
-import { type CompletedRun, runTest } from "../run/run-test.ts";
+import { type CompletedRun, runTrial, withSourceLines } from "../run/run-test.ts";
 import { failureCause } from "../sweep/cause.ts";
 import { SWEEP_FAULTS, Swarm, type SweepRange } from "../sweep/swarm.ts";
 import type * as api from "./api.ts";
@@ -46,16 +46,17 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
   const workload = resolveWorkload(options.workload);
   assertValidLoad(range);
   const swarm = new Swarm(range, workload);
-  const subject = { kind: "module", server } as const;
+  const sourceRoot = { folder: process.cwd(), directory: process.cwd() };
+  const subject = { kind: "module", server, sourceRoot } as const;
   let hasValidRun = false;
   let firstInconclusive: CompletedRun | null = null;
   for (const seed of listSeeds(options)) {
     const run = swarm.draw(seed);
     const invariants = options.invariants ?? (await loadInvariants(run.invariantsFile, process.cwd()));
     const test = { subject, workload, invariants, options: run, seed };
-    const result = await runTest(test, { trace: createEventLogger(run, writeToStderr) });
+    const result = await runTrial(test, { trace: createEventLogger(run, writeToStderr) });
     const { outcome } = result;
-    if (outcome.kind === "crashed" || failureCause(outcome) !== null) throw createSimulationError(result);
+    if (outcome.kind === "crashed" || failureCause(outcome) !== null) throw await explainRun(result);
     if (outcome.judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
     try {
@@ -66,8 +67,12 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
   }
   // Some runs may be inconclusive, or unavailable because of faults. If all are, the test has checked
   // nothing.
-  if (firstInconclusive !== null && !hasValidRun) throw createSimulationError(firstInconclusive);
+  if (firstInconclusive !== null && !hasValidRun) throw await explainRun(firstInconclusive);
 };
+
+async function explainRun(run: CompletedRun): Promise<Error> {
+  return createSimulationError(await withSourceLines(run, {}));
+}
 
 /**
  * Most test runners do not check types. A misspelled fault would never be injected, and the test would pass.

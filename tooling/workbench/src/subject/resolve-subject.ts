@@ -6,7 +6,7 @@
  * argument (254), and not as a crash of the test.
  */
 
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import nodeModule from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -20,6 +20,7 @@ import {
 } from "@gossip-glomers/engine";
 import {
   buildGuestProgram,
+  findProgramFolder,
   GuestPool,
   GuestWorker,
   isGoProgram,
@@ -27,7 +28,8 @@ import {
 } from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveProgram } from "@gossip-glomers/simulator/node";
-import type { ResolvedSubject } from "../run/test.ts";
+import { isAuthorsFile } from "../code/sender-locator.ts";
+import type { ModuleSubject, ResolvedSubject } from "../run/test.ts";
 import type { WatchSession } from "../watch/session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
@@ -73,7 +75,7 @@ export async function resolveSubject(
   }, SLOW_BUILD_MS);
   try {
     const program = await buildGuestProgram(path, args, { directory, notify: printNotice });
-    if (program === null) return { kind, server: await importServer(path, args) };
+    if (program === null) return await importModule(path, args, directory);
     const pool = new GuestPool({ ...workerOptions, program, spareWorker });
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
@@ -155,6 +157,18 @@ let canImportTypeScript = "typescript" in process.features && Boolean(process.fe
 function enableTypeScript(): void {
   if (!canImportTypeScript) nodeModule.register?.(TYPESCRIPT_HOOKS_URL);
   canImportTypeScript = true;
+}
+
+async function importModule(
+  path: string,
+  args: readonly string[],
+  directory: string,
+): Promise<ModuleSubject> {
+  const subject = { kind: "module", server: await importServer(path, args) } as const;
+  // Stacks name files by their real paths.
+  const file = realpathSync(path);
+  const folder = findProgramFolder(file);
+  return isAuthorsFile(file, folder) ? { ...subject, sourceRoot: { folder, directory } } : subject;
 }
 
 /** @param args - the arguments after `--`, which configure the server */

@@ -4,8 +4,9 @@ import { buildTestCommand } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import { screenGuests } from "../run/run-guests.ts";
-import { type CompletedRun, runTest } from "../run/run-test.ts";
+import { type CompletedRun, runTrial, withSourceLines } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
+import { sweepFailureCause } from "./cause.ts";
 import type { PassedRun } from "./results.ts";
 
 /** Processes in real time are mostly idle. */
@@ -38,9 +39,11 @@ export async function runSeeds(
     // A server runs in this thread and never waits, so running several gains nothing.
     const concurrency =
       subject.kind === "module" ? 1 : (jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism());
-    await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) =>
-      onResult(await runTest({ ...code, ...drawCase(seed) }, { signal })),
-    );
+    await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
+      const run = await runTrial({ ...code, ...drawCase(seed) }, { signal });
+      // An invalid run that its faults excuse is not worth a repeat.
+      onResult(sweepFailureCause(run.outcome) === null ? run : await withSourceLines(run, { signal }));
+    });
     return;
   }
 

@@ -16,27 +16,40 @@ const TIMER_ADVICE = "Use node.after() or node.every()";
 const EXIT_ADVICE = "Throw an error";
 const RANDOM_ADVICE = "Use node.runtime.random()";
 
+/** The other methods of `console` print through these. */
+const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
+
+type Undo = () => void;
+
+/** Installs the guards, and returns a function that releases them. The last release restores the globals. */
+export const forbidGlobals: () => Undo = shareOverrides(replaceGlobals);
+
+/** Drops what nodes print through `console`, until the returned function is called. */
+export const muteNodeConsole: () => Undo = shareOverrides(() => CONSOLE_METHODS.map(muteConsoleMethod));
+
 /** A guard that throws when a node calls a forbidden global. */
 export const forbiddenGlobals: NodeGuard = { enter: forbidGlobals, runAsNode };
 
-let referenceCount = 0;
-let restore: () => void = () => {};
-
-/** Installs the guards, and returns a function that releases them. The last release restores the globals. */
-export function forbidGlobals(): () => void {
-  if (referenceCount === 0) restore = replaceGlobals();
-  referenceCount += 1;
-  let isReleased = false;
+/** Runs may overlap, so the first user installs the overrides, and the last one undoes them. */
+function shareOverrides(install: () => readonly Undo[]): () => Undo {
+  let referenceCount = 0;
+  let undoSteps: readonly Undo[] = [];
   return () => {
-    if (isReleased) return;
-    isReleased = true;
-    referenceCount -= 1;
-    if (referenceCount === 0) restore();
+    if (referenceCount === 0) undoSteps = install();
+    referenceCount += 1;
+    let isReleased = false;
+    return () => {
+      if (isReleased) return;
+      isReleased = true;
+      referenceCount -= 1;
+      if (referenceCount > 0) return;
+      for (const undo of undoSteps.toReversed()) undo();
+    };
   };
 }
 
-function replaceGlobals(): () => void {
-  const undoSteps = [
+function replaceGlobals(): readonly Undo[] {
+  return [
     guardFunction(Date, "now", "Date.now", WALL_TIME_ADVICE),
     guardFunction(Math, "random", "Math.random", RANDOM_ADVICE),
     guardFunction(performance, "now", "performance.now", TIME_ADVICE),
@@ -50,9 +63,13 @@ function replaceGlobals(): () => void {
     guardFunction(process, "abort", "process.abort", EXIT_ADVICE),
     overrideProperty(globalThis, "Date", createGuardedDate(Date)),
   ];
-  return () => {
-    for (const undo of undoSteps.reverse()) undo();
-  };
+}
+
+function muteConsoleMethod(method: (typeof CONSOLE_METHODS)[number]): Undo {
+  const original: CallableFunction = Reflect.get(console, method);
+  return overrideProperty(console, method, (...args: readonly unknown[]) => {
+    if (currentNode() === undefined) Reflect.apply(original, console, args);
+  });
 }
 
 /** Replaces a function with a proxy that throws for nodes, and returns a function that undoes this. */

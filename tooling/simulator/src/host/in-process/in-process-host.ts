@@ -1,7 +1,7 @@
 /**
  * Runs nodes as modules in this process. On a virtual clock, a run takes milliseconds and replays exactly.
  */
-import { type ClockSkew, roundedJson } from "@gossip-glomers/history";
+import { type ClockSkew, roundedJson, type SourceLocation } from "@gossip-glomers/history";
 import {
   type LogLevel,
   type Message,
@@ -39,6 +39,14 @@ const unguarded: NodeGuard = {
   runAsNode: (_, work) => work(),
 };
 
+/** Finds the lines of source that send the messages of one node. */
+export interface SenderLocator {
+  /** Called before the node receives a message. */
+  noteDelivery(message: Envelope): void;
+  /** Called while the node sends a message. */
+  locateSender(message: Message): SourceLocation | undefined;
+}
+
 export interface InProcessHostOptions {
   readonly clock: Clock;
   /** The parent of each node's random stream, and of the stream for the time of day. */
@@ -49,6 +57,8 @@ export interface InProcessHostOptions {
   readonly guard?: NodeGuard;
   /** Registers the handlers of a new node. It is called again whenever a node restarts. */
   readonly setup: NodeSetup;
+  /** Called for each new node, before `setup`. Without it, messages have no source. */
+  readonly createLocator?: ((node: Node) => SenderLocator) | undefined;
 }
 
 export class InProcessHost implements Host {
@@ -63,7 +73,6 @@ export class InProcessHost implements Host {
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
     const { clock, muteOnFault = false, guard = unguarded } = this.#options;
-    const { setup } = this.#options;
     const context: NodeContext = {
       name,
       clock,
@@ -76,7 +85,7 @@ export class InProcessHost implements Host {
       releaseGuard: guard.enter(),
     };
     try {
-      const node = new InProcessNode(context, setup);
+      const node = new InProcessNode(context, this.#options);
       network.attach(name, (message) => node.deliver(message));
       return node;
     } catch (error) {
@@ -122,21 +131,22 @@ class InProcessNode implements HostedNode, Runtime {
   /** Holds back messages and timers during a pause. */
   readonly #gate: PauseGate;
   readonly #node: Node;
+  readonly #locator: SenderLocator | undefined;
   #isHalted = false;
   #isKilled = false;
 
-  constructor(context: NodeContext, setup: NodeSetup) {
+  constructor(context: NodeContext, { setup, createLocator }: InProcessHostOptions) {
     this.name = context.name;
     this.#context = context;
     this.#gate = new PauseGate(context.clock);
-    this.#node = context.guard.runAsNode(context.name, () => {
-      const node = new Node(this);
-      setup(node);
-      return node;
-    });
+    this.#node = new Node(this);
+    this.#locator = createLocator?.(this.#node);
+    context.guard.runAsNode(this.name, () => setup(this.#node));
   }
 
-  deliver({ id, src, dest, body }: Envelope): void {
+  deliver(message: Envelope): void {
+    const { id, src, dest, body } = message;
+    this.#locator?.noteDelivery(message);
     this.#dispatch(() => this.#node.receive({ id, src, dest, body: roundedJson(body) }));
   }
 
@@ -201,10 +211,11 @@ class InProcessNode implements HostedNode, Runtime {
   send(message: Message): void {
     const { network, faults } = this.#context;
     if (this.#isHalted || faults.isMuted) return;
+    const source = this.#locator?.locateSender(message);
     // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
     const copy = copyPlainJson(message);
-    const isSent = copy !== undefined && sendIfFaultless(copy, network);
-    if (!isSent) sendOutputLine(serializeMessage(message), network, faults);
+    const isSent = copy !== undefined && sendIfFaultless(copy, network, source);
+    if (!isSent) sendOutputLine(serializeMessage(message), network, faults, source);
   }
 
   /** Formats like the log of a process, but without a timestamp, which the trace event has. */
