@@ -29,13 +29,10 @@ type Checked<Expected, Actual, Mistakes> = UnlessMistaken<Expected, Mistakes> | 
  *
  * A conditional type would say that more simply, but nothing is assignable to one that waits for a type
  * parameter, so generic callers would not compile. For an index that waits, the compiler uses its constraint.
- * That is `"none"`, because a branch of `any` does not count. Once resolved, `any` selects the index signature.
+ * That is `"none"`, because a branch of `never` adds nothing to it.
  */
-type UnlessMistaken<Expected, Mistakes> = {
-  none: Expected;
-  [some: number]: Mistakes;
-  // biome-ignore lint/suspicious/noExplicitAny: no other type is left out of a constraint. No value gets it.
-}[[Mistakes] extends [never] ? "none" : any];
+type UnlessMistaken<Expected, Mistakes> =
+  { none: Expected }[[Mistakes] extends [never] ? "none" : never] | Mistakes;
 
 /** Always `never`. The compiler infers `T` from it, yet still checks a literal for excess properties. */
 type InferenceSite<T> = [T] extends [unknown] ? never : T;
