@@ -55,7 +55,8 @@ export class TestNode {
    */
   request<Request extends object, Reply extends object, Actual = unknown>(
     src: string,
-    definition: Definition<Request, Reply>,
+    // A mapped type counts as an `AnyBody`, so a function that takes only bodies can still replace this method.
+    definition: Readonly<Definition<Request, Reply>>,
     payload: CheckedPayload<NoInfer<Request>, Actual>,
   ): Promise<Reply>;
   /**
@@ -63,7 +64,11 @@ export class TestNode {
    * a `msg_id` if the request has none.
    * @throws {Error} if there is no reply within 5 s of virtual time.
    */
-  request(src: string, body: AnyBody): Promise<AnyBody>;
+  // The compiler infers the parameters of such a function only if all overloads have the same type parameters.
+  request<_Request extends object, _Reply extends object, _Actual = unknown>(
+    src: string,
+    body: AnyBody,
+  ): Promise<AnyBody>;
   request(src: string, subject: AnyDefinition | AnyBody, payload?: object): Promise<object> {
     return isDefinition(subject)
       ? this.#requestPayload(src, subject, payload)

@@ -15,6 +15,7 @@ import {
   type RpcOptions,
   txnRwRegister,
 } from "@gossip-glomers/protocol";
+import { type AnyBody, TestNode } from "@gossip-glomers/protocol/testing";
 
 declare const node: Node;
 
@@ -166,4 +167,24 @@ export const ownRead: typeof gCounter.read = message<Record<string, never>, { va
 
 export function forward(...args: Parameters<Node["send"]>): void {
   node.send(...args);
+}
+
+export function wrapRequestsOfBodies(testNode: TestNode): readonly TestNode["request"][] {
+  const request = testNode.request.bind(testNode);
+  testNode.request = (src, body) => request(src, { ...body, msg_id: 1 });
+  return [(src: string, body: AnyBody) => request(src, body), async (_src, { type }) => ({ type })];
+}
+
+export function forwardRequest(
+  testNode: TestNode,
+  ...args: Parameters<TestNode["request"]>
+): ReturnType<TestNode["request"]> {
+  return testNode.request(...args);
+}
+
+export class LoggingTestNode extends TestNode {
+  override request(src: string, body: AnyBody): Promise<AnyBody> {
+    this.node.log.debug(body.type);
+    return super.request(src, body);
+  }
 }
