@@ -3,7 +3,7 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, expect, it } from "vitest";
-import { createTempDirectory, fixture, glomers } from "./glomers.ts";
+import { createTempDirectory, fixture, glomers, glomersInChild } from "./glomers.ts";
 
 /** A terminal of 35 rows must also have room for the lines of `--watch`. */
 const MAX_ROWS = 32;
@@ -36,6 +36,23 @@ it("of several rows that fail, only the first is explained", async () => {
   const { out } = await run("challenges 3b 3c", "configurable-broadcast.mjs", "--mode", "silent");
   expect(out.match(/^✗ 3. +\d+\.\d s /gm)).toHaveLength(2);
   expect(out.match(/^(Page|Challenge ..)/gm)).toEqual(["Challenge 3b", "Page"]);
+});
+
+it("a module that cannot be imported has its error printed once", async () => {
+  const protocol = import.meta.resolve("@gossip-glomers/protocol");
+  const source = `import { seqKv } from "${protocol}";\nexport const server = (node) => seqKv(node);\n`;
+  writeFileSync(join(directory.path, "wrong-import.mjs"), source);
+  const { code, out } = await glomersInChild(
+    {},
+    directory.path,
+    "challenges",
+    "4",
+    "--module",
+    "wrong-import.mjs",
+  );
+  expect(code).toBe(1);
+  expect(out.match(/Import seqKv/g)).toHaveLength(1);
+  expect(out).toMatch(/^Challenge 4 failed: the program cannot be run\.$/m);
 });
 
 it("a malformed reply leads the report of its row, which never says that the run is valid", async () => {

@@ -148,7 +148,9 @@ export async function concludeFailure(
     sentences.push(`${stateVerdict(row, conclusion)} ${conclusion.basis}`.trim());
   } else if (first !== undefined && verdict !== "unknown") {
     const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
-    sentences.push(`Challenge ${row.id} failed${place}: ${first.headline}`);
+    // The lines above are the error itself.
+    const reason = isBrief && first.kind === "cannot-run" ? "the program cannot be run." : first.headline;
+    sentences.push(`Challenge ${row.id} failed${place}: ${reason}`);
   }
   if (isBrief && "notes" in result) sentences.push(...result.notes);
   const hasNotStarted = first?.kind === "crash" || first?.kind === "cannot-run";

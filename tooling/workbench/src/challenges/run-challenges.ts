@@ -73,7 +73,8 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
     results.set(row.id, result);
     const explanation = result.interrupted === null ? result.text : "";
     // A single challenge that fails needs no line besides its explanation.
-    const isLineNeedless = defersFailures && explanation !== "" && tasks.length === 1;
+    const isExplainedLater = defersFailures && (explanation !== "" || result.error !== null);
+    const isLineNeedless = isExplainedLater && tasks.length === 1;
     if (!isLineNeedless) output.print(renderResult(row, result, output.colours));
     if (!defersFailures && explanation !== "") output.print(`\n${explanation}\n`);
     showStatus();

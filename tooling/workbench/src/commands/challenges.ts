@@ -296,8 +296,12 @@ async function runOwnProgram(
   // One screen has room for one failure. Fixing it often fixes the later rows, too.
   if (explained !== null && !options.verbose)
     output.print(results.length > 1 ? `\n${explained.text}` : explained.text);
+  // Among several rows, each has had a line with its error.
+  const error = results.length === 1 ? (last?.error ?? null) : null;
+  if (error !== null && !options.verbose) output.print(error);
+  const isExplained = explained !== null || error !== null;
   const isBrief =
-    !options.verbose && explained !== null && failed?.outcome === "failed" && interruption.cause === null;
+    !options.verbose && isExplained && failed?.outcome === "failed" && interruption.cause === null;
   if (!isBrief) printResults(results, options, context);
 
   // Without its hard runs, or with other options, a row is not passed in full.
