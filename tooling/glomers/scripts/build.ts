@@ -65,6 +65,23 @@ const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
 cpSync(workbench, "dist", { recursive: true });
 copyTypes(workbench, "dist");
 for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), `dist/${outputPath}`);
+acceptServersOfProtocol("dist/simulate/api.d.ts");
+
+/**
+ * `Node` has private fields, so the compiler tells its two copies apart, although they work alike. Where
+ * `@gossip-glomers/protocol` is installed beside `glomers`, `simulate` passes a node that has both types.
+ */
+function acceptServersOfProtocol(file: string): void {
+  const declarations = [
+    readFileSync(file, "utf8").replace("simulate(server: Server,", "simulate(server: ServerOfEitherCopy,"),
+    "// @ts-ignore: the package may not be installed.",
+    'import type { Node as ProtocolNode } from "@gossip-glomers/protocol";',
+    "type IfInstalled<T> = { type: unknown } extends { type: T } ? unknown : T;",
+    "type ServerOfEitherCopy = (node: Node & IfInstalled<ProtocolNode>) => void;",
+    "export {};",
+  ];
+  writeFileSync(file, `${declarations.join("\n")}\n`);
+}
 
 /** Copies declaration files, and rewrites their imports of our packages to those of `glomers`. */
 function copyTypes(from: string, to: string): void {
