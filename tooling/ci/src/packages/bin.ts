@@ -40,7 +40,11 @@ interface Check {
   readonly manager: PackageManager;
   readonly name: string;
   readonly sources: Sources;
+  /** Uses the installed packages. */
+  readonly use?: (project: string) => Promise<void>;
 }
+
+const LIBRARIES: readonly string[] = ["@gossip-glomers/protocol", "@gossip-glomers/kv-client"];
 
 const root = resolve(import.meta.dirname, "../../../..");
 const require = createRequire(import.meta.url);
@@ -69,24 +73,25 @@ const TURBO_CACHE_DIR = join(dirname(repository.trim()), ".turbo", "cache");
 const checks: Check[] = [];
 for (const manager of PACKAGE_MANAGERS) {
   const { glomers = "", ...scoped } = await packAll(manager);
+  const libraries = Object.fromEntries(Object.entries(scoped).filter(([name]) => LIBRARIES.includes(name)));
   checks.push(
     { manager, name: "all packages of the scope", sources: scoped },
-    { manager, name: "glomers from its tarball", sources: { glomers } },
-    { manager, name: "glomers from a git URL", sources: gitSource },
+    { manager, name: "glomers from its tarball", sources: { glomers }, use: checkGlomers },
+    { manager, name: "glomers from a git URL", sources: gitSource, use: checkGlomers },
+    { manager, name: "the guide to TypeScript", sources: { glomers, ...libraries }, use: followGuide },
   );
 }
 let failed = 0;
 const queue = checks.entries();
 const worker = async (): Promise<void> => {
-  for (const [index, { manager, name, sources }] of queue) {
+  for (const [index, { manager, name, sources, use }] of queue) {
     const title = `${manager.name.padEnd(4)} ${name}`;
     const project = join(folder, `project-${index}`);
     mkdirSync(project);
     try {
       await install(manager, sources, project);
       await checkPackages(Object.keys(sources), project);
-      if ("glomers" in sources) await checkGlomers(project);
-      if ("glomers" in sources) await checkOwnWorkload(project);
+      await use?.(project);
       print(`✓ ${title}`);
     } catch (error) {
       failed += 1;
@@ -162,28 +167,51 @@ async function checkNode(bin: string, project: string): Promise<void> {
     throw new Error(`${bin} did not answer init, but said: ${output}`);
 }
 
-/**
- * Runs `glomers` on a Python node, a Go node and on the bundled solutions, and follows
- * docs/guides/typescript.md.
- */
+async function expectOutput(project: string, line: string, expected: string): Promise<void> {
+  const output = await run(binPath(project, "glomers"), line.split(" "), project);
+  if (!output.includes(expected))
+    throw new Error(`glomers ${line} should say "${expected}", but said: ${output}`);
+}
+
+/** Runs `glomers`, installed alone, on a Python node, a Go node and the bundled solutions. */
 async function checkGlomers(project: string): Promise<void> {
-  const expectOutput = async (line: string, expected: string): Promise<void> => {
-    const output = await run(binPath(project, "glomers"), line.split(" "), project);
-    if (!output.includes(expected))
-      throw new Error(`glomers ${line} should say "${expected}", but said: ${output}`);
-  };
   copyFileSync(join(root, "tooling/workbench/test/fixtures/echo.py"), join(project, "echo.py"));
-  await expectOutput("test -w echo --bin echo.py --node-count 1 --time-limit 1", "Everything looks good!");
-  await expectOutput("challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
-  await expectOutput("demo", "file://");
+  await expectOutput(
+    project,
+    "test -w echo --bin echo.py --node-count 1 --time-limit 1",
+    "Everything looks good!",
+  );
+  await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
+  await expectOutput(project, "demo", "file://");
   if (hasGo) {
     cpSync(join(root, "tooling/guests/test/fixtures/go-node"), join(project, "go-node"), {
       recursive: true,
     });
-    await expectOutput("test -w unique-ids --module go-node --seed 1 -- plain", "Everything looks good!");
+    await expectOutput(
+      project,
+      "test -w unique-ids --module go-node --seed 1 -- plain",
+      "Everything looks good!",
+    );
   }
+  await checkOwnWorkload(project);
 
-  const examples = extractExamples(readFileSync(join(root, "docs/guides/typescript.md"), "utf8"));
+  // A project that has only `glomers` imports its copies of the libraries.
+  const examples = Object.entries(readGuideExamples()).map(([name, source]) => [
+    name,
+    source.replaceAll("@gossip-glomers/protocol", "glomers").replaceAll("@gossip-glomers", "glomers"),
+  ]);
+  await runGuideExamples(Object.fromEntries(examples), project);
+}
+
+function followGuide(project: string): Promise<void> {
+  return runGuideExamples(readGuideExamples(), project);
+}
+
+function readGuideExamples(): Readonly<Record<string, string>> {
+  return extractExamples(readFileSync(join(root, "docs/guides/typescript.md"), "utf8"));
+}
+
+async function runGuideExamples(examples: Readonly<Record<string, string>>, project: string): Promise<void> {
   writeFiles(project, examples);
   const vitest = dirname(require.resolve("vitest/package.json"));
   symlinkSync(vitest, join(project, "node_modules/vitest"));
@@ -191,10 +219,11 @@ async function checkGlomers(project: string): Promise<void> {
   await compile(Object.keys(examples), { ...options, skipLibCheck: true }, project);
   chmodSync(join(project, "compiled/bin.js"), 0o755);
   await expectOutput(
+    project,
     "test -w echo --bin compiled/bin.js --node-count 1 --time-limit 1",
     "Everything looks good!",
   );
-  await expectOutput("test -w echo --module compiled/server.js --seed 1", "Everything looks good!");
+  await expectOutput(project, "test -w echo --module compiled/server.js --seed 1", "Everything looks good!");
   // Vitest does not support the oldest Node that we test on, so it runs on the toolchain's.
   await run(process.execPath, [join(vitest, "vitest.mjs"), "run"], project);
 }
