@@ -2,11 +2,11 @@ import { preset, selectTests } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 import { LESSON_DEFINES } from "./scripts/sources.ts";
 
-/** These drive a browser, or grade whole lessons. */
+/** These drive a browser or the compiler, or grade whole lessons. */
 const SLOW_FILES = [
   "test/**/*.test.ts",
   "src/worker/{mistakes,simulate}.test.ts",
-  "src/lessons/grading.test.ts",
+  "src/lessons/{grading,take-home}.test.ts",
 ];
 
 export default defineConfig(({ mode }) => ({

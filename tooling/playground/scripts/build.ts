@@ -6,12 +6,13 @@
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { fontFace } from "@gossip-glomers/config/fonts";
 import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { analyzeMetafile, build } from "esbuild";
-import { LESSON_DEFINES, LESSON_GLOBALS, PROJECT_TEMPLATE } from "./sources.ts";
+import { collectProjectFiles } from "./project-files.ts";
+import { LESSON_DEFINES, LESSON_GLOBALS } from "./sources.ts";
 
 const PACKAGE_DIRECTORY = join(import.meta.dirname, "..");
 const DIST_DIRECTORY = join(PACKAGE_DIRECTORY, "dist");
@@ -48,31 +49,6 @@ async function bundleForBrowser(entryPoint: string, globalName = ""): Promise<Bu
   const getOutput = (extension: string): string =>
     outputFiles.find(({ path }) => path.endsWith(extension))?.text.trim() ?? "";
   return { js: getOutput(".js"), css: getOutput(".css") };
-}
-
-/** Returns the files that every take-home project has: the template, and the packages that a node can import. */
-async function bundleProjectFiles(): Promise<Readonly<Record<string, string>>> {
-  const { outputFiles } = await build({
-    entryPoints: {
-      protocol: "@gossip-glomers/protocol",
-      gossip: "@gossip-glomers/protocol/gossip",
-      stdio: "@gossip-glomers/protocol/stdio",
-      "kv-client": "@gossip-glomers/kv-client",
-    },
-    bundle: true,
-    // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
-    logOverride: { "ignored-bare-import": "silent" },
-    minify: true,
-    splitting: true,
-    write: false,
-    outdir: "/",
-    platform: "node",
-    format: "esm",
-    target: "node20",
-    absWorkingDir: PACKAGE_DIRECTORY,
-  });
-  const packages = outputFiles.map(({ path, text }) => [`glomers/${basename(path)}`, text]);
-  return { ...PROJECT_TEMPLATE, ...Object.fromEntries(packages) };
 }
 
 async function createFontFaces(): Promise<string> {
@@ -132,7 +108,7 @@ const [fontLoader, app, editor, worker, projectFiles, fontFaces] = await Promise
   bundleForBrowser("src/main.tsx"),
   bundleForBrowser("src/editor/bundle.ts", "editorBundle"),
   bundleForBrowser("src/worker/main.ts"),
-  bundleProjectFiles(),
+  collectProjectFiles(),
   createFontFaces(),
 ]);
 const projectJson = toEmbeddableJson(projectFiles);

@@ -1,17 +1,25 @@
-/** Reads the files that the page embeds. Some are the templates of `glomers new`, so that the two agree. */
-import { readdirSync, readFileSync } from "node:fs";
+/**
+ * Reads the files that the page embeds. The solutions are those of the packages, and the templates those of
+ * `glomers new`, so that the page agrees with both. `turbo.json` lists these files as inputs of the build.
+ */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, extname, join } from "node:path";
 import { workloadContracts } from "@gossip-glomers/protocol";
 
-const NODES_DIRECTORY = join(import.meta.dirname, "../nodes");
+const STARTERS_DIRECTORY = join(import.meta.dirname, "../starters");
+const PACKAGES_DIRECTORY = join(import.meta.dirname, "../../../packages");
 const TEMPLATES_DIRECTORY = join(import.meta.dirname, "../../workbench/templates");
+
+/** A folder of parts also has an index, and may have tests. */
+const PART_ID = /^\d[a-z]?$/;
 
 const conversations = Object.entries(readDirectory(join(TEMPLATES_DIRECTORY, "conversations")));
 
 /** The globals that the page declares. Without a bundler, assign them to `globalThis`. */
 export const LESSON_GLOBALS: Readonly<Record<string, unknown>> = {
-  NODE_SOURCES: readDirectory(NODES_DIRECTORY),
+  STARTERS: readDirectory(STARTERS_DIRECTORY),
+  SOLUTIONS: readSolutions(),
   EXAMPLE_EXCHANGES: Object.fromEntries(
     conversations.map(([workload, json]) => [workload, JSON.parse(json)]),
   ),
@@ -23,13 +31,35 @@ export const LESSON_DEFINES: Readonly<Record<string, string>> = Object.fromEntri
   Object.entries(LESSON_GLOBALS).map(([name, value]) => [name, JSON.stringify(value)]),
 );
 
-/** The files of `glomers new --lang ts` that are the same for every workload. */
+/** The files of `glomers new --lang ts` that are the same for every workload, set up for our packages. */
 export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
-  "package.json": readTemplate("ts/package.json"),
+  "package.json": createManifest(),
+  ".npmrc": readTemplate("library/npmrc"),
   "tsconfig.json": readTemplate("ts/tsconfig.json"),
-  ".gitignore": readTemplate("ts/gitignore"),
   "node.test.js": readTemplate("ts/node.test.js"),
 };
+
+/** Returns the source of each part's solution, by the part's id. */
+function readSolutions(): Record<string, string> {
+  // Echo has no folder of parts, because its only part is its final solution.
+  const solutions: Record<string, string> = {
+    "1": readFileSync(join(PACKAGES_DIRECTORY, "echo/src/server.ts"), "utf8"),
+  };
+  for (const name of readdirSync(PACKAGES_DIRECTORY)) {
+    const directory = join(PACKAGES_DIRECTORY, name, "src/parts");
+    if (!existsSync(directory)) continue;
+    for (const [id, source] of Object.entries(readDirectory(directory))) {
+      if (PART_ID.test(id)) solutions[id] = source;
+    }
+  }
+  return solutions;
+}
+
+function createManifest(): string {
+  const manifest = JSON.parse(readTemplate("ts/package.json"));
+  const { dependencies } = JSON.parse(readTemplate("library/package.json"));
+  return `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`;
+}
 
 /** Returns the description of each field in the protocol's schemas, by workload and type: `kafka.send`. */
 function readRequestFields(): Record<string, Record<string, string>> {

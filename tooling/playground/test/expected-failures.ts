@@ -15,7 +15,7 @@ export const STARTER_FAILURES: Readonly<Record<string, RegExp>> = {
   "5b": /offset/,
   "5c": /messages per operation; (the limit is|you need less than) the [\d.]+ of step 5b/,
   "6a": /has no value/,
-  "6b": /failed, though every one must succeed/,
+  "6b": /n0 never showed n1's write/,
   "6c": /half a transaction/,
 };
 
@@ -26,6 +26,27 @@ interface WrongSolution {
   readonly edits: readonly Edit[];
   readonly failure: RegExp;
 }
+
+/** Turns the retrying RPC of a broadcast step into a single message. */
+export const SEND_ONCE: readonly Edit[] = [
+  [/node\s*\.rpc\(/, "node.send("],
+  [/\s*\.catch.*/, ";"],
+];
+
+/** Lets a timeout escape from the helper of step 3c. The node ignores the timeout of an RPC that nothing awaits. */
+export const AWAIT_WITHOUT_CATCH: Edit = [
+  /function sendUntilAcknowledged.*?\n {2}\}/s,
+  `async function sendUntilAcknowledged(neighbour, message) {
+    await node.rpc(neighbour, broadcast.broadcast, { message });
+  }`,
+];
+
+/** Turns the star of step 3e into a full mesh. That passes too, but close to the limit, so slips exceed it. */
+export const FULL_MESH: readonly Edit[] = [
+  ["node.id === hub ? node.peers : [hub]", "node.peers"],
+  ["values) receive(value, src)", "values) seen.add(value)"],
+  ["_MS = 400", "_MS = 1000"],
+];
 
 const NUMBERS_IN_STORE = `import { linKv } from "@gossip-glomers/kv-client";
 import { broadcast } from "@gossip-glomers/protocol";
@@ -69,12 +90,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "3c",
     mistake: "retries only once",
-    edits: [
-      [
-        "catch {\n      tell(other, message);",
-        "catch {\n      node.send(other, broadcast.broadcast, { message });",
-      ],
-    ],
+    edits: [[/\.catch.*/, ".catch(() => node.send(neighbour, broadcast.broadcast, { message }));"]],
     failure: /never heard of/,
   },
   {
@@ -88,26 +104,37 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     mistake: "returns the numbers 0 to 299",
     edits: [
       ["[...seen]", "Array.from({ length: 300 }, (_, number) => number)"],
-      ["node.rpc(", "void ("],
+      ["neighbour !== src", "false"],
     ],
     failure: /which no client ever gave/,
   },
   {
     step: "3d",
     mistake: "never retries",
-    edits: [["await node.rpc(", "node.send("]],
+    edits: SEND_ONCE,
     failure: /never heard of/,
   },
   {
     step: "3e",
     mistake: "never retries",
-    edits: [["await node.rpc(", "node.send("]],
+    edits: SEND_ONCE,
     failure: /never heard of/,
   },
   {
     step: "3e",
-    mistake: "never empties its list",
-    edits: [["    waiting = [];\n", ""]],
+    mistake: "sends each value of a batch by itself",
+    edits: [
+      [
+        "sendUntilAcknowledged(neighbour, batch)",
+        "for (const value of batch) sendUntilAcknowledged(neighbour, [value])",
+      ],
+    ],
+    failure: /messages per operation; the limit is 20/,
+  },
+  {
+    step: "3e",
+    mistake: "never empties the batches of a full mesh",
+    edits: [...FULL_MESH, ["batches.clear();", ""]],
     failure: /messages per operation; the limit is 20/,
   },
   {
@@ -115,8 +142,8 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     mistake: "syncs before a read and a write",
     edits: [
       [
-        /await store\.update.*/,
-        'await store.sync();\nawait store.write("total", (await store.readOr("total", 0)) + delta);',
+        /await kv\.update.*/,
+        'await kv.sync();\nawait kv.write("total", (await kv.readOr("total", 0)) + delta);',
       ],
     ],
     failure: /but the adds sum to/,
@@ -124,13 +151,13 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "5a",
     mistake: "ignores commits",
-    edits: [["Object.assign(committed, offsets);", ""]],
+    edits: [[/committed\.set.*/, ""]],
     failure: /listed no offset for key/,
   },
   {
     step: "5a",
     mistake: "throws when it lists commits",
-    edits: [["known.map", "knwon.map"]],
+    edits: [["fromEntries(known)", "fromEntries(knwon)"]],
     failure: /knwon is not defined/,
   },
   {
@@ -138,8 +165,8 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     mistake: "appends with a read and a write",
     edits: [
       [
-        /const log = await store\.update.*/,
-        "const log = [...(await store.readOr(`log ${key}`, [])), msg];\nawait store.write(`log ${key}`, log);",
+        /const log = await logs\.update.*/,
+        "const log = [...(await logs.readOr(`log/${key}`, [])), msg];\nawait logs.write(`log/${key}`, log);",
       ],
     ],
     failure: /offset/,
@@ -147,40 +174,49 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "5c",
     mistake: "answers polls from its own logs",
-    edits: [['answer("poll", request)', "keeper.poll(request)"]],
+    edits: [[/if .*kafka\.poll.*/, ""]],
     failure: /The last polls at n1 lack/,
   },
   {
     step: "6a",
     mistake: "forgets writes after each transaction",
-    edits: [["txn({ txn }) {", "txn({ txn }) {\nstore.clear();"]],
+    edits: [["txn({ txn }) {", "txn({ txn }) {\nregisters.clear();"]],
     failure: /n0 never showed n0's write/,
   },
   {
     step: "6b",
     mistake: "never replicates",
-    edits: [["node.send(other, news, { key, value });", ""]],
+    edits: [[/for \(const peer.*/, ""]],
     failure: /n0 never showed n1's write/,
   },
   {
     step: "6b",
     mistake: "ignores the writes that it is sent",
-    edits: [["store.set(key, value);\n  });", "});"]],
+    edits: [["apply(write);\n    return {};", "return {};"]],
     failure: /n0 never showed n1's write/,
   },
   {
     step: "6b",
     mistake: "leaves writes out of its reply",
-    edits: [['done.push(["w", key, value]);', ""]],
+    edits: [['results.push(["w", key, value]);', ""]],
     failure: /answered \["w"/,
+  },
+  {
+    step: "6b",
+    mistake: "waits for the other node",
+    edits: [
+      ["txn({ txn })", "async txn({ txn })"],
+      ["peers) sendUntilAcknowledged(peer, write)", "peers) await node.rpc(peer, replicate, write)"],
+    ],
+    failure: /failed, though every one must succeed/,
   },
   {
     step: "6c",
     mistake: "sends each write as it makes it",
     edits: [
       [
-        "writes.set(key, value);",
-        "writes.set(key, value);\nnode.send(node.peers[0], news, { writes: [[key, value]] });",
+        "buffer.set(key, value);",
+        "buffer.set(key, value);\nnode.send(node.peers[0], replicate, { writes: [[key, value]], timestamp: ++clock, writer: node.id });",
       ],
     ],
     failure: /half a transaction/,

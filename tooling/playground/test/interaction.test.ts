@@ -3,20 +3,23 @@ import { createRequire } from "node:module";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { getStep } from "../src/lessons/steps.ts";
-import { encodeLink } from "../src/workspace/share-link.ts";
+import { decodeLink, encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, waitForStatus } from "./page.ts";
+import { RELEASED_LINKS } from "./released-links.ts";
 
+/** CodeMirror renders only the lines near the viewport, so this finds its state as `EditorView.findFromDOM` does. */
 const readCode = (page: Page): Promise<string> =>
   page
     .locator(".cm-content")
-    .evaluate((content) => [...content.children].map((line) => line.textContent).join("\n"));
+    .evaluate((content) => String(Reflect.get(content, "cmTile").root.view.state.doc));
 
 const hasFocusWithin = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate((wanted) => document.activeElement?.closest(wanted) != null, selector);
 
 browserTest("text typed at the end of a line with a note stays on that line", async () => {
-  const { page } = await openPage(`${PAGE_URL}#3c`);
+  // This node's marked line does not wrap, so the end of its first row is the end of the line.
+  const { page } = await openPage(`${PAGE_URL}${RELEASED_LINKS.starterOf3c}`);
   const markedLine = page.locator(".cm-line.has-note");
   await markedLine.waitFor();
   const before = (await readCode(page)).split("\n");
@@ -137,6 +140,26 @@ browserTest("a link that opens in the same tab leaves the learner's saved code a
   await page.locator(".cm-line", { hasText: "// theirs" }).waitFor();
   expect(await page.evaluate(() => localStorage.getItem("glomers code 1"))).toContain("// mine");
 });
+
+browserTest(
+  "JavaScript that an earlier release saved opens, runs, and leaves the learner's node alone",
+  async () => {
+    const { code = "" } = (await decodeLink(RELEASED_LINKS.solutionOf3c)) ?? {};
+    const { page, errors } = await openPage(`${PAGE_URL}#3c`);
+    // The learner had pressed "Show a solution".
+    await page.evaluate((solution) => {
+      localStorage.setItem("glomers code 3c", solution);
+      localStorage.setItem("glomers earlier 3c", "// mine");
+    }, code);
+    await page.reload();
+    await waitForStatus(page, /^Solved/);
+    expect(await readCode(page)).toBe(code);
+    await page.getByRole("button", { name: "Start again" }).click();
+    await page.getByRole("button", { name: "Back to my node" }).click();
+    await expect.poll(() => readCode(page)).toBe("// mine");
+    expect(errors).toEqual([]);
+  },
+);
 
 browserTest("a phone shows the name, Share and the current challenge without scrolling", async () => {
   const width = 390;

@@ -1,11 +1,12 @@
 /** Working through a step in a real browser. `src/lessons/steps.test.ts` covers every step without one. */
 import { expect } from "vitest";
-import { getSolution } from "../src/lessons/sources.ts";
 import { getStep } from "../src/lessons/steps.ts";
 import { withOption } from "../src/workspace/options.ts";
 import { encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
+import { AWAIT_WITHOUT_CATCH, SEND_ONCE } from "./expected-failures.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
+import { editSolution } from "./run-in-node.ts";
 
 browserTest(
   "a step leads from its failing node through hints and grading to its summary and the next step",
@@ -73,10 +74,22 @@ browserTest("the page recovers from a storm, an unhandled rejection and a mispla
   expect(errors).toEqual([]);
 });
 
+browserTest("an rpc that is retried for ever because of a slip is stopped at the slip", async () => {
+  const code = editSolution("3c", [
+    "src) sendUntilAcknowledged(neighbour,",
+    "src) sendUntilAcknowledged(neighbours,",
+  ]);
+  const { page } = await openPage(
+    `${PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("3c")), code })}`,
+  );
+  await page.locator(".explanation", { hasText: "The destination must be one name" }).waitFor();
+  await page.locator(".cm-line.has-note", { hasText: "sendUntilAcknowledged(neighbours" }).waitFor();
+});
+
 browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   const step = getStep("3c");
   const workspace = createWorkspace(step);
-  const code = workspace.code.replace("node.send(", "await node.rpc(");
+  const code = editSolution("3c", AWAIT_WITHOUT_CATCH);
   const { page } = await openPage(`${PAGE_URL}${await encodeLink({ ...workspace, code })}`);
   await page.locator(".explanation", { hasText: /No reply to “broadcast” came.*Catch the error/ }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
@@ -99,7 +112,7 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
   await page.getByRole("button", { name: "Another seed" }).click();
   const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
-  const code = getSolution(step).replace("await node.rpc(", "node.send(");
+  const code = editSolution("3d", ...SEND_ONCE);
   // One second is enough, and takes a third of the time.
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
 import type { BrowserContext } from "playwright-core";
+import { transform } from "sucrase";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { bin, createTempDirectory, glomers, spawnGlomers } from "./glomers.ts";
 
@@ -19,7 +20,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-const nodes = join(import.meta.dirname, "../../playground/nodes");
+const solutionOf3b = join(import.meta.dirname, "../../../packages/broadcast/src/parts/3b.ts");
 
 test.skipIf(!hasBrowser)(
   "the playground and `glomers test` produce the same trace for the same options and seed",
@@ -27,10 +28,7 @@ test.skipIf(!hasBrowser)(
     const settings = ["-w", "broadcast", "--node-count", "5", "--time-limit", "5", "--latency", "20"];
     const options = `${settings.join(" ")} --at '1-3s cut n0 n3'`;
     const words = [...settings, "--at", "1-3s cut n0 n3", "--seed", "7"];
-    const { code: exitCode } = await glomers(
-      directory.path,
-      ...["test", "--module", join(nodes, "3b.solved.js"), ...words],
-    );
+    const { code: exitCode } = await glomers(directory.path, ...["test", "--module", solutionOf3b, ...words]);
     // The build puts the whole playground, compressed, beside the executable.
     const html = brotliDecompressSync(readFileSync(join(bin, "../playground.html.br"))).toString();
     const page = await context.newPage();
@@ -38,10 +36,8 @@ test.skipIf(!hasBrowser)(
     const worker = page.workers()[0] ?? (await page.waitForEvent("worker"));
     // The worker loads its script after it has started. That script deletes the global `name`.
     await expect.poll(() => worker.evaluate("'name' in globalThis")).toBe(false);
-    // The worker takes CommonJS, which the editor normally compiles. This file has one import and one export.
-    const code = readFileSync(join(nodes, "3b.solved.js"), "utf8")
-      .replace(/import (.*) from (.*);/, "const $1 = require($2);")
-      .replace("export function server", "exports.server = function");
+    // The worker takes CommonJS, which the editor normally compiles.
+    const { code } = transform(readFileSync(solutionOf3b, "utf8"), { transforms: ["typescript", "imports"] });
     // A `SimulateRequest`, as defined in playground/src/worker/messages.ts.
     const run = {
       kind: "simulate",

@@ -5,7 +5,7 @@
  * saved until the learner edits it, and their own code for that step then moves to the `earlier` slot.
  */
 import { useEffect, useState } from "preact/hooks";
-import { getSolution, getStarterCode } from "../lessons/sources.ts";
+import { isSolution, isStarterCode } from "../lessons/sources.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import { loadCode, saveCode, saveLastStep } from "../workspace/storage.ts";
 import { loadWorkspace, type RunSettings, restoreWorkspace, type Workspace } from "../workspace/workspace.ts";
@@ -104,5 +104,5 @@ export function useWorkspace(initial: Workspace): WorkspaceControls {
 /** The starter code and the solution have their own buttons, and must not displace the learner's code. */
 function saveAsEarlier(stepId: string, code: string): void {
   const step = getStep(stepId);
-  if (code !== getStarterCode(step) && code !== getSolution(step)) saveCode("earlier", stepId, code);
+  if (!isStarterCode(step, code) && !isSolution(step, code)) saveCode("earlier", stepId, code);
 }

@@ -8,6 +8,7 @@
  *     return b         becomes  return $at(16,b)
  *     while (a) { … }  becomes  while (a) {$loop(16); … }
  *     catch { … }      becomes  catch($error) {$caught($error); … }
+ *     a.catch(b)       becomes  a.catch($at(16,$catching(b)))
  *     node.rpc(a);     becomes  node.rpc(a).catch(() => $unawaited(16));   but only inside `try`
  *
  * `$at` wraps a call's last argument, so it runs after any nested call and immediately before the call itself.
@@ -68,6 +69,7 @@ function instrument(source: string, tree: Tree): string {
 
 /** Returns the text to insert before a node, if any. */
 function getPrefix(node: SyntaxNode, source: string): string | null {
+  if (isCatchCallback(node, source)) return `$at(${getLine(node, source)},$catching(`;
   if (isLastArgument(node) || isReturnValue(node)) return `$at(${getLine(node, source)},`;
   if (isLoopBodyWithoutBraces(node)) return `{$loop(${getLine(node, source)});`;
   return null;
@@ -75,6 +77,7 @@ function getPrefix(node: SyntaxNode, source: string): string | null {
 
 /** Returns the text to insert after a node, if any. */
 function getSuffix(node: SyntaxNode, source: string): string | null {
+  if (isCatchCallback(node, source)) return "))";
   if (isLastArgument(node) || isReturnValue(node)) return ")";
   if (isLoopBodyWithoutBraces(node)) return "}";
   if (isUnawaitedCallInTry(node) && source.startsWith("node.rpc(", node.from)) {
@@ -115,6 +118,12 @@ function isLastArgument(node: SyntaxNode): boolean {
     if (isExpression(next)) return false;
   }
   return true;
+}
+
+function isCatchCallback(node: SyntaxNode, source: string): boolean {
+  if (!isLastArgument(node)) return false;
+  const method = node.parent?.prevSibling?.getChild("PropertyName");
+  return method != null && source.slice(method.from, method.to) === "catch";
 }
 
 /** The operand of `return`, or the body of an arrow function without braces. */

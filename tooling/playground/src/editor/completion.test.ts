@@ -17,6 +17,8 @@ test.each([
   ["node.serve(broadcast, { topology: ({|}) => {} })", ["topology"]],
   ["node.serve(echo, { echo(request) { return { echo: request.| }; } })", ["echo"]],
   ["node.serve(gCounter, { add: (r) => list.map((x) => x + r.d|) })", ["delta"]],
+  ["function server(node: Node): void { node.serve(kafka, { poll({ | }): Reply {} }) }", ["offsets"]],
+  ["node.serve(echo, { echo: (request: Request) => ({ echo: request.| }) })", ["echo"]],
   ["node.on(kafka.poll, function (request) { request.| })", ["offsets"]],
   ["node.rpc(other, broadcast.broadcast, { m| })", ["message"]],
 ])("in %s, the request's fields are offered", async (code, fields) => {
@@ -41,6 +43,17 @@ test("the fields are offered even if the editor's parser has run out of time", a
   });
   onTestFinished(() => clock.mockRestore());
   expect(await listOffers("node.serve(broadcast, { topology: ({|}) => {} })")).toEqual(["topology"]);
+});
+
+test.each(["const logs = linKv<readonly Json[]>(node); logs.|", "const store = seqKv(node); store.up|"])(
+  "in %s, the methods of a store are offered",
+  async (code) => {
+    expect(await listOffers(code)).toContain("update");
+  },
+);
+
+test("they are not offered for another variable", async () => {
+  expect(await listOffers("const kv = linKv(node); const store = new Map(); store.|")).toEqual([]);
 });
 
 test("the API is offered within a handler", async () => {

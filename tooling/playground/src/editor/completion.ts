@@ -37,7 +37,7 @@ export function complete(context: CompletionContext): CompletionResult | Promise
   const fields = completeRequestField(context);
   if (fields !== null) return fields;
   const member = context.matchBefore(/(?:\bnode\.log|\w*)\.\w*/);
-  if (member !== null) return completeMember(member.from, member.text);
+  if (member !== null) return completeMember(member.from, member.text, context.state.sliceDoc());
   const word = context.matchBefore(/\w+/);
   return word === null ? null : completeIdentifier(word.from, context);
 }
@@ -51,12 +51,18 @@ function completeRequestField(context: CompletionContext): CompletionResult | nu
 }
 
 /** @param text the expression before the cursor, such as `node.se` */
-function completeMember(from: number, text: string): CompletionResult {
-  const prefix = text.slice(0, text.lastIndexOf(".") + 1);
+function completeMember(from: number, text: string, source: string): CompletionResult {
+  const owner = text.slice(0, text.lastIndexOf("."));
+  const prefix = listStoreVariables(source).includes(owner) ? "kv." : `${owner}.`;
   const options = [...REFERENCE, ...REQUEST_TYPES]
     .filter(({ name }) => name.startsWith(prefix))
     .map((entry) => createCompletion(entry, entry.name.slice(prefix.length)));
-  return { from: from + prefix.length, options, validFor: WORD };
+  return { from: from + owner.length + 1, options, validFor: WORD };
+}
+
+/** The reference calls a key-value client `kv`, but a node may call it anything: `const logs = linKv(node)`. */
+function listStoreVariables(source: string): readonly string[] {
+  return Array.from(source.matchAll(/(\w+)\s*=\s*(?:seq|lin|lww)Kv\b/g), ([, name = ""]) => name);
 }
 
 /** Offers the importable names, followed by the other words in the document. */

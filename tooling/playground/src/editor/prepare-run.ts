@@ -1,5 +1,5 @@
 import { findBaselineSource } from "../lessons/baseline.ts";
-import { getStarterCode } from "../lessons/sources.ts";
+import { isStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
 import { createStoppedRun, type SimulateRequest, type StoppedRun } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
@@ -21,17 +21,17 @@ export function prepareRun({ step, code, options, seed }: Workspace): SimulateRe
   return {
     kind: "simulate",
     code: result.code,
-    isStarterCode: code === getStarterCode(getStep(step)),
+    isStarterCode: isStarterCode(getStep(step), code),
     options,
     seed,
     challengeId: step,
-    baselineCode: compileBaseline(step),
+    baselineCode: compileBaseline(step, code),
     isGrading: false,
   };
 }
 
-function compileBaseline(stepId: string): string | null {
-  const source = findBaselineSource(stepId);
+function compileBaseline(stepId: string, code: string): string | null {
+  const source = findBaselineSource(stepId, code);
   if (source === null) return null;
   const result = compile(source);
   return result.ok ? result.code : null;

@@ -42,15 +42,15 @@ test.each(WRONG_SOLUTIONS)("step $step rejects a node that $mistake", async ({ s
 });
 
 test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
-  ["4", "does not await the update", ["await store.update", "store.update"], /acknowledged before seq-kv/],
+  ["4", "does not await the update", ["await kv.update", "kv.update"], /acknowledged before seq-kv/],
   [
     "6c",
     "sends a message per key",
     [
-      "node.send(other, news, { writes: [...writes] });",
-      "for (const write of writes) node.send(other, news, { writes: [write] });",
+      "peers) sendUntilAcknowledged(peer, commit);",
+      "peers) for (const write of buffer) sendUntilAcknowledged(peer, { ...commit, writes: [write] });",
     ],
-    /violate read-atomic/,
+    /^Read skew: n\d showed half a transaction/,
   ],
 ])("step %s only warns a node that %s, as the challenge's page allows it", async (step, _, edit, warning) => {
   expect(await grade(step, editSolution(step, edit))).toEqual({
@@ -60,10 +60,7 @@ test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
 });
 
 test("step 3e warns a node that sends old numbers again", async () => {
-  const { warning } = await grade(
-    "3e",
-    editSolution("3e", ["    waiting = [];\n", ""], ["every(1000", "every(1500"]),
-  );
+  const { warning } = await grade("3e", editSolution("3e", ["batches.clear();", ""]));
   expect(warning).toMatch(/again, more than a second after it had arrived/);
 });
 

@@ -5,35 +5,59 @@ import { getGuide } from "./guides.ts";
 import { getSolution } from "./sources.ts";
 import { STEPS } from "./steps.ts";
 
-/** The edits that each step's last hint describes, given the hint's code. */
-const EDITS_BY_STEP: Readonly<Record<string, (code: string) => readonly Edit[]>> = {
+/** The edits that each step's last hint describes, given its code and that of the hint before. */
+const EDITS_BY_STEP: Readonly<Record<string, (code: string, apiCode: string) => readonly Edit[]>> = {
   "1": () => [['"hello"', "request.echo"]],
   "2": (code) => [[/return .*/, code]],
   "3a": (code) => [[/\/\/ Returning .*/, code]],
-  "3b": (code) => [["seen.add(message);", code]],
-  "3c": (code) => [[/node\.send.*/, code]],
-  "3d": (code) => [[/if \(seen.*\n.*\n.*/, code]],
-  "3e": (code) => [
-    [/for .*\[message\]\);/, "waiting.push(message);"],
+  "3b": (code) => [
+    ["node.serve", "let neighbours: readonly string[] = [];\nnode.serve"],
+    [/topology\(\) \{.*(?=read\(\))/s, code],
+  ],
+  "3c": (code) => [
+    [/node\.send.*/, "sendUntilAcknowledged(neighbour, message);"],
+    ["node.serve", `${code}\nnode.serve`],
+  ],
+  "3d": (code) => [[/neighbours = topology.*/, code]],
+  "3e": (code, apiCode) => [
+    ["type Node }", "message, type Node }"],
+    ["export", `${apiCode}\nexport`],
+    ["message: Json", "values: readonly Json[]"],
+    ["broadcast.broadcast, { message }", "gossip, { values }"],
+    ["(neighbour, message)", "(neighbour, values)"],
+    [/if \(seen\.has.*?\n {6}\}/s, "receive(message, src);"],
     ["node.serve", `${code}\nnode.serve`],
   ],
   "4": (code) => [[/const total.*\n.*/, code]],
   "5a": (code) => [[/return \{ offset:.*/, code]],
-  "6a": (code) => [[/if \(!store.*\n.*/, code]],
-  "6b": (code) => [[/await node\.rpc.*/, code]],
-  "6c": (code) => {
+  "6a": (code) => [[/if \(current.*\n.*/, code]],
+  "6b": (code, apiCode) => {
+    const [sending = "", receiving = ""] = code.split("// Before node.serve:");
+    return [
+      ["type Node,", "message, type Node,"],
+      ["export", `${apiCode}\nexport`],
+      ['results.push(["w"', `${sending}results.push(["w"`],
+      ["node.serve", `${receiving}\nnode.serve`],
+    ];
+  },
+  "6c": (code, apiCode) => {
     const [sending = "", receiving = ""] = code.split("// Instead of the old node.on:");
     return [
-      [/node\.on\(.*\n.*\n.*/, receiving],
-      [/for \(const other.*\n.*\n.*/, "writes.set(key, value);"],
-      ["const done", "const writes = new Map();\nconst done"],
+      [/const replicate.*/, apiCode],
+      ["peer: string, write: Write", "peer: string, writes: Write[]"],
+      ["replicate, write)", "replicate, { writes })"],
+      ["(peer, write)", "(peer, writes)"],
+      [/node\.on\(.*?\n {2}\}\);/s, receiving],
+      [/for \(const peer.*/, "writes.push(write);"],
+      ["const results", "const writes: Write[] = [];\nconst results"],
       ["return { txn", `${sending}return { txn`],
     ];
   },
 };
 
 test.each(STEPS)("the last hint of step $id leads to a node that passes", async (step) => {
-  const code = getGuide(step).solution.code ?? "";
+  const { api, solution } = getGuide(step);
+  const code = solution.code ?? "";
   const listEdits = EDITS_BY_STEP[step.id];
   if (listEdits === undefined) {
     // The hint shows only the core of a longer rewrite.
@@ -41,5 +65,6 @@ test.each(STEPS)("the last hint of step $id leads to a node that passes", async 
     expect(withoutIndentation(getSolution(step))).toContain(withoutIndentation(code));
     return;
   }
-  expect(describeFailure(await runStep(step.id, editStarter(step.id, ...listEdits(code))))).toBeNull();
+  const edited = editStarter(step.id, ...listEdits(code, api.code ?? ""));
+  expect(describeFailure(await runStep(step.id, edited))).toBeNull();
 });

@@ -73,12 +73,12 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "Pass a number on the first time that you see it, and ignore it after that. Then every node passes it on exactly once.",
     },
     api: {
-      text: "`node.send` takes a receiver, a message type and the content. `broadcast.broadcast` is the type of a client’s broadcast. Nodes may send each other the same request that clients send, so one handler serves both.",
-      code: "node.send(neighbours[0], broadcast.broadcast, { message });",
+      text: "`topology` gets the neighbours of every node, by name. `node.send` takes a receiver, a message type and the content. Nodes may send each other `broadcast.broadcast`, the request that clients send, so one handler serves both.",
+      code: 'node.send("n1", broadcast.broadcast, { message });',
     },
     solution: {
-      text: "In `broadcast`, return if the number is known. Otherwise store it, and send it to each neighbour.",
-      code: "if (seen.has(message)) return;\nseen.add(message);\nfor (const other of neighbours) {\n  node.send(other, broadcast.broadcast, { message });\n}",
+      text: "Declare `let neighbours: readonly string[] = [];` beside `seen`. Then use these two handlers:",
+      code: "topology({ topology }) {\n  neighbours = topology[node.id] ?? [];\n},\nbroadcast({ message }) {\n  if (seen.has(message)) return;\n  seen.add(message);\n  for (const neighbour of neighbours) {\n    node.send(neighbour, broadcast.broadcast, { message });\n  }\n},",
     },
     summary:
       "One solution is *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
@@ -92,12 +92,12 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "Only a reply proves that a message arrived. Sending it a few more times does not, because the partition may last longer. So send it again and again, until the receiver acknowledges it.",
     },
     api: {
-      text: "`node.rpc` is like `node.send`, but waits for the reply. It throws if none comes within a second.",
-      code: "try {\n  await node.rpc(other, type, content);\n} catch {\n  // No reply came.\n}",
+      text: "`node.rpc` is like `node.send`, but returns a promise of the reply. The promise is rejected if none comes within a second.",
+      code: "node.rpc(neighbour, type, content).catch(() => {\n  // No reply came.\n});",
     },
     solution: {
-      text: "In `tell`, replace `node.send` with `await node.rpc`. Catch its error, and call `tell` again.",
-      code: "try {\n  await node.rpc(other, broadcast.broadcast, { message });\n} catch {\n  tell(other, message);\n}",
+      text: "Add this function before `node.serve`, and call it instead of `node.send`.",
+      code: "function sendUntilAcknowledged(neighbour: string, message: Json): void {\n  node\n    .rpc(neighbour, broadcast.broadcast, { message })\n    .catch(() => node.after(100, () => sendUntilAcknowledged(neighbour, message)));\n}",
     },
     summary:
       "One solution is to retry, for *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
@@ -108,37 +108,37 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "How many hops does a number need from one corner of the grid to the other? And how many of the messages tell a node something new?",
     },
     idea: {
-      text: "Each hop costs 100 ms. If the node that got a number from a client tells all the others itself, one hop is enough, and nobody needs to pass it on.",
+      text: "Each hop costs 100 ms, and each cycle in the topology delivers a number twice. If one node is the neighbour of all others, and they have no other neighbour, two hops are enough and there is no cycle.",
     },
     api: {
-      text: "`node.peers` lists all other nodes. A handler’s second argument has `src`, the name of the sender, which may be a client or a node.",
-      code: "const isFromNode = node.peers.includes(src);",
+      text: "`node.peers` lists all other nodes. `node.nodeIds` lists all nodes, in the same order on every node, so they can agree on one without a message.",
+      code: "const hub = node.nodeIds[0];",
     },
     solution: {
-      text: "In `broadcast`, store the number. Stop there if it came from a node, and otherwise tell every peer.",
-      code: "seen.add(message);\nif (node.peers.includes(src)) return;\nfor (const other of node.peers) tell(other, message);",
+      text: "In `topology`, ignore the grid, and make the first node the hub of a star.",
+      code: "const [hub = node.id] = node.nodeIds;\nneighbours = node.id === hub ? node.peers : [hub];",
     },
     summary:
-      "One solution replaces the grid with a *full mesh*: one hop, and one message per node. The *topology* decides both delay and cost. The price is redundancy: only one node spreads each number, so if it crashes midway, the others never get it.",
+      "One solution replaces the grid with a *star*: two hops at most, and one message per node. The *topology* decides both delay and cost. The price is redundancy: while the hub is cut off, no number spreads. Another is a *full mesh*, in which the node that gets a number from a client tells all others itself.",
     packageName: "broadcast",
   },
   "3e": {
     question: {
-      text: "Each node gets about two numbers a second. Does a message with two numbers count more than a message with one?",
+      text: "The hub passes on about 50 numbers a second. Does a message with ten numbers count more than a message with one?",
     },
     idea: {
       text: "Do not send a number immediately. Collect numbers for a while, and then send them together. The longer you wait, the fewer messages you need, and the later they arrive.",
     },
     api: {
-      text: "`node.every` runs a task repeatedly. `tell` already sends a list, and a retry sends the same list again, so do not change a list that you have passed to it.",
-      code: "node.every(1000, () => {\n  // Runs once a second.\n});",
+      text: "`message` makes a message type, `node.on` handles it, and `node.every` runs a task repeatedly. A retry sends the same list again, so do not change a list that you have sent.",
+      code: '// Add `message` to the import. Then, above server:\nconst gossip = message<{ values: readonly Json[] }>("gossip");',
     },
     solution: {
-      text: "In `broadcast`, replace the loop with `waiting.push(message)`. Then add this before `node.serve`:",
-      code: "let waiting = [];\nnode.every(1000, () => {\n  if (waiting.length === 0) return;\n  for (const other of node.peers) tell(other, waiting);\n  waiting = [];\n});",
+      text: "Let `sendUntilAcknowledged` send a list of `values` as `gossip`. In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
+      code: "const batches = new Map<string, Json[]>();\n\nfunction receive(value: Json, src: string): void {\n  if (seen.has(value)) return;\n  seen.add(value);\n  for (const neighbour of neighbours) {\n    if (neighbour === src) continue;\n    const batch = batches.get(neighbour) ?? [];\n    batch.push(value);\n    batches.set(neighbour, batch);\n  }\n}\n\nnode.every(400, () => {\n  for (const [neighbour, batch] of batches) sendUntilAcknowledged(neighbour, batch);\n  batches.clear();\n});\n\nnode.on(gossip, ({ values }, { src }) => {\n  for (const value of values) receive(value, src);\n  return {};\n});",
     },
     summary:
-      "The usual solution is *batching*. However many numbers arrive, each peer gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
+      "The usual solution is *batching*. However many numbers arrive, each neighbour gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
     packageName: "broadcast",
   },
   "4": {
@@ -149,12 +149,12 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "A write that is based on a read is right only if nothing has changed since that read. No node can check that, as the answer would again be old when it arrives. The store must do it: write only if the value is still the one that was read, and otherwise start over.",
     },
     api: {
-      text: "`store.cas` (compare-and-set) is such a conditional write. `store.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
-      code: 'await store.update("visits", (visits = 0) => visits + 1);',
+      text: "`kv.cas` (compare-and-set) is such a conditional write. `kv.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
+      code: 'await kv.update("visits", (visits = 0) => visits + 1);',
     },
     solution: {
       text: "Replace the body of `add` with one update, and await it.",
-      code: 'await store.update("total", (total = 0) => total + delta);',
+      code: 'await kv.update("total", (total = 0) => total + delta);',
     },
     summary:
       "The starter code had a *lost update*: a read followed by a write is two steps, and another node’s write between them is overwritten. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
@@ -166,7 +166,7 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     },
     idea: { text: "`poll` uses the index in the array as the offset. `send` must use the same rule." },
     api: { text: "After `push`, an array’s `length` is one more than the index of its last element." },
-    solution: { text: "In `send`, subtract 1.", code: "return { offset: logs[key].length - 1 };" },
+    solution: { text: "In `send`, subtract 1.", code: "return { offset: log.length - 1 };" },
     summary:
       "This is an *append-only log*, as in Kafka. Offsets put a log’s messages in one order that never changes, so a consumer needs to remember only a single number. On one node, that order comes for free.",
     packageName: "kafka",
@@ -179,12 +179,12 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "Keep each log in the store instead of in the node. Appending is then a read followed by a write, like the add of step 4, and needs the same protection. Committed offsets belong in the store, too.",
     },
     api: {
-      text: "`linKv` gives you the store. `store.update` returns the new value, and `store.readOr` reads one. Handlers that wait for the store must be `async`.",
-      code: 'import { linKv } from "@gossip-glomers/kv-client";\n// Inside server:\nconst store = linKv(node);',
+      text: "`linKv` gives you a client of the store. Its `update` returns the new value, and its `readOr` reads one. Handlers that wait for the store must be `async`.",
+      code: 'import { linKv } from "@gossip-glomers/kv-client";\n// Inside server, instead of the two maps:\nconst logs = linKv<readonly Json[]>(node);\nconst committed = linKv<number>(node);',
     },
     solution: {
-      text: "This is `send`. In the other three handlers, replace `logs` and `committed` with `store.readOr` and `store.write`.",
-      code: "async send({ key, msg }) {\n  const log = await store.update(`log ${key}`, (log = []) => [...log, msg]);\n  return { offset: log.length - 1 };\n},",
+      text: "This is the body of `send`. In the other three handlers, read with `readOr` and change with `update`. Both clients use one store, so give their keys different prefixes.",
+      code: "const log = await logs.update(`log/${key}`, (current = []) => [...current, msg]);\nreturn { offset: log.length - 1 };",
     },
     summary:
       "One solution lets a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is given out twice. Every request then costs at least one round trip.",
@@ -196,12 +196,12 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "The store is only a single place that decides the order. One of the nodes can be that place. It answers its own clients without any message, and the other node forwards requests to it.",
     },
     api: {
-      text: "`node.nodeIds[0]` is the same name on every node. `message` makes a message type, `node.on` answers it, and `node.rpc` returns that answer.",
-      code: 'const ask = message("ask");\nnode.on(ask, ({ what, request }) => ({ reply: keeper[what](request) }));',
+      text: "`node.nodeIds[0]` is the same name on every node. A node can send another the request that it got, such as `kafka.send`. `node.rpc` returns the answer, which a handler can return as its own.",
+      code: "const getLeader = (): string => node.nodeIds[0] ?? node.id;\nconst isFollower = (): boolean => node.id !== getLeader();",
     },
     solution: {
-      text: "Put the handlers of 5a into an object, `keeper`. Then let all four of your handlers call this function.",
-      code: "async function answer(what, request) {\n  const [first] = node.nodeIds;\n  if (node.id === first) return keeper[what](request);\n  const { reply } = await node.rpc(first, ask, { what, request });\n  return reply;\n}",
+      text: "Go back to the maps and handlers of 5a, with which step 5b starts. Then begin each of the four handlers like this one:",
+      code: "send({ key, msg }) {\n  if (isFollower()) return node.rpc(getLeader(), kafka.send, { key, msg });",
     },
     summary:
       "One solution makes one node the *leader*. It orders all messages in its own memory, so nothing conflicts and nothing is retried. But it is a *single point of failure*: a node that cannot reach it cannot answer. Replacing a leader safely is what consensus protocols such as Raft are for.",
@@ -215,21 +215,26 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     },
     solution: {
       text: "Remove the line that throws, and answer `null` instead.",
-      code: 'return ["r", key, store.get(key) ?? null];',
+      code: 'results.push(["r", key, current ?? null]);',
     },
     summary:
       "This is a transactional key-value store. If the handler never awaits anything, transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
     packageName: "txn",
   },
   "6b": {
-    question: { text: "During the partition, what is the node waiting for? Could it ever come in time?" },
+    question: {
+      text: "Suppose that a node tells the other of each write, and waits for the reply. What does its client get during the partition?",
+    },
     idea: {
       text: "Answer from the node’s own copy, and tell the other node in the background. The other node is then behind for a moment, and this step allows that.",
     },
-    api: { text: "`node.rpc` waits for a reply, and throws if none comes. `node.send` does neither." },
+    api: {
+      text: "`message` makes a message type, and `node.on` handles it. `node.rpc` waits for a reply, and throws if none comes. `node.send` does neither.",
+      code: '// Add `message` to the import. Then, above server:\nconst replicate = message<{ key: Json; value: Json }>("replicate");',
+    },
     solution: {
-      text: "Replace `await node.rpc` with `node.send`.",
-      code: "node.send(other, news, { key, value });",
+      text: "Send each write to the peers without waiting, and store the writes that arrive.",
+      code: "// In txn, after registers.set:\nfor (const peer of node.peers) node.send(peer, replicate, { key, value });\n// Before node.serve:\nnode.on(replicate, ({ key, value }) => {\n  registers.set(key, value);\n  return {};\n});",
     },
     summary:
       "The usual solution is *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Copies can differ for good if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, prevent that.",
@@ -240,15 +245,15 @@ const GUIDES: Readonly<Record<string, Guide>> = {
       text: "A transaction writes twice. How many messages is that, and what can happen between their arrivals?",
     },
     idea: {
-      text: "Collect a transaction’s writes, and keep only the last one for each key. Send them when the transaction is over, in one message, which arrives whole or not at all.",
+      text: "Collect a transaction’s writes, and send them when it is over. One message arrives whole or not at all, and its receiver can apply all the writes before it answers anyone.",
     },
     api: {
-      text: "A `Map` keeps the last value for each key. JSON cannot hold a `Map`, so send a list of its entries.",
-      code: "const entries = [...writes];",
+      text: "A message can hold a list. A handler that never awaits runs without interruption.",
+      code: 'const replicate = message<{ writes: Write[] }>("replicate");',
     },
     solution: {
-      text: "In `txn`, record each write with `writes.set(key, value)` in a new `Map`, and send nothing inside the loop. Then use these:",
-      code: "// After the loop in txn:\nfor (const other of node.peers) {\n  node.send(other, news, { writes: [...writes] });\n}\n// Instead of the old node.on:\nnode.on(news, ({ writes }) => {\n  for (const [key, value] of writes) store.set(key, value);\n});",
+      text: "Let `sendUntilAcknowledged` send a list, as `{ writes }`. In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
+      code: "// After the loop in txn:\nfor (const peer of node.peers) sendUntilAcknowledged(peer, writes);\n// Instead of the old node.on:\nnode.on(replicate, ({ writes }) => {\n  for (const write of writes) apply(write);\n  return {};\n});",
     },
     summary:
       "One solution replicates each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",

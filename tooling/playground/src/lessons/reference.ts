@@ -1,6 +1,6 @@
 /** The API that a node can use. The page shows it beside the task, and the editor completes from it. */
 export interface ReferenceEntry {
-  /** For instance `node.send`. The methods of a key-value client are listed under `store`. */
+  /** For instance `node.send`. The methods of a key-value client are listed under `kv`. */
   readonly name: string;
   /** The parameter list, with its parentheses. Empty for a property. */
   readonly parameters: string;
@@ -33,13 +33,14 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     name: "message",
     parameters: "(name)",
     description: 'Makes a type of message of your own. Import it from "@gossip-glomers/protocol".',
-    example: 'const news = message("news");',
+    example: 'const gossip = message<{ values: Json[] }>("gossip");',
   },
   {
     name: "node.on",
     parameters: "(type, handler)",
     description: "Answers messages of one type. What the handler returns is the answer.",
-    example: "node.on(news, ({ numbers }) => {\n  for (const number of numbers) seen.add(number);\n});",
+    example:
+      "node.on(gossip, ({ values }) => {\n  for (const value of values) seen.add(value);\n  return {};\n});",
   },
   {
     name: "node.id",
@@ -51,7 +52,7 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     name: "node.peers",
     parameters: "",
     description: "The names of all other nodes.",
-    example: "for (const other of node.peers) tell(other);",
+    example: "for (const peer of node.peers) node.send(peer, gossip, { values });",
   },
   {
     name: "node.nodeIds",
@@ -62,19 +63,19 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     name: "node.onInit",
     parameters: "(task)",
     description: "Runs a task once the node knows its name. Before that, node.id and node.peers throw.",
-    example: "node.onInit(() => {\n  for (const other of node.peers) waiting.set(other, []);\n});",
+    example: "node.onInit(() => {\n  for (const peer of node.peers) batches.set(peer, []);\n});",
   },
   {
     name: "node.after",
     parameters: "(ms, task)",
     description: "Runs a task once, after some milliseconds.",
-    example: "node.after(200, () => tell(other));",
+    example: "node.after(200, () => sendAgain());",
   },
   {
     name: "node.every",
     parameters: "(ms, task)",
     description: "Runs a task again and again, with a pause in between.",
-    example: "node.every(500, () => sendWaiting());",
+    example: "node.every(500, () => sendBatches());",
   },
   {
     name: "node.log.info",
@@ -87,51 +88,51 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     parameters: "(node)",
     description:
       'The store seq-kv, whose answers may be out of date. Import it from "@gossip-glomers/kv-client".',
-    example: "const store = seqKv(node);",
+    example: "const kv = seqKv<number>(node);",
   },
   {
     name: "linKv",
     parameters: "(node)",
     description:
       'The store lin-kv, whose answers are never out of date. Import it from "@gossip-glomers/kv-client".',
-    example: "const store = linKv(node);",
+    example: "const kv = linKv<number>(node);",
   },
   {
-    name: "store.readOr",
+    name: "kv.readOr",
     parameters: "(key, fallback)",
     description: "Reads a value, or gives the fallback if the key has none.",
-    example: 'const total = await store.readOr("total", 0);',
+    example: 'const total = await kv.readOr("total", 0);',
   },
   {
-    name: "store.write",
+    name: "kv.write",
     parameters: "(key, value)",
     description: "Writes a value over whatever was there.",
-    example: 'await store.write("total", 7);',
+    example: 'await kv.write("total", 7);',
   },
   {
-    name: "store.update",
+    name: "kv.update",
     parameters: "(key, change)",
     description:
-      "Reads a value, and writes the changed one with store.cas. If somebody was faster, it starts over. Creates the key if there is none.",
-    example: 'await store.update("visits", (visits = 0) => visits + 1);',
+      "Reads a value, and writes the changed one with kv.cas. If somebody was faster, it starts over. Creates the key if there is none.",
+    example: 'await kv.update("visits", (visits = 0) => visits + 1);',
   },
   {
-    name: "store.cas",
+    name: "kv.cas",
     parameters: "(key, from, to)",
     description:
       "Compare and set: writes `to` only if the value is still `from`. Throws otherwise, and if there is no such key.",
-    example: 'await store.cas("total", 6, 7);',
+    example: 'await kv.cas("total", 6, 7);',
   },
   {
-    name: "store.createIfAbsent",
+    name: "kv.createIfAbsent",
     parameters: "(key, value)",
     description: "Creates a key, unless it exists. Returns whether it did.",
-    example: 'await store.createIfAbsent("total", 0);',
+    example: 'await kv.createIfAbsent("total", 0);',
   },
   {
-    name: "store.sync",
+    name: "kv.sync",
     parameters: "()",
     description: "Has later reads of seq-kv show everything that was written until now.",
-    example: "await store.sync();",
+    example: "await kv.sync();",
   },
 ];

@@ -1,24 +1,41 @@
 /** The source code and the example messages of each step. The build inlines them (see `scripts/sources.ts`). */
-import { getWorkload, STEPS, type Step } from "./steps.ts";
+import { isReleasedCode } from "./released-code.ts";
+import { getWorkload, listChallengeSteps, type Step } from "./steps.ts";
 
-/** The files in `nodes/`, by name without the extension: `3c.solved`. */
-declare const NODE_SOURCES: Readonly<Record<string, string>>;
+/** The files in `starters/`, by step. Only the first step of a challenge has one. */
+declare const STARTERS: Readonly<Record<string, string>>;
+
+/** The solutions of the parts in `packages/`, by step. */
+declare const SOLUTIONS: Readonly<Record<string, string>>;
 
 /** The bodies of a request and of its reply. */
 export type ExampleExchange = readonly [request: object, reply: object];
 
 declare const EXAMPLE_EXCHANGES: Readonly<Record<string, readonly ExampleExchange[]>>;
 
-/** A step without a starter file begins with the solution of the previous step. */
+/** A step begins with the solution of the previous step of its challenge, if there is one. */
 export function getStarterCode(step: Step): string {
-  const starter = NODE_SOURCES[`${step.id}.start`];
-  if (starter !== undefined) return starter;
-  const previous = STEPS[STEPS.indexOf(step) - 1];
-  return previous === undefined ? "" : getSolution(previous);
+  const steps = listChallengeSteps(step);
+  const previous = steps[steps.indexOf(step) - 1];
+  return previous === undefined ? getSource(STARTERS, step) : getSolution(previous);
 }
 
-export function getSolution({ id }: Step): string {
-  return NODE_SOURCES[`${id}.solved`] ?? "";
+export function getSolution(step: Step): string {
+  return getSource(SOLUTIONS, step);
+}
+
+export function isStarterCode(step: Step, code: string): boolean {
+  return code === getStarterCode(step) || isReleasedCode("starter", step.id, code);
+}
+
+export function isSolution(step: Step, code: string): boolean {
+  return code === getSolution(step) || isReleasedCode("solution", step.id, code);
+}
+
+function getSource(sources: Readonly<Record<string, string>>, { id }: Step): string {
+  const source = sources[id];
+  if (source === undefined) throw new Error(`the build found no file for step ${id}`);
+  return source;
 }
 
 export function getExampleExchanges(step: Step): readonly ExampleExchange[] {

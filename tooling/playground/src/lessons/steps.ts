@@ -1,6 +1,6 @@
 /**
- * The six challenges in fourteen steps. Each step poses a problem, and begins with a node that fails. A step's official run and its
- * limits are in the engine's `CHALLENGES`, under the same id.
+ * The six challenges in fourteen steps. Each step poses a problem, and begins with a node that fails: within a challenge, the
+ * solution of the step before. A step's official run and its limits are in the engine's `CHALLENGES`, under the same id.
  *
  * A text says what must hold, but not what to type: that is for the hints, in `guides.ts`. The texts use the markup of `app/markup.tsx`.
  */
@@ -69,9 +69,9 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Tell the others",
     text: [
       "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
-      "Nodes share no memory, so a node knows only what reaches it in a message. Each has a few `neighbours`, and every node can be reached from neighbour to neighbour. Spread each number, and make sure that the spreading ends.",
+      "Nodes share no memory, so a node knows only what reaches it in a message. At the start, `topology` gives each node a few *neighbours*, through which all others can be reached. Spread each number, and make sure that the spreading ends.",
     ],
-    relevantApi: ["node.send"],
+    relevantApi: ["node.send", "node.id"],
     options: `${BROADCAST_OPTIONS} --node-count 5`,
   },
   {
@@ -82,7 +82,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "For a while, some nodes are cut off from the rest, and messages across this partition are lost. Every node must still get every number, and answer from its own. [You can drag the partition, or click a connection to cut it.]",
       "This node worked in 3b. But the network never tells a sender that a message was lost, or when a partition ends. How can a node be sure that its neighbour has a number?",
     ],
-    relevantApi: ["node.rpc"],
+    relevantApi: ["node.rpc", "node.after"],
     options: `${BROADCAST_OPTIONS} --node-count 5 --at '2-6s cut n0 n3'`,
   },
   {
@@ -93,7 +93,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "Now there are 25 nodes, and each message takes 100 ms. Every node must still get every number, even after a partition, but within the limits below.",
       "This node is correct, but too slow and too talkative. The `neighbours` form a grid of five by five, but you need not use them: any node can send to any other. Which way should a number take?",
     ],
-    relevantApi: ["node.peers", "node.serve"],
+    relevantApi: ["node.peers", "node.nodeIds"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 50`,
   },
   {
@@ -102,9 +102,9 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Even fewer messages",
     text: [
       "Now the limit is 20 messages per operation, and reads count as operations, too. But numbers may take longer to arrive.",
-      "Telling 24 nodes about one number costs 24 messages and 24 replies, and this node does little more than that. It now has a message type of its own, which can hold a list. How can you trade time for messages?",
+      "Telling 24 nodes about one number costs 24 messages and 24 replies, and this node does no more than that. But a message type of your own can hold anything. How can you trade time for messages?",
     ],
-    relevantApi: ["node.every", "node.rpc", "node.on"],
+    relevantApi: ["message", "node.on", "node.every"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 100`,
   },
   {
@@ -115,7 +115,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. They share a small database, the *store* `seq-kv`, and an add should be in the store before it is acknowledged.",
       "This node would be right if it were alone. But each request to the store takes time, and the other nodes work meanwhile. Find in the run where an add gets lost, and make that impossible.",
     ],
-    relevantApi: ["store.update", "store.sync", "store.readOr"],
+    relevantApi: ["kv.update", "kv.sync", "kv.readOr"],
     options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 85 --recovery 5",
   },
   {
@@ -137,7 +137,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "Now there are two nodes. A message may be sent to one node and read from the other, at the same offset.",
       "Here each node has logs of its own, and both count from 0. Both nodes can reach `lin-kv`, a store whose answers are never out of date. How can they agree on which message gets which offset?",
     ],
-    relevantApi: ["linKv", "store.update", "store.readOr", "store.write"],
+    relevantApi: ["linKv", "kv.update", "kv.readOr"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
   {
@@ -148,7 +148,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "The same two nodes must keep the same promises, but with fewer messages than your node of step 5b needs. Requests to the store and its replies count as messages.",
       "This node asks the store for every `send` and every `poll`. What does it need the store for, and could something cheaper do that job?",
     ],
-    relevantApi: ["message", "node.on", "node.rpc", "node.nodeIds"],
+    relevantApi: ["node.rpc", "node.nodeIds"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
   {
@@ -168,10 +168,11 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Always answer",
     text: [
       "Now there are two nodes, and the network between them breaks. Each node must answer every request, even when it cannot reach the other: the system is *totally available*. While the network is whole, each write must reach the other node.",
-      "This node copies every write to the other one, and fails as soon as the network is cut. What must it give up in order to always answer?",
+      "This node keeps its writes to itself, so a client of the other node never sees them. How can it share them, and still always answer?",
     ],
-    relevantApi: ["node.send", "node.on"],
-    options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --at '2-3s cut n0'`,
+    relevantApi: ["message", "node.send", "node.on", "node.peers"],
+    // Read uncommitted allows nodes that share nothing. Only the final phase shows that a write never arrives.
+    options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --final-phase --recovery 2 --at '2-3s cut n0'`,
   },
   {
     id: "6c",
@@ -181,7 +182,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "Nobody may see a value that its transaction went on to replace. That is called *read committed*, and is the challenge’s own test. Better still, nobody sees only some of a transaction’s writes, which is called *atomic visibility*.",
       "On one node, this code runs a transaction without interruption. Why can a client of the other node see half of it?",
     ],
-    relevantApi: ["node.send", "node.on"],
+    relevantApi: ["message", "node.on"],
     options: `${OVERTAKING_TXN_OPTIONS} --consistency-models read-committed --node-count 2`,
   },
 ];

@@ -10,9 +10,10 @@ export const CODE_PATTERNS = {
   sendsInsideTry: /try\s*\{[^}]*node\.send\(/,
   negatesPeerCheck: /!\s*node\.peers\.includes/,
   skipsPeersButLoopsOverNeighbours: /node\.peers\.includes.*of neighbours/s,
-  collectsBatch: /waiting\.push/,
-  resetsBatchInsideLoop: /for\s*\(.*\)\s*\{[^}]*waiting\s*=\s*\[\]/,
-  /** A `catch` block with nothing but comments after the compiler's `$caught(…)`. */
-  hasTimer: /\bnode\.(?:every|after)\(/,
-  hasEmptyCatch: /\{\$caught\([$\w]+\);(\s|\/\*[^*]*\*\/|\/\/.*\n)*\}/,
+  collectsBatch: /(?:batch|waiting)\.push/,
+  resetsBatchInsideLoop: /for\s*\(.*\)\s*\{[^}]*(?:batches\.clear\(|waiting\s*=\s*\[\])/,
+  /** A timer in a `catch` callback delays a retry, and not a batch. */
+  hasTimer: /\bnode\.every\(|^(?!.*\.catch\().*\bnode\.after\(/m,
+  /** A `catch` block or callback that has nothing but comments and the compiler's probes. */
+  hasEmptyCatch: /(?:\{\$caught\([$\w]+\);|\$catching\(\(\w*\) => \{)(\s|\/\*[^*]*\*\/|\/\/.*\n)*\}/,
 } as const;

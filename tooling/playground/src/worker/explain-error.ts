@@ -80,7 +80,7 @@ export function explainUnhandledRejection(reason: unknown, code: string): Stoppe
 
 /** Returns the line that calls `node.rpc`, or null unless there is exactly one. */
 function findOnlyRpcLine(code: string): number | null {
-  const hasCall = code.split("\n").map((text) => text.includes("node.rpc("));
+  const hasCall = code.split("\n").map((text) => text.includes(".rpc("));
   const index = hasCall.indexOf(true);
   return index >= 0 && index === hasCall.lastIndexOf(true) ? index + 1 : null;
 }

@@ -54,6 +54,14 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
     },
     $loop: observer.onLoopIteration,
     $caught: observer.onCaughtError,
+    $catching(callback: unknown): unknown {
+      // A promise ignores a callback that is no function, as in `.catch(retry())`.
+      if (typeof callback !== "function") return callback;
+      return (error: unknown): unknown => {
+        observer.onCaughtError(error);
+        return callback(error);
+      };
+    },
     $unawaited(line: number): void {
       observer.onLikelySlip("`catch` did not run: `await` is missing before `node.rpc`", line);
     },

@@ -8,10 +8,22 @@ import {
   runStep,
   runWorkspace,
 } from "../../test/run-in-node.ts";
-
-/** Returns the leading story of a step's short run, with the editor's note and the text of the marked line. */ import { getStep } from "../lessons/steps.ts";
+import { getStep } from "../lessons/steps.ts";
 import { createWorkspace } from "../workspace/workspace.ts";
 
+/** Writes the retry of step 3c with `try` and `await`, as many learners do. */
+const RETRY_WITH_AWAIT: Edit = [
+  /function sendUntilAcknowledged.*?\n {2}\}/s,
+  `async function sendUntilAcknowledged(neighbour, message) {
+    try {
+      await node.rpc(neighbour, broadcast.broadcast, { message });
+    } catch {
+      sendUntilAcknowledged(neighbour, message);
+    }
+  }`,
+];
+
+/** Returns the leading story of a step's short run, with the editor's note and the text of the marked line. */
 async function explain(stepId: string, code: string, options = getStep(stepId).options) {
   const response = await runWorkspace({ ...createWorkspace(getStep(stepId)), code, options });
   assertFinished(response);
@@ -38,7 +50,7 @@ describe("the wording", () => {
   test.each([
     ["2", "node.id", /^What keeps two nodes from making the same id\?$/],
     ["3c", "until a reply", /n\d/],
-    ["4", "store.update", /n\d/],
+    ["4", "update", /n\d/],
   ])("of the first run of step %s does not give away %j", async (stepId, remedy, explanation) => {
     const { because } = await explainStarter(stepId);
     expect(because).toMatch(explanation);
@@ -55,17 +67,27 @@ describe("the wording", () => {
 
 describe("the marked line", () => {
   test("of a stale read from a store is the line that made the request", async () => {
-    const { because, markedLine } = await explainSolution("4", ["await store.sync();", ""]);
-    expect(because).toContain("Before reading, call store.sync().");
-    expect(markedLine).toContain("store.readOr");
+    const { because, markedLine } = await explainSolution("4", ["await kv.sync();", ""]);
+    expect(because).toContain("Before reading, call the store’s sync().");
+    expect(markedLine).toContain("kv.readOr");
   });
 
   test("of reordered messages is the line that sent them", async () => {
     const reordering = getStep("6c").options.replace(" --fifo", "");
-    const { because, markedLine, steps } = await explain("6c", editStarter("6c"), reordering);
+    const lastArrivalWins = editSolution(
+      "6a",
+      ["type Node,", "message, type Node,"],
+      ["export", 'const replicate = message("replicate");\nexport'],
+      [
+        'results.push(["w"',
+        'for (const peer of node.peers) node.send(peer, replicate, { key, value });\nresults.push(["w"',
+      ],
+      ["node.serve", "node.on(replicate, ({ key, value }) => void registers.set(key, value));\nnode.serve"],
+    );
+    const { because, markedLine, steps } = await explain("6c", lastArrivalWins, reordering);
     expect(because).toMatch(/^n0 told n1 of \d+, but n1 answered without it\./);
     expect(steps?.find(({ isGuilty }) => isGuilty)?.sentence).toMatch(
-      /^n0 sends n1 "news": key \d+, value \d+, but it is overtaken$/,
+      /^n0 sends n1 "replicate": key \d+, value \d+, but it is overtaken$/,
     );
     expect(markedLine).toContain("node.send");
   });
@@ -75,32 +97,40 @@ describe("the marked line", () => {
       note: "A message with 0 came here, but n0 never showed it",
       markedLine: expect.stringContaining("broadcast({ message }) {"),
     });
-    expect(await explainSolution("3e", ["seen.add(number)", "number"])).toMatchObject({
+    expect(await explainSolution("3e", ["values) receive(value, src)", "values) value"])).toMatchObject({
       note: expect.stringMatching(/^A message with 0 came here, but n\d+ never showed it$/),
-      markedLine: expect.stringContaining("node.on(news"),
+      markedLine: expect.stringContaining("node.on(gossip"),
     });
   });
 
   test("of an invalid destination in a helper is the helper's call", async () => {
     const { headline, markedLine } = await explainSolution(
       "3c",
-      ["tell(other, message);\n    }\n  }", "}\n}"],
-      [") tell(other, message)", ") tell(message)"],
+      RETRY_WITH_AWAIT,
+      [/catch \{\n.*/, "catch {"],
+      ["src) sendUntilAcknowledged(neighbour, message)", "src) sendUntilAcknowledged(message)"],
     );
     expect(headline).toBe("The destination must be one name, such as n1; it was 0");
-    expect(markedLine).toContain("tell(message)");
+    expect(markedLine).toContain("sendUntilAcknowledged(message)");
+  });
+
+  test("of an invalid destination is shown although a catch callback swallows the error", async () => {
+    const edit: Edit = ["src) sendUntilAcknowledged(neighbour,", "src) sendUntilAcknowledged(neighbours,"];
+    const { headline, markedLine } = await explainSolution("3c", edit, [/\.catch.*/, ".catch(() => {});"]);
+    expect(headline).toMatch(/^The destination must be one name/);
+    expect(markedLine).toContain("sendUntilAcknowledged(neighbours");
   });
 
   test("of too many messages is the line that sends the most", async () => {
     expect(await explainStarter("3d")).toMatchObject({
-      note: "this line sent 6,400 messages",
-      markedLine: expect.stringContaining("of neighbours) tell("),
+      note: "this line sent 4,480 messages",
+      markedLine: expect.stringContaining("src) sendUntilAcknowledged("),
     });
     const withoutHelper = await explainStarter("3d", [
-      "neighbours) tell(other, message)",
-      "neighbours)\nnode.send(other, broadcast.broadcast, { message })",
+      "src) sendUntilAcknowledged(neighbour, message)",
+      "src)\nnode.rpc(neighbour, broadcast.broadcast, { message })",
     ]);
-    expect(withoutHelper.markedLine).toContain("node.send(");
+    expect(withoutHelper.markedLine).toContain("node.rpc(");
   });
 });
 
@@ -112,13 +142,13 @@ describe("an error or a slip in the code", () => {
     ]);
     expect(headline).toMatch(/the change returned undefined: missing `return`\?$/);
     expect(because).not.toContain("refused");
-    expect(markedLine).toContain("store.update");
+    expect(markedLine).toContain("kv.update");
   });
 
   test("reading a field that the request lacks is reported if the run fails", async () => {
     expect(await explainStarter("3a", ["{ message }", "{ number }"])).toMatchObject({
       headline: "broadcast has no `number`; it has `message`",
-      because: expect.stringMatching(/^It happened on line 7\. n0 never showed the number 0/),
+      because: expect.stringMatching(/^It happened on line 10\. n0 never showed the number 0/),
     });
   });
 
@@ -130,10 +160,7 @@ describe("an error or a slip in the code", () => {
   });
 
   test("a reply that is not an object is reported at its handler", async () => {
-    const bareValue = [
-      '{ value: await store.readOr("total", 0) }',
-      'await store.readOr("total", 0)',
-    ] as const;
+    const bareValue = ['{ value: await kv.readOr("total", 0) }', 'await kv.readOr("total", 0)'] as const;
     expect(await explainSolution("4", bareValue)).toMatchObject({
       note: expect.stringMatching(/^`read` returned \d+\. Return an object, or nothing$/),
       markedLine: expect.stringContaining("read("),
@@ -149,13 +176,13 @@ describe("an error or a slip in the code", () => {
     const { headline } = await explainStarter(
       "3c",
       ["export", `${helper}export`],
-      [/node\.send.*/, "greet(other);"],
+      [/node\.send.*/, "greet(neighbour);"],
     );
     expect(headline).toBe("`node` is only available inside `server`");
   });
 
   test("an rpc without await is reported at the rpc", async () => {
-    expect(await explainSolution("3c", ["await node.rpc", "node.rpc"])).toMatchObject({
+    expect(await explainSolution("3c", RETRY_WITH_AWAIT, ["await node.rpc", "node.rpc"])).toMatchObject({
       headline: "`catch` did not run: `await` is missing before `node.rpc`",
       markedLine: expect.stringContaining("node.rpc("),
     });
@@ -167,18 +194,21 @@ describe("an error or a slip in the code", () => {
     ["3b", "send", "{ message }", "pass (receiver, type, content)"],
     ["3b", "send", "broadcast.broadcast", "reject this broadcast: `message` must be present"],
     ["3b", "send", "broadcast.broadcast, { number: message }", "`message` must be present"],
-  ])("in step %s, node.%s(other, %s) is reported at the call", async (stepId, method, rest, text) => {
+  ])("in step %s, node.%s(neighbour, %s) is reported at the call", async (stepId, method, rest, text) => {
     expect(await explainSolution(stepId, ["broadcast.broadcast, { message }", rest])).toMatchObject({
       headline: expect.stringContaining(text),
-      markedLine: expect.stringContaining(`node.${method}(`),
+      markedLine: expect.stringContaining(`.${method}(`),
     });
   });
 
   test("a retry that forgets an argument is reported at the rpc", async () => {
-    const edit: Edit = ["catch {\n      tell(other, message)", "catch {\n      tell(other)"];
+    const edit: Edit = [
+      "=> sendUntilAcknowledged(neighbour, message)",
+      "=> sendUntilAcknowledged(neighbour)",
+    ];
     expect(await explainSolution("3c", edit)).toMatchObject({
       headline: "broadcast is sent without `message`. Did the function get it?",
-      markedLine: expect.stringContaining("node.rpc("),
+      markedLine: expect.stringContaining(".rpc("),
     });
   });
 });
@@ -203,7 +233,7 @@ describe("state outside of the module", () => {
   });
 
   test("on an imported object is detected", async () => {
-    const code = editStarter("3b", ["new Set()", "(broadcast.read.shared ??= new Set())"]);
+    const code = editStarter("3b", ["new Set<Json>()", "(broadcast.read.shared ??= new Set())"]);
     expect(await runStep("3b", code)).toMatchObject({
       kind: "stopped",
       headline: expect.stringContaining("no node had sent it a message yet"),
@@ -215,12 +245,20 @@ describe("the advice", () => {
   test.each<[step: string, right: string, wrong: string, advice: string]>([
     ["2", "`${node.id}-${count}`", "node.id", "Is the count part of the id?"],
     ["3b", "broadcast.broadcast", "broadcast", "such as `broadcast.broadcast`"],
-    ["3b", "send(other", "send(neighbours", "The destination must be one name, such as n1; it was n"],
+    ["3b", "send(neighbour", "send(neighbours", "The destination must be one name, such as n1; it was n"],
     ["3b", "{ message });", "message);", "Send an object such as { message }, not 0"],
-    ["3c", "node.rpc", "node.send", "node.send does not throw when a message is lost."],
-    ["3c", "{\n      tell(other, message);", "{ /* Again */", "Is catch empty?"],
-    ["3d", "if (node.peers", "if (!node.peers", "Is the check of src reversed?"],
-    ["3e", "tell(other, waiting);", "{ tell(other, waiting); waiting = []; }", "emptied inside the loop?"],
+    [
+      "3c",
+      "node.after(100, () => sendUntilAcknowledged(neighbour, message))",
+      "{ /* Again */ }",
+      "Is catch empty?",
+    ],
+    [
+      "3e",
+      "sendUntilAcknowledged(neighbour, batch);",
+      "{ sendUntilAcknowledged(neighbour, batch); batches.clear(); }",
+      "cleared inside the loop?",
+    ],
     ["4", "(total = 0) => total + delta", "delta", "the change must be a function"],
     ["4", "total = 0", "total", "A new key needs a default"],
   ])("in step %s names the slip from %j to %j", async (stepId, right, wrong, advice) => {
@@ -228,20 +266,31 @@ describe("the advice", () => {
     expect(`${headline} ${because}`).toContain(advice);
   });
 
-  test("for a half-finished 3d or 3e is to finish it", async () => {
-    const stopsForwarding: Edit = [
-      "seen.add(message);",
-      "seen.add(message);\nif (node.peers.includes(src)) return;",
-    ];
-    expect((await explainStarter("3d", stopsForwarding)).because).toContain("Loop over node.peers.");
-    const onlyCollects: Edit = [/for .*\[message\]\);/, "waiting.push(message);"];
-    expect(
-      (await explainStarter("3e", onlyCollects, ["const news", "let waiting = [];\nconst news"])).because,
-    ).toContain("Does node.every send the list yet?");
+  test.each([
+    ["await node.rpc", "node.send", "node.send does not throw when a message is lost."],
+    ["{\n      sendUntilAcknowledged(neighbour, message);", "{ /* Again */", "Is catch empty?"],
+  ])("for a retry with await names the slip from %j to %j", async (right, wrong, advice) => {
+    expect((await explainSolution("3c", RETRY_WITH_AWAIT, [right, wrong])).because).toContain(advice);
+  });
+
+  test.each([
+    ["node.peers.includes(src)", "Loop over node.peers."],
+    ["!node.peers.includes(src)", "Is the check of src reversed?"],
+  ])("for a half-finished full mesh that stops if %s is to finish it", async (condition, advice) => {
+    const stopsForwarding: Edit = ["seen.add(message);", `seen.add(message);\nif (${condition}) return;`];
+    expect((await explainStarter("3d", stopsForwarding)).because).toContain(advice);
+  });
+
+  test("for batches that are collected but never sent is to send them", async () => {
+    const { because } = await explainSolution("3e", [/for \(const \[neighbour, batch.*/, ""]);
+    expect(because).toContain("Does node.every send the list yet?");
   });
 
   test("notices a batch that is emptied while its retry still needs it", async () => {
-    const code = editSolution("3e", ["waiting = [];\n  });", "waiting.length = 0;\n  });"]);
+    const code = editSolution("3e", [
+      "batches.clear();",
+      "for (const batch of batches.values()) batch.length = 0;",
+    ]);
     expect((await explain("3c", code)).because).toContain(
       "Does a retry send the list that you have emptied since?",
     );
@@ -249,14 +298,14 @@ describe("the advice", () => {
 
   test("notices a check of seen that comes after the add", async () => {
     const lateCheck =
-      "seen.add(message);\nif (seen.has(message)) return;\nnode.send(neighbours[0], broadcast.broadcast, { message });";
+      "seen.add(message);\nif (seen.has(message)) return;\nnode.send(node.peers[0], broadcast.broadcast, { message });";
     const { because } = await explainStarter("3b", ["seen.add(message);", lateCheck]);
     expect(because).toContain("Does it check seen after adding the number?");
   });
 
   test("for a node that ignores its peers' messages is to keep their values", async () => {
     const { because } = await explainSolution("3c", [
-      "({ message }) {",
+      "({ message }, { src }) {",
       "({ message }, { src }) {\nif (node.peers.includes(src)) return;",
     ]);
     expect(because).toContain("Does it keep what other nodes send it?");

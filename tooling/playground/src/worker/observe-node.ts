@@ -21,7 +21,7 @@ export interface CodeObserver {
   onLine(node: Node, line: number): void;
   /** The loop on this line begins an iteration. */
   onLoopIteration(line: number): void;
-  /** A `catch` clause of the code received an error. */
+  /** A `catch` clause or callback of the code received an error. */
   onCaughtError(error: unknown): void;
   /** An error escaped from a handler, a hook or a timer, or the code logged it. */
   onUncaughtError(error: unknown): void;

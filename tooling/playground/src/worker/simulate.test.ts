@@ -1,5 +1,6 @@
 /** Whatever a node does, its run must end with a message and a line. */
 import { expect, test } from "vitest";
+import { FULL_MESH } from "../../test/expected-failures.ts";
 import { editSolution, runStep, runWorkspace } from "../../test/run-in-node.ts";
 import { prepareRun } from "../editor/prepare-run.ts";
 import { simulate } from "./simulate.ts";
@@ -76,12 +77,13 @@ export function server(node) {
 test("a storm caused by a throwing handler is explained by the error and the misspelt field", async () => {
   const code = editSolution(
     "3e",
-    ["({ numbers })", "({ number })"],
-    ["const number of numbers", "const each of number"],
+    ...FULL_MESH,
+    ["({ values }, ", "({ value: values }, "],
+    [/node\.after\(100, \(\) => (.*)\)\);/, "sendUntilAcknowledged(neighbour, values));"],
   );
   expect(await runStep("3e", code)).toMatchObject({
-    headline: "number is not iterable. news has no `number`; it has `numbers`",
-    line: 38,
+    headline: "values is not iterable. gossip has no `value`; it has `values`",
+    line: code.split("\n").findIndex((text) => text.includes("of values")) + 1,
   });
 });
 

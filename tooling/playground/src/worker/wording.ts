@@ -7,7 +7,7 @@ import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/histor
 import { CODE_PATTERNS } from "./code-patterns.ts";
 import type { SimulateRequest } from "./messages.ts";
 
-const USE_UPDATE = "Use store.update: it starts over if another node has written.";
+const USE_UPDATE = "Use the store’s update: it starts over if another node has written.";
 
 const JAVASCRIPT_WORDING: Overrides = {
   "advice-outcome-unknown": ({ f }) => `The client cannot tell whether the ${f} happened.`,
@@ -36,7 +36,7 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-maelstrom-misses-stale-reads": "",
 
   // Key-value stores
-  "advice-refresh-seq-kv": "Before reading, call store.sync().",
+  "advice-refresh-seq-kv": "Before reading, call the store’s sync().",
   "advice-adds-to-last-read": USE_UPDATE,
   "advice-cas-would-notice": USE_UPDATE,
 };
@@ -48,7 +48,7 @@ interface Slip {
 }
 
 const RETRY_SENDS_EMPTIED_LIST =
-  "Does a retry send the list that you have emptied since? Start a new list instead: waiting = [].";
+  "Does a retry send the list that you have emptied since? Start a new list instead.";
 
 /** If several slips override the same id, the first one wins. */
 const SLIPS: readonly Slip[] = [
@@ -88,7 +88,7 @@ const SLIPS: readonly Slip[] = [
     overrides: {
       "advice-tell-others": "Does node.every send the list yet?",
       "advice-resends-delivered-values":
-        "Is waiting replaced by a new list after sending? Does broadcast still call tell?",
+        "Does a new batch start after sending? Does broadcast still send each number by itself?",
     },
   },
   {
@@ -101,15 +101,15 @@ const SLIPS: readonly Slip[] = [
   {
     pattern: CODE_PATTERNS.hasEmptyCatch,
     overrides: {
-      "advice-resend": "Is catch empty? Call tell again in there.",
-      "advice-forward-only-new-values": "Is tell called again outside of catch?",
+      "advice-resend": "Is catch empty? Send the message again in there.",
+      "advice-forward-only-new-values": "Is the message sent again outside of catch?",
     },
   },
   {
     pattern: CODE_PATTERNS.resetsBatchInsideLoop,
     overrides: {
       "advice-send-to-all-neighbours":
-        "Is waiting emptied inside the loop? Then only the first peer gets the numbers.",
+        "Are the numbers cleared inside the loop? Then only the first receiver gets them.",
     },
   },
 ];

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { getStep, STEPS } from "../../src/lessons/steps.ts";
 import { encodeLink } from "../../src/workspace/share-link.ts";
 import { createWorkspace } from "../../src/workspace/workspace.ts";
-import { STARTER_FAILURES, WRONG_SOLUTIONS } from "../expected-failures.ts";
+import { AWAIT_WITHOUT_CATCH, STARTER_FAILURES, WRONG_SOLUTIONS } from "../expected-failures.ts";
 import { type PageServer, servePage } from "../page.ts";
 import { type Edit, editSolution, editStarter } from "../run-in-node.ts";
 import { ENGINES, type Tab } from "./tab.ts";
@@ -45,7 +45,7 @@ const SLIPS: readonly Slip[] = [
     step: "4",
     edit: ["async add(", "add("],
     message: "`await` works only in a function that is marked `async`",
-    line: "await store.update",
+    line: "await kv.update",
   },
   {
     slip: "a name that is declared twice",
@@ -57,7 +57,7 @@ const SLIPS: readonly Slip[] = [
   {
     slip: "a list as the destination",
     step: "3b",
-    edit: ["send(other", "send(neighbours"],
+    edit: ["send(neighbour", "send(neighbours"],
     message: "The destination must be one name",
     line: "send(neighbours",
   },
@@ -70,7 +70,7 @@ const SLIPS: readonly Slip[] = [
   },
   {
     slip: "a rejected promise that nothing catches",
-    step: "1",
+    step: "2",
     edit: ["return {", 'Promise.reject(new Error("lost"));\nreturn {'],
     message: "Unhandled rejected promise: lost",
     line: "Promise.reject",
@@ -78,10 +78,7 @@ const SLIPS: readonly Slip[] = [
   {
     slip: "an rpc whose timeout nothing catches",
     step: "3c",
-    edit: [
-      /try \{[\s\S]*?tell\(other, message\);\s*\}/,
-      "await node.rpc(other, broadcast.broadcast, { message });",
-    ],
+    edit: AWAIT_WITHOUT_CATCH,
     message: "nothing caught the error",
     line: "node.rpc(",
   },

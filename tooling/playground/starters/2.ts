@@ -1,6 +1,6 @@
-import { uniqueIds } from "@gossip-glomers/protocol";
+import { type Node, uniqueIds } from "@gossip-glomers/protocol";
 
-export function server(node) {
+export function server(node: Node): void {
   let count = 0;
 
   node.serve(uniqueIds, {

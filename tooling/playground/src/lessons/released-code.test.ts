@@ -1,0 +1,32 @@
+/** Links of earlier releases hold JavaScript, and must get the verdicts that they got then. */
+import { expect, test } from "vitest";
+import { RELEASED_LINKS } from "../../test/released-links.ts";
+import { assertFinished, runWorkspace } from "../../test/run-in-node.ts";
+import type { FinishedRun } from "../worker/messages.ts";
+import { loadWorkspace } from "../workspace/workspace.ts";
+import { describeFailure } from "./grading.ts";
+
+async function runLink(link: string): Promise<FinishedRun> {
+  const workspace = await loadWorkspace(link);
+  expect(workspace.code).toContain("export function server(node) {");
+  const response = await runWorkspace(workspace);
+  assertFinished(response);
+  return response;
+}
+
+test("the starter code of 3c fails at the line that sends, and the remedy is not given away", async () => {
+  const response = await runLink(RELEASED_LINKS.starterOf3c);
+  expect(describeFailure(response)).toMatch(/^n0 and n3 never heard of/);
+  expect(response.blame?.line).toBe(8);
+  expect(response.data.findings[0]?.story.because).not.toContain("until a reply");
+});
+
+test("the solution of 3c passes", async () => {
+  expect(describeFailure(await runLink(RELEASED_LINKS.solutionOf3c))).toBeNull();
+});
+
+test("the starter code of 5c still does not beat 5b", async () => {
+  expect(describeFailure(await runLink(RELEASED_LINKS.starterOf5c))).toBe(
+    "2.86 messages per operation; you need less than the 2.86 of step 5b.",
+  );
+});

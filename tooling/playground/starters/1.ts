@@ -1,0 +1,9 @@
+import { echo, type Node } from "@gossip-glomers/protocol";
+
+export function server(node: Node): void {
+  node.serve(echo, {
+    echo(request) {
+      return { echo: "hello" };
+    },
+  });
+}
