@@ -24,7 +24,7 @@ const SLIPS: readonly Slip[] = [
     step: "4",
     edit: [/import \{ seqKv \}.*/, ""],
     message: 'seqKv is not defined: import it from "@gossip-glomers/kv-client"',
-    line: "seqKv(node)",
+    line: "seqKv<number>(node)",
   },
   {
     slip: "a misspelt variable",
