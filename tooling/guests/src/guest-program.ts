@@ -9,6 +9,7 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readHead } from "./files.ts";
 import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
+import type { MainModule } from "./javascript/build/resolve.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
 
 /**
@@ -53,6 +54,12 @@ async function buildGo(path: string, args: readonly string[], options: BuildOpti
   const { notices, ...program } = await buildGoProgram(path, args, instrumenter, options.directory);
   for (const notice of notices) options.notify(notice);
   return { language: "go", ...program };
+}
+
+/** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */
+export async function findMainModule(folder: string): Promise<MainModule | null> {
+  const { resolveMainModule } = await import("./javascript/build/resolve.ts");
+  return resolveMainModule(folder);
 }
 
 /** Lists the folders and files in which an edit can change a Go program. */

@@ -4,6 +4,7 @@ export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
 export {
   buildGuestProgram,
+  findMainModule,
   isJavaScriptProgram,
   listGoWatchPaths,
   mayBeJavaScript,

@@ -1,6 +1,7 @@
 /** Connects the commands to the real process: its arguments, streams, signals, files and randomness. */
 
 import { realpathSync } from "node:fs";
+import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
 import manifest from "../package.json" with { type: "json" };
 import { RUNNER_FLAG } from "./child/protocol.ts";
@@ -9,6 +10,7 @@ import { detectCliName, setCliName } from "./cli/cli-name.ts";
 import type { Context } from "./cli/context.ts";
 import { type ExitCode, exitCode } from "./cli/exit-code.ts";
 import { createProcessOutput } from "./cli/process-output.ts";
+import { selectInTerminal } from "./cli/select.ts";
 import { readInputFile } from "./files.ts";
 import type { ResultReporter } from "./result/reporter.ts";
 import { runAndReport } from "./result/run-and-report.ts";
@@ -22,6 +24,7 @@ const interruption = new Interruption(forceExit);
 const isRunner = process.argv[2] === RUNNER_FLAG && process.send !== undefined;
 const processArgs = process.argv.slice(isRunner ? 3 : 2);
 const [argv, programArgs] = splitAtTerminator(processArgs);
+const canAsk = process.stdout.isTTY && !isRunner && !argv.includes("--json") && isatty(0);
 const context: Context = {
   output,
   interruption,
@@ -34,6 +37,7 @@ const context: Context = {
   installDirectory: fileURLToPath(new URL(".", import.meta.url)),
   drawSeed,
   readFile: readInputFile,
+  ...(canAsk && { select: (question, choices) => selectInTerminal(question, choices, forceExit) }),
 };
 
 setCliName(detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""));

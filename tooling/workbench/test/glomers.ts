@@ -154,6 +154,15 @@ export function glomersInstalledIn(
   return runInProcess({ installDirectory }, directory, args);
 }
 
+/** Runs `glomers` in this process, with a user who answers its menus. */
+export function glomersAnswering(
+  select: Context["select"],
+  directory: string,
+  ...args: readonly string[]
+): Promise<CliResult> {
+  return runInProcess({ select }, directory, args);
+}
+
 async function runInProcess(
   overrides: Partial<Context>,
   directory: string,

@@ -67,8 +67,8 @@ it("stays with a program that is named by a flag for the next part of its challe
 
 it.each(languageNames)("finds a node in %s, and tells its language from its program", async (language) => {
   const folder = await create(language, "--lang", language, "--empty");
-  const node = findPrograms(folder).main;
-  expect(identifyProgram(join(folder, node?.subject.file ?? ""))).toEqual({ language, folder });
+  const node = findPrograms(folder).candidates.find(({ isNode }) => isNode);
+  expect(identifyProgram(join(folder, node?.launch.start.file ?? ""))).toEqual({ language, folder });
   expect(readFileSync(join(folder, "README.md"), "utf8")).toContain("glomers challenges 1 --watch");
 });
 

@@ -1,11 +1,12 @@
 /** The commands test the user's program or say how to name it. They never let our solutions pass in its place. */
-import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it, onTestFinished } from "vitest";
 import {
   fixture,
   glomers,
+  glomersAnswering,
   glomersInChild,
   glomersInstalledIn,
   glomersWithEnv,
@@ -50,16 +51,39 @@ describe("in a folder with code, challenges", () => {
     expect([code, out]).toEqual([254, ""]);
   });
 
-  it("lists several nodes by how well their names fit, and its first command runs", async () => {
+  it("lists the nodes that are level, and its first command runs", async () => {
     const path = createProject({
       "node.mjs": LIBRARY,
       "counter.mjs": writeEcho("0"),
-      "echo.mjs": writeEcho("echo"),
+      "echo-one.mjs": writeEcho("echo"),
+      "echo-two.mjs": writeEcho("0"),
     });
-    const { err } = await glomers(path, "challenges", "1", "--official");
-    const [first = ""] = err.match(/(?<=^ {2}glomers ).*/gm) ?? [];
-    expect(first).toBe("challenges 1 --official --module echo.mjs");
+    const { code, err } = await glomers(path, "challenges", "1", "--official");
+    const [first = "", second] = err.match(/(?<=^ {2}glomers ).*/gm) ?? [];
+    expect([code, first, second]).toEqual([
+      254,
+      "challenges 1 --official --module echo-one.mjs",
+      "challenges 1 --official --module echo-two.mjs",
+    ]);
     expect((await glomers(path, ...splitShellWords(first))).code).toBe(0);
+  });
+
+  it("lets a person choose between level nodes, and does not ask again", async () => {
+    const path = createProject({
+      "node.mjs": LIBRARY,
+      "echo-one.mjs": writeEcho("0"),
+      "echo-two.mjs": writeEcho("echo"),
+    });
+    const menus: (readonly string[])[] = [];
+    async function select(_: string, choices: readonly string[]): Promise<number> {
+      menus.push(choices);
+      return choices.findIndex((choice) => choice.includes("echo-two.mjs"));
+    }
+    expect((await glomersAnswering(select, path, "challenges", "1")).code).toBe(0);
+    expect((await glomersAnswering(select, path, "challenges", "1")).out).toContain(
+      "echo-two.mjs   (remembered",
+    );
+    expect(menus).toHaveLength(1);
   });
 
   it("fails a wrong node, and names it in the terminal, in JSON and in JUnit", async () => {
@@ -70,21 +94,125 @@ describe("in a folder with code, challenges", () => {
     expect(readFileSync(join(path, "junit.xml"), "utf8")).toContain("Program: bin.mjs");
     expect(code).toBe(1);
     expect((await glomers(path, "challenges", "1")).out).toMatch(
-      /^Program {2}--module bin\.mjs {3}\(a guess/,
+      /^Program {2}--module bin\.mjs {3}\(the only program here\)/,
     );
   });
 
-  it("says that a file was a guess if it does not start as a node, and offers the others", async () => {
-    const path = createProject({ "node.mjs": LIBRARY, "run.py": 'print("init_ok")' });
+  it("fails no challenge if its guess does not start as a node, and offers the others", async () => {
+    const path = createProject({ "echo.mjs": LIBRARY, "run.py": 'print("init_ok")' });
     const { code, out } = await glomers(path, "challenges", "1");
-    expect(out).toMatch(/^node\.mjs was only a guess.*\n {2}glomers challenges 1 --bin 'python3 run\.py'$/m);
-    expect(code).toBe(1);
+    expect(out).toMatch(/^echo\.mjs was only a guess.*\n {2}glomers challenges 1 --bin 'python3 run\.py'$/m);
+    expect(code).toBe(254);
+    expect(JSON.parse((await glomers(path, "challenges", "1", "--json")).out).tests).toMatchObject([
+      { verdict: "error" },
+    ]);
+  });
+
+  it("says where arguments go, if its guess reads them and exits", async () => {
+    const path = createProject({ "echo.mjs": `${LIBRARY}\nserve({}[process.argv[2]].answer);` });
+    const { code, out } = await glomers(path, "challenges", "1");
+    expect(out).toContain("\n  glomers challenges 1 --module echo.mjs -- ARGUMENTS\n");
+    expect(code).toBe(254);
+  });
+
+  it("runs its guess as a process, if that uses what virtual time lacks", async () => {
+    const program = `import { execSync } from "node:child_process";\n${writeEcho('execSync("echo wrong", { encoding: "utf8" })')}`;
+    const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": program });
+    const { code, out } = await glomers(path, "challenges", "1", "--json");
+    const [test, ...others] = JSON.parse(out).tests;
+    expect(test).toMatchObject({ verdict: "failed", program: { kind: "bin", name: "node echo.mjs" } });
+    expect(test.findings[0].headline).toContain("wrong");
+    expect([code, others]).toEqual([1, []]);
   });
 
   it("never starts a script that shows no sign of being a node", async () => {
     const path = createProject({ "deploy.py": 'open("deployed", "w")' });
     expect((await glomers(path, "challenges", "1")).code).toBe(254);
     expect(existsSync(join(path, "deployed"))).toBe(false);
+  });
+});
+
+describe("challenges without rows", () => {
+  const repository = {
+    "node.mjs": LIBRARY,
+    "echo.mjs": writeEcho("echo"),
+    "unique-ids.mjs": 'import { serve } from "./node.mjs"; serve(() => ({ id: 1 }));',
+    "3a.mjs": `import { serve } from "./node.mjs"; const messages = [];
+      serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
+  };
+  const table = /^1 +--module echo\.mjs +by its name\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–6c +none$/m;
+
+  it("prints the table, runs every part that has a program, and ends with the verdicts and the first failure", async () => {
+    const { code, out } = await glomers(createProject(repository), "challenges", "--seed", "1");
+    expect(out).toMatch(table);
+    expect(out).toMatch(/^Passed +1 3a\nFailed +2\nNo program +3b 3c .*\n\nChallenge 2 failed/m);
+    expect(out).toMatch(/^Again +glomers challenges 2 --seed 1\n$/m);
+    expect(code).toBe(1);
+  });
+
+  it("with --list prints the table, and runs nothing", async () => {
+    const path = createProject(repository);
+    expect((await glomers(path, "challenges", "--list")).out).toMatch(table);
+    expect(existsSync(join(path, "store"))).toBe(false);
+  });
+
+  it("runs the clear parts, asks for the others, and does not exit with 0", async () => {
+    const path = createProject({
+      "node.mjs": LIBRARY,
+      "echo.mjs": writeEcho("echo"),
+      "counter-a.py": '"init_ok"',
+      "counter-b.py": '"init_ok"',
+    });
+    const { code, out } = await glomers(path, "challenges");
+    expect(out).toMatch(
+      /^Passed +1\nNot chosen +4\n.*\nWhich program solves challenge 4\?\n {2}glomers challenges 4 --bin/m,
+    );
+    expect(code).toBe(254);
+  });
+
+  it("goes on after a program that does not compile", async () => {
+    const path = createProject({
+      ...repository,
+      "unique-ids.mjs": 'import "./node.mjs"; import "./missing.mjs";',
+    });
+    const { code, out } = await glomers(path, "challenges");
+    expect(out).toMatch(/missing\.mjs.*^Passed +1 3a\nNot started +2$/ms);
+    expect(code).toBe(254);
+  });
+});
+
+describe("the commands in a repository's files", () => {
+  const commands = [
+    "maelstrom test -w echo --bin echo.mjs; touch ran",
+    "maelstrom test -w echo --bin $(touch ran)",
+    "maelstrom test -w echo --bin `touch ran`",
+    "maelstrom test -w echo --bin 'x; touch ran'",
+    "maelstrom test -w echo --bin echo.mjs -- '$(touch ran)'",
+    "maelstrom test -w broadcast --bin ran",
+    "maelstrom test -w kafka --bin ./touch.sh",
+  ];
+
+  it.each([
+    ["README.md", commands.join("\n")],
+    ["Makefile", `X := $(shell touch ran)\nran:\n\ttouch ran\n\t${commands.join("\n\t")} $(X)`],
+  ])("are read from a %s, and never run", async (name, text) => {
+    const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo"), [name]: text });
+    writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });
+    const { out } = await glomers(path, "challenges");
+    expect(out).toMatch(new RegExp(`^1 +--module echo\\.mjs +as in ${name}:\\d+$.*^Passed +1$`, "ms"));
+    expect(existsSync(join(path, "ran"))).toBe(false);
+  });
+
+  it("give a build its words without a shell", async () => {
+    const path = createProject({
+      "$(touch ran)/pom.xml": "",
+      "$(touch ran)/mvnw": '#!/bin/sh\necho "parent $PPID, last $6"; exit 1',
+      "$(touch ran)/Echo.java": 'class Echo { void main() { "echo_ok" } }',
+    });
+    chmodSync(join(path, "$(touch ran)/mvnw"), 0o755);
+    const { out, err } = await glomers(path, "challenges", "1");
+    expect(out).toContain("built with ./$(touch ran)/mvnw");
+    expect(err).toContain(`parent ${process.pid}, last $(touch ran)`);
   });
 });
 

@@ -8,6 +8,13 @@ export class InvalidValue extends Error {
   override readonly name: string = "InvalidValue";
 }
 
+/** The program uses what virtual time lacks, and may work as a process. It is thrown, or is an error's cause. */
+export class NeedsRealTime extends InvalidValue {}
+
+export function needsRealTime(error: unknown): boolean {
+  return error instanceof NeedsRealTime || (error instanceof Error && error.cause instanceof NeedsRealTime);
+}
+
 /** Parses a finite decimal number that satisfies `isValid`. Unlike `parseInt`, it rejects "5x". */
 export function numberThat(isValid: (value: number) => boolean, message: string): Parse<number> {
   return (text) => {

@@ -35,6 +35,8 @@ interface CrashedOutcome extends RecordedRun {
   readonly isNodesFault?: boolean;
   /** Whether a node could not be set up. Such a run has ended by itself, so it is safe to repeat. */
   readonly hasSetupFailed?: boolean;
+  /** Whether a node used what virtual time lacks. */
+  readonly needsRealTime?: boolean;
 }
 
 /** A judged run, with everything that reports and tests need. */

@@ -12,6 +12,7 @@ import { type DatumRecord, keyword, runOfEvents, type TraceEvent } from "@gossip
 import { runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import { buildTestCommand } from "../options/command-line.ts";
+import { needsRealTime } from "../options/parsers.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
 import { explainCrash, identifyCrash, mayBeSlowStart } from "./crash-reason.ts";
@@ -29,6 +30,7 @@ interface Crash {
   readonly signature?: string;
   readonly isNodesFault: boolean;
   readonly hasSetupFailed?: boolean;
+  readonly needsRealTime?: boolean;
 }
 
 /** What a simulation leaves behind. It can be judged in another thread. */
@@ -99,6 +101,7 @@ export async function streamRun(
           signature: identifyCrash(error, run),
           isNodesFault: !mayBeSlowStart(error, run),
           hasSetupFailed: error instanceof SetupError,
+          needsRealTime: needsRealTime(error),
         },
         stopReason: null,
       };

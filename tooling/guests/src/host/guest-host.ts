@@ -1,4 +1,5 @@
 /** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
+import { NeedsRealTime } from "@gossip-glomers/engine/data";
 import {
   type ClockSkew,
   type LostWrite,
@@ -296,7 +297,15 @@ class GuestNode implements HostedNode, GuestSystem {
   }
 
   abortRun(problem: string): never {
-    const abort = this.#abort ?? new RunAborted(`${this.name} ${problem}`);
+    return this.#abortWith(new RunAborted(`${this.name} ${problem}`));
+  }
+
+  abortUnsupported(problem: string): never {
+    return this.#abortWith(new RunAborted(`${this.name} ${problem}`, { cause: new NeedsRealTime(problem) }));
+  }
+
+  #abortWith(error: RunAborted): never {
+    const abort = this.#abort ?? error;
     this.#abort = abort;
     this.#state = "ended";
     // The program may catch what is thrown below, or be in a microtask. It cannot intercept this event.

@@ -51,6 +51,8 @@ export interface GuestSystem {
    * @throws {RunAborted} always
    */
   abortRun(problem: string): never;
+  /** Like `abortRun`, for a node that does what only a real process can. */
+  abortUnsupported(problem: string): never;
 }
 
 /** One process of a program. */

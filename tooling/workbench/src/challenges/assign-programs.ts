@@ -1,20 +1,19 @@
-/** Decides which program `glomers challenges` runs on each row, or that it runs the solutions. */
-import { relative, sep } from "node:path";
+/** Makes the table from row to program for `glomers challenges`, or decides that it runs the solutions. */
 import { CHALLENGES, type Challenge, OptionError } from "@gossip-glomers/engine";
-import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
+import { type Command, createNoChoiceError, pickProgram } from "../subject/ask-for-program.ts";
 import {
   type ChosenProgram,
   chooseProgram,
-  createNoChoiceError,
   type NoChoice,
   type ProgramFlags,
 } from "../subject/choose-program.ts";
+import { formatSubject } from "../subject/describe-program.ts";
+import { rankPrograms } from "../subject/discovery/rank-programs.ts";
 import { Folder } from "../subject/folder.ts";
-import { describeProgram } from "../subject/prepare-program.ts";
 import { getGoal } from "./challenge-options.ts";
 import { findTemplateLanguage } from "./folder-node.ts";
-import { findWorkspace } from "./solutions.ts";
+import { isInWorkspace } from "./solutions.ts";
 
 export interface ProgramRequest {
   readonly flags: ProgramFlags;
@@ -27,35 +26,93 @@ export interface ProgramRequest {
   readonly list: boolean;
 }
 
+/** The choice for each row, in the order of the challenges. */
+export type ProgramTable = ReadonlyMap<Challenge, ChosenProgram | NoChoice>;
+
 export interface Assignment {
   readonly program: ChosenProgram;
   readonly rows: readonly Challenge[];
 }
 
 /**
- * Returns the user's programs with their rows. An empty list selects the solutions.
+ * Returns null if the solutions are meant.
  *
- * @throws {OptionError} if the folder has code, but it is not clear which program is meant
+ * @throws {OptionError} if a row that was asked for has no program, or if no row has one
  */
-export function assignPrograms(request: ProgramRequest, context: Context): readonly Assignment[] {
+export async function createProgramTable(
+  request: ProgramRequest,
+  context: Context,
+): Promise<ProgramTable | null> {
+  const { flags, hasRows, list } = request;
   const folder = new Folder(context);
   const rows = CHALLENGES.filter(({ id }) => request.ownIds.includes(id));
-  if (request.flags.named === null && meansSolutions(request, rows, folder, context.directory)) return [];
-  if (!request.hasRows && !request.list) {
-    throw new OptionError(
-      `Which challenge does your program solve? Name its rows: ${getCliName()} challenges 3d\n` +
-        "Or add --solutions to run those that come with glomers.",
+  if (flags.named === null && meansSolutions(request, rows, folder, context.directory)) return null;
+  const table = chooseForRows(rows, request, folder);
+  if (list) return table;
+
+  const answers = new Map<string, ChosenProgram | null>();
+  for (const [row, choice] of table) {
+    if ("subject" in choice || (!hasRows && choice.contenders.length === 0)) continue;
+    // The parts of a challenge often have the same contenders, and the user is asked only once.
+    const key = identifyQuestion(row, choice);
+    if (!answers.has(key))
+      answers.set(
+        key,
+        await pickProgram(`Which program solves challenge ${row.id}?`, choice, flags, context),
+      );
+    const picked = answers.get(key) ?? null;
+    if (picked !== null) table.set(row, picked);
+    else if (hasRows) throw createUnassignedError(row, choice, context);
+  }
+  if (listAssignments(table).length > 0) return table;
+  const [[row, choice] = []] = [...listOpenQuestions(table), ...listUnassigned(table)];
+  if (row === undefined || choice === undefined) return table;
+  throw createUnassignedError(row, choice, context);
+}
+
+/** Without rows, a program is not tried on challenges of which its code and its name know nothing. */
+export function chooseForRows(
+  rows: readonly Challenge[],
+  { flags, hasRows }: Pick<ProgramRequest, "flags" | "hasRows">,
+  folder: Folder,
+): Map<Challenge, ChosenProgram | NoChoice> {
+  const table = new Map<Challenge, ChosenProgram | NoChoice>();
+  for (const row of rows) {
+    const choice = chooseProgram(flags, getGoal(row), folder);
+    const isUnfounded = !hasRows && "subject" in choice && choice.guess?.evidence === null;
+    table.set(
+      row,
+      isUnfounded ? { ranked: rankPrograms(folder.contents, getGoal(row)), contenders: [] } : choice,
     );
   }
+  return table;
+}
+
+/** Groups the rows by their program. */
+export function listAssignments(table: ProgramTable): readonly Assignment[] {
   const assignments = new Map<string, Assignment>();
-  for (const row of rows) {
-    const choice = chooseProgram(request.flags, getGoal(row), folder);
-    if ("subject" in choice) {
-      const key = describeProgram(choice);
-      assignments.set(key, { program: choice, rows: [...(assignments.get(key)?.rows ?? []), row] });
-    } else if (!request.list) throw createUnassignedError(row, choice, rows, context);
+  for (const [row, choice] of table) {
+    if (!("subject" in choice)) continue;
+    const key = `${choice.origin} ${formatSubject(choice.subject)}`;
+    const { program = choice, rows = [] } = assignments.get(key) ?? {};
+    assignments.set(key, { program, rows: [...rows, row] });
   }
   return [...assignments.values()];
+}
+
+type Question = readonly [row: Challenge, choice: NoChoice];
+
+export function listUnassigned(table: ProgramTable): readonly Question[] {
+  return [...table].flatMap(([row, choice]) => ("subject" in choice ? [] : [[row, choice] as const]));
+}
+
+/** Returns the rows that do have a program, although it is not clear which. */
+export function listOpenQuestions(table: ProgramTable): readonly Question[] {
+  return listUnassigned(table).filter(([, { contenders }]) => contenders.length > 0);
+}
+
+export function identifyQuestion({ challenge }: Challenge, { contenders }: NoChoice): string {
+  return JSON.stringify([challenge, contenders.map(({ candidate, args }) => [candidate.entry, args])]);
 }
 
 /** A pass of our solutions must not be taken for the user's, so they run only where no other program is meant. */
@@ -73,36 +130,23 @@ function meansSolutions(
   );
   if (isRemembered && (hasRows || list)) return false;
   if (virtual || isInWorkspace(directory)) return true;
-  const { hasCode, candidates } = folder.contents;
-  return hasRows ? !hasCode : !isRemembered && !candidates.some(({ isNode }) => isNode);
+  return hasRows ? !folder.contents.hasCode : !isRemembered && !folder.contents.hasNodeCode;
 }
 
-/** A learner's folder may be inside our clone too, but not in one of its own folders. */
-function isInWorkspace(directory: string): boolean {
-  const root = findWorkspace(directory);
-  return root !== null && ["", "packages", "tooling"].includes(relative(root, directory).split(sep)[0] ?? "");
-}
-
-/** The suggested commands run only this row, because the others may have programs of their own. */
-function createUnassignedError(
-  row: Challenge,
-  choice: NoChoice,
-  rows: readonly Challenge[],
-  context: Context,
-): OptionError {
-  const names = rows.flatMap(({ id, challenge }) => [id, challenge, String(Number.parseInt(id, 10))]);
-  const isRowName = (word: string, index: number): boolean =>
-    names.includes(word) && !/^--(jobs|seed|store|build)$/.test(context.argv[index - 1] ?? "");
-  const [command = "", ...options] = context.argv.filter((word, index) => !isRowName(word, index));
-  const { message } = createNoChoiceError(
-    `Which program solves challenge ${row.id}? Nothing was tested.`,
-    choice,
-    {
-      argv: [command, row.id, ...options],
-      programArgs: context.programArgs,
-    },
-  );
+function createUnassignedError(row: Challenge, choice: NoChoice, context: Context): OptionError {
+  const problem = `Which program solves challenge ${row.id}? Nothing was tested.`;
+  const { message } = createNoChoiceError(problem, choice, narrowCommand(row, context));
   return new OptionError(
     `${message}\nYour choice is remembered for this folder. --solutions runs those that come with glomers.`,
   );
+}
+
+/** Returns the current command for this row alone, because the others may have programs of their own. */
+export function narrowCommand(row: Challenge, { argv, programArgs }: Command): Command {
+  const names = CHALLENGES.flatMap(({ id, challenge }) => [id, challenge, String(Number.parseInt(id, 10))]);
+  const isRowName = (word: string, index: number): boolean =>
+    names.includes(word) &&
+    !/^--(jobs|seed|store|build|preempt|junit|bin|module)$/.test(argv[index - 1] ?? "");
+  const [command = "", ...options] = argv.filter((word, index) => !isRowName(word, index));
+  return { argv: [command, row.id, ...options], programArgs };
 }

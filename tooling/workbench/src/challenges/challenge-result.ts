@@ -16,6 +16,7 @@ import {
 import type { DatumRecord, Run } from "@gossip-glomers/history";
 import type { RelatedLine } from "@gossip-glomers/report/terminal";
 import type { Result } from "../result/result.ts";
+import type { FalseStart } from "../subject/wrong-guess.ts";
 
 /**
  * The result of the run that decided a challenge: a hard run that failed, or else the official one. It must
@@ -33,6 +34,8 @@ export interface ChallengeResult extends Result {
   readonly machineLoad: MachineLoad | null;
   /** Whether the run proves a bug that no load on the machine can explain, such as a crash. */
   readonly isNodesFault: boolean;
+  /** Set if the program was our guess, and has not run as a node. */
+  readonly falseStart: FalseStart | null;
   /** The explanation of a failure. Empty if the challenge passed. */
   readonly text: string;
   /** The last lines about a failure. Null on Maelstrom. */
@@ -63,6 +66,7 @@ export const EMPTY_RESULT: ChallengeResult = {
   metrics: [],
   machineLoad: null,
   isNodesFault: false,
+  falseStart: null,
   text: "",
   conclusion: null,
   pageUrl: null,

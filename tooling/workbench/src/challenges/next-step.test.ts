@@ -13,7 +13,9 @@ function planAfter(id: string) {
   const row = CHALLENGES.find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`there is no row ${id}`);
   const context = { directory, entryPoint: "", env: {}, output: createRecordedOutput() };
-  return planNextStep(row, join(directory, "old.mjs"), ["--module", "old.mjs"], context);
+  const options = { kind: "module", file: "old.mjs", args: [] } as const;
+  const program = { options, origin: "named", file: join(directory, "old.mjs") } as const;
+  return planNextStep(row, program, { store: [], args: [] }, context);
 }
 
 it.each([
@@ -26,7 +28,13 @@ it.each([
 it("a pass leads to the folder's own program for the next row, if one is named after it", () => {
   writeFileSync(join(directory, "3d.mjs"), '"init_ok"');
   expect(planAfter("3b").command).toBe("glomers challenges 3c --module old.mjs");
-  expect(planAfter("3c").command).toBe("glomers challenges 3d --module 3d.mjs");
+  expect(planAfter("3c").command).toBe("glomers challenges 3d");
+});
+
+it("a pass leads to a program that handles the next challenge, and not to a new template", () => {
+  writeFileSync(join(directory, "old.mjs"), '"echo_ok"; "generate_ok"');
+  onTestFinished(() => rmSync(join(directory, "old.mjs")));
+  expect(planAfter("1").command).toBe("glomers challenges 2");
 });
 
 it.each(["@gossip-glomers/protocol", "glomers"])("a pass of a node on %s leads to the library", (name) => {

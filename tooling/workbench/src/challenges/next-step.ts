@@ -3,9 +3,12 @@ import { dirname, join, relative, resolve } from "node:path";
 import { CHALLENGES, type Challenge, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import { detectCliName, getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import { findPrograms, rankCandidates } from "../subject/discovery/find-programs.ts";
+import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../subject/choose-program.ts";
+import { Folder } from "../subject/folder.ts";
+import { findRepository } from "../subject/project-files.ts";
 import { getGoal, getWorkload } from "./challenge-options.ts";
 import { findTemplateLanguage, identifyProgram } from "./folder-node.ts";
+import { isInWorkspace } from "./solutions.ts";
 
 type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">;
 
@@ -54,14 +57,21 @@ export interface NextStep {
   readonly command: string | null;
 }
 
-/**
- * @param program - the absolute path of the program that has passed
- * @param programWords - the words of the command line that name it and its store; empty in its own folder
- */
+/** The words of the command line that the next command repeats. */
+export interface SharedWords {
+  /** `--store` with its value, unless it is the default. */
+  readonly store: readonly string[];
+  /** The arguments after `--`. */
+  readonly args: readonly string[];
+}
+
+/** A program that has passed, with its absolute path. */
+type PassedProgram = Pick<ChosenProgram, "options" | "origin"> & { readonly file: string };
+
 export function planNextStep(
   passed: Challenge,
-  program: string,
-  programWords: readonly string[],
+  program: PassedProgram,
+  shared: SharedWords,
   context: Surroundings,
 ): NextStep {
   const officialId = passed.id.replace("+f", "");
@@ -73,32 +83,55 @@ export function planNextStep(
     lines.push(`It uses the service ${service}. To see its JSON: ${getCliName()} workloads ${service}`);
   }
   const text = lines.join("\n");
-  const isSameWorkload = getWorkload(next) === getWorkload(passed);
-  const nextWords = findNamedProgram(next, isSameWorkload, context) ?? (isSameWorkload ? programWords : null);
-  if (nextWords === null) return { text, command: buildStartCommand(next, program, context) };
-  const words = nextWords.map((word) => ` ${shellQuote(word)}`).join("");
-  return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${words}` };
+  const words = listNextWords(passed, next, program, shared, context);
+  if (words === null) return { text, command: buildStartCommand(next, program.file, context) };
+  const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
+  return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
 }
 
-/** Returns the options for a node in this folder whose name says that it solves the row, or null if there is none. */
-function findNamedProgram(
-  row: Challenge,
-  isSameWorkload: boolean,
-  { directory }: Surroundings,
+/** Returns the options of the next row's command, or null if this folder has no program for it. */
+function listNextWords(
+  passed: Challenge,
+  next: Challenge,
+  { options, origin }: PassedProgram,
+  { store, args }: SharedWords,
+  context: Surroundings,
 ): readonly string[] | null {
-  const nodes = findPrograms(directory).candidates.filter(({ isNode }) => isNode);
-  const [best] = rankCandidates(nodes, getGoal(row));
-  const isNamed = best?.fit === "this part" || (best?.fit === "this challenge" && !isSameWorkload);
-  return isNamed ? toSubjectArguments(best.subject) : null;
+  const own = findOwnProgram(next, context);
+  const isSameProgram = own !== null && own !== "unclear" && own.options.file === options.file;
+  const isSameWorkload = getWorkload(next) === getWorkload(passed);
+  if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
+  const needsOptions = origin === "named" || own === null;
+  const finalArgs = needsOptions ? options.args : args;
+  return [
+    ...(needsOptions ? toSubjectArguments(options) : []),
+    ...store,
+    ...(finalArgs.length > 0 ? ["--", ...finalArgs] : []),
+  ];
+}
+
+/** Returns what `glomers challenges` would run on a row in a folder, if anything speaks for that program. */
+function findOwnProgram(
+  row: Challenge,
+  place: Pick<Context, "directory" | "env">,
+): ChosenProgram | "unclear" | null {
+  if (isInWorkspace(place.directory)) return null;
+  const choice = chooseProgram(NO_FLAGS, getGoal(row), new Folder(place));
+  if (!("subject" in choice)) return choice.contenders.length > 0 ? "unclear" : null;
+  return choice.guess?.evidence === null ? null : choice;
 }
 
 /** Another workload needs a new node, which goes beside the old one. */
 function buildStartCommand(row: Challenge, program: string, context: Surroundings): string {
   const { language, folder: oldFolder } = identifyProgram(program);
-  if (language === null) return `${getCliName()} challenges ${row.id} --bin YOUR_PROGRAM`;
   const path = join(oldFolder === null ? context.directory : dirname(oldFolder), row.challenge);
   const folder = relative(context.directory, path) || ".";
   if (findTemplateLanguage(path) !== null) return buildLoopCommand(row, folder, context);
+  const repository = findRepository(context.directory);
+  if (repository !== null && findOwnProgram(row, { ...context, directory: repository }) !== null) {
+    return buildLoopCommand(row, relative(context.directory, repository), context);
+  }
+  if (language === null) return `${getCliName()} challenges ${row.id} --bin YOUR_PROGRAM`;
   const template = language === "library" ? "--library" : `--lang ${language}`;
   return `${getCliName()} new ${shellQuote(folder)} ${template} -w ${getWorkload(row)} --empty`;
 }

@@ -28,6 +28,7 @@ import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runTest, runTrial, withSourceLines } from "../run/run-test.ts";
 import { createBuiltInTest, type ResolvedSubject, type Test, vary } from "../run/test.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
+import { detectFalseStart } from "../subject/wrong-guess.ts";
 import { getTestArguments } from "./challenge-options.ts";
 import { type ChallengeResult, collectMetrics, EMPTY_RESULT, gradeResult } from "./challenge-result.ts";
 import { describeFailedRun, describePassedRuns } from "./describe-challenge.ts";
@@ -50,6 +51,8 @@ export interface ChallengeTask {
   readonly storesPasses: boolean;
   /** Skips the hard runs. */
   readonly isOfficialOnly: boolean;
+  /** Whether we chose the program, and not the user. */
+  readonly isGuess: boolean;
 }
 
 /** A hard run that is neither invalid nor crashed fails only if a storm of messages has cut it short. */
@@ -149,7 +152,8 @@ export async function runChallenge(
     const { text, conclusion } = explainFailure(run, failure, task.presentation);
     const result = describeFailedRun(run, failure, folder, directory);
     const isProven = breach !== null || isNodesFault(run.outcome);
-    return { ...summary, ...result, text, conclusion, isNodesFault: isProven };
+    const falseStart = task.isGuess ? detectFalseStart(run.outcome) : null;
+    return { ...summary, ...result, text, conclusion, isNodesFault: isProven, falseStart };
   }
 
   const completed = task.isOfficialOnly ? [] : await runHardRuns(row, { isRealTime, signal, execute });

@@ -33,11 +33,13 @@ interface SchedulingOptions {
   readonly isSlow?: boolean;
   /** Leaves it to the caller to explain a failure, once all challenges have ended. */
   readonly defersFailures?: boolean;
+  /** Whether the command runs further rows, before or after these. */
+  readonly hasOtherRows?: boolean;
 }
 
 export async function runChallenges<Task extends { readonly row: Challenge }>(
   tasks: readonly Task[],
-  { jobs, isRealTime, isSlow = isRealTime, defersFailures = false }: SchedulingOptions,
+  { jobs, isRealTime, isSlow = isRealTime, defersFailures = false, hasOtherRows = false }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
   run: (task: Task, onProgress: ProgressListener) => Promise<ChallengeResult>,
 ): Promise<ChallengeResults> {
@@ -74,8 +76,10 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
     const explanation = result.interrupted === null ? result.text : "";
     // A single challenge that fails needs no line besides its explanation.
     const isExplainedLater = defersFailures && (explanation !== "" || result.error !== null);
-    const isLineNeedless = isExplainedLater && tasks.length === 1;
-    if (!isLineNeedless) output.print(renderResult(row, result, output.colours));
+    const isLineNeedless = isExplainedLater && tasks.length === 1 && !hasOtherRows;
+    // After a false start, the caller may run the row again in another way.
+    if (!isLineNeedless && result.falseStart === null)
+      output.print(renderResult(row, result, output.colours));
     if (!defersFailures && explanation !== "") output.print(`\n${explanation}\n`);
     showStatus();
   }

@@ -2,12 +2,13 @@
 
 import { availableParallelism } from "node:os";
 import { relative, resolve } from "node:path";
-import { OptionError, type Subject, toSubjectArguments } from "@gossip-glomers/engine";
+import { OptionError, toSubjectArguments } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
-import type { ResolvedSubject } from "../run/test.ts";
 import { isCommandLine } from "../subject/command-line.ts";
 import { type ChallengeResults, createErrorResult } from "./challenge-result.ts";
 import { runChallengeInChild } from "./child-process.ts";
+import type { ChallengesOptions } from "./command-options.ts";
+import type { OwnProgram } from "./own-program.ts";
 import { type ChallengeTask, runChallenge } from "./run-challenge.ts";
 import { runChallenges } from "./run-challenges.ts";
 import type { Solution } from "./solutions.ts";
@@ -15,42 +16,37 @@ import type { Solution } from "./solutions.ts";
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
 
-interface RunOptions {
+/** A row with its program, which is the user's or else one of the solutions. */
+export interface RowProgram extends Solution {
+  readonly own?: OwnProgram;
+}
+
+interface RunOptions
+  extends Pick<ChallengesOptions, "jobs" | "store" | "official" | "testArguments" | "verbose"> {
   /** Programs run in real time, and modules in virtual time. */
   readonly kind: "bin" | "module";
   readonly seed: number;
-  /** Null selects the default. */
-  readonly jobs: number | null;
-  /** The value of `--store`. */
-  readonly store: string;
-  /** Whether a pass is stored, too, with its page. */
-  readonly storesPasses: boolean;
-  /** The user's program, or null for the solutions. */
-  readonly subject: Subject | null;
-  /** The user's program, if it has been built already. */
-  readonly built: ResolvedSubject | null;
-  /** Skips the hard runs. */
-  readonly isOfficialOnly: boolean;
-  /** Arguments of `glomers test` that are added to every run. */
-  readonly testArguments: readonly string[];
-  readonly isVerbose: boolean;
+  /** Whether the command runs further rows, before or after these. */
+  readonly hasOtherRows?: boolean;
 }
 
 export function runSolutions(
-  solutions: readonly Solution[],
+  solutions: readonly RowProgram[],
   options: RunOptions,
   context: Context,
 ): Promise<ChallengeResults> {
-  const tasks = solutions.map((solution) => createTask(solution, options, context));
+  const isOwn = solutions.some(({ own }) => own !== undefined);
   const isRealTime = options.kind === "bin";
+  const storesPasses = isOwn || isRealTime;
+  const tasks = solutions.map((solution) => createTask(solution, options, storesPasses, context));
   // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
   const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
   const jobs = options.jobs ?? defaultJobs;
   const isParallel = jobs > 1 && tasks.length > 1;
-  const defersFailures = options.subject !== null && !options.isVerbose;
+  const defersFailures = isOwn && !options.verbose;
   return runChallenges(
     tasks,
-    { jobs, isRealTime, isSlow: options.storesPasses, defersFailures },
+    { jobs, isRealTime, isSlow: storesPasses, defersFailures, hasOtherRows: options.hasOtherRows === true },
     context,
     async (task, onProgress) => {
       if (isParallel) {
@@ -59,7 +55,8 @@ export function runSolutions(
         return result;
       }
       try {
-        return await runChallenge(task, context, onProgress, options.built);
+        const built = solutions.find(({ row }) => row === task.row)?.own?.built;
+        return await runChallenge(task, context, onProgress, built);
       } catch (error) {
         if (error instanceof OptionError) return createErrorResult(error.message);
         throw error;
@@ -69,10 +66,12 @@ export function runSolutions(
 }
 
 function createTask(
-  { row, file, args }: Solution,
-  { kind, seed, store, storesPasses, subject, isOfficialOnly, testArguments, isVerbose }: RunOptions,
+  { row, file, args, own }: RowProgram,
+  { kind, seed, store, official, testArguments, verbose }: RunOptions,
+  storesPasses: boolean,
   { directory, output }: Context,
 ): ChallengeTask {
+  const subject = own?.subject ?? null;
   const name =
     subject !== null && isCommandLine(subject, directory) ? subject.file : relative(directory, file) || ".";
   const sharedArguments = [...toSubjectArguments({ ...subject, kind, file: name }), ...testArguments];
@@ -84,8 +83,9 @@ function createTask(
     sharedArguments,
     programArgs: args,
     seed,
-    presentation: { colours, columns, interactive, isVerbose, isOwnProgram: subject !== null },
+    presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: subject !== null },
     storesPasses,
-    isOfficialOnly,
+    isOfficialOnly: official,
+    isGuess: own?.origin === "guessed",
   };
 }

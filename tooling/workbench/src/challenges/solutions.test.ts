@@ -21,63 +21,65 @@ function write(path: string, content: string): void {
 const manifest = JSON.stringify({ bin: { "glomers-echo": "./dist/bin.js" }, exports: "./dist/index.js" });
 
 /** Looks up challenge 1. Challenge 5a is always solved, so that the search does not throw. */
-function find(kind: "bin" | "module", directory = root, includeOpen = false, installDirectory = root) {
+async function find(kind: "bin" | "module", directory = root, includeOpen = false, installDirectory = root) {
   const rows = CHALLENGES.filter(({ id }) => id === "1" || id === "5a");
-  return findSolutions(rows, kind, includeOpen, { directory, installDirectory })[0];
+  return (await findSolutions(rows, kind, includeOpen, { directory, installDirectory }))[0];
 }
 
 describe("findSolutions", () => {
-  it("finds a solution from a subfolder", () => {
+  it("finds a solution from a subfolder", async () => {
     write("packages/echo/package.json", manifest);
     write("packages/echo/dist/bin.js", "");
     write("packages/echo/dist/index.js", "");
     const below = join(root, "packages", "echo", "dist");
-    expect(find("bin", below)).toMatchObject({ file: join(below, "bin.js"), args: [] });
-    expect(find("module", below)).toMatchObject({ file: join(below, "index.js"), args: [] });
+    expect(await find("bin", below)).toMatchObject({ file: join(below, "bin.js"), args: [] });
+    expect(await find("module", below)).toMatchObject({ file: join(below, "index.js"), args: [] });
   });
 
-  it("says whether the package, its bin or its build is missing", () => {
+  it("says whether the package, its bin or its build is missing", async () => {
     const none = (reason: string) => ({ outcome: "not solved", reason });
-    expect(find("bin")).toMatchObject(none("no packages/echo"));
+    expect(await find("bin")).toMatchObject(none("no packages/echo"));
     write("packages/echo/package.json", manifest);
-    expect(find("bin")).toMatchObject(none("packages/echo is not built"));
+    expect(await find("bin")).toMatchObject(none("packages/echo is not built"));
     write("packages/echo/package.json", "{}");
-    expect(find("bin")).toMatchObject(none("packages/echo has no bin"));
+    expect(await find("bin")).toMatchObject(none("packages/echo has no bin"));
     write("packages/echo/package.json", JSON.stringify({ bin: { a: "a.js", b: "b.js" } }));
     const several = "packages/echo has several bins, none of them named like the package";
-    expect(find("bin")).toMatchObject(none(several));
+    expect(await find("bin")).toMatchObject(none(several));
   });
 
-  it("rejects a package.json that is not valid JSON", () => {
+  it("rejects a package.json that is not valid JSON", async () => {
     write("packages/echo/package.json", '{"bin":"./bin.js",}');
-    expect(() => find("bin")).toThrow(/echo.package\.json cannot be read: .* JSON/);
+    await expect(find("bin")).rejects.toThrow(/echo.package\.json cannot be read: .* JSON/);
   });
 
-  it("applies and validates the package's settings for a challenge", () => {
+  it("applies and validates the package's settings for a challenge", async () => {
     write("packages/echo/bin.js", "");
     const writeRowSettings = (rows: object) =>
       write("packages/echo/package.json", JSON.stringify({ bin: "bin.js", glomers: { rows } }));
     writeRowSettings({ "1": { args: ["--loud"] } });
-    expect(find("bin")).toMatchObject({ args: ["--loud"] });
+    expect(await find("bin")).toMatchObject({ args: ["--loud"] });
     writeRowSettings({ "1": { args: "--loud" } });
-    expect(() => find("bin")).toThrow(/echo.package\.json: "glomers\.rows\.1\.args" must be/);
+    await expect(find("bin")).rejects.toThrow(/echo.package\.json: "glomers\.rows\.1\.args" must be/);
     writeRowSettings({ "1": { open: "too slow" } });
-    expect(find("bin")).toMatchObject({ outcome: "not solved", reason: "too slow" });
-    expect(find("bin", root, true)).toMatchObject({ file: join(root, "packages/echo/bin.js") });
+    expect(await find("bin")).toMatchObject({ outcome: "not solved", reason: "too slow" });
+    expect(await find("bin", root, true)).toMatchObject({ file: join(root, "packages/echo/bin.js") });
   });
 
-  it("uses the shipped solutions only if the user has none", () => {
+  it("uses the shipped solutions only if the user has none", async () => {
     write("home/packages/echo/package.json", JSON.stringify({ bin: "bin.js" }));
     write("home/packages/echo/bin.js", "");
     const home = join(root, "home");
-    expect(find("bin", tmpdir(), false, home)).toMatchObject({ file: join(home, "packages/echo/bin.js") });
-    expect(find("bin", root, false, home)).toMatchObject({ outcome: "not solved" });
+    expect(await find("bin", tmpdir(), false, home)).toMatchObject({
+      file: join(home, "packages/echo/bin.js"),
+    });
+    expect(await find("bin", root, false, home)).toMatchObject({ outcome: "not solved" });
   });
 });
 
-it("findSolutions throws if no challenge has a program", () => {
+it("findSolutions throws if no challenge has a program", async () => {
   rmSync(join(root, "packages"), { recursive: true });
-  expect(() => find("bin")).toThrow(
+  await expect(find("bin")).rejects.toThrow(
     `Nothing to run: no packages/echo, no packages/kafka (searched ${root} and its parent folders).\nRun this in a folder with`,
   );
 });

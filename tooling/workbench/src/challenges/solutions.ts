@@ -7,8 +7,9 @@
  */
 
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 import { CHALLENGE_IDS, CHALLENGES, type Challenge, InvalidValue, OptionError } from "@gossip-glomers/engine";
+import { findMainModule } from "@gossip-glomers/guests/node";
 import { isFile } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -16,7 +17,6 @@ import { displayPath, listAncestors } from "../files.ts";
 import {
   type ChallengeSettings,
   findBin,
-  findMainModule,
   hasSeveralBins,
   readChallengeSettings,
 } from "../subject/package-manifest.ts";
@@ -72,18 +72,18 @@ export function isSolved(entry: Solution | Unsolved): entry is Solution {
  * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The working directory
  *   is then probably wrong, and a table of skipped challenges would exit with 0.
  */
-export function findSolutions(
+export async function findSolutions(
   rows: readonly Challenge[],
   kind: "bin" | "module",
   includeOpen: boolean,
   { directory, installDirectory }: Pick<Context, "directory" | "installDirectory">,
-): readonly (Solution | Unsolved)[] {
+): Promise<readonly (Solution | Unsolved)[]> {
   const root = usesShippedSolutions({ directory, installDirectory }) ? installDirectory : directory;
   const entries: (Solution | Unsolved)[] = [];
   const missingReasons = new Set<string>();
   let hasProgram = false;
   for (const row of rows) {
-    const lookup = findProgram(row, kind, root);
+    const lookup = await findProgram(row, kind, root);
     if ("missing" in lookup) {
       missingReasons.add(lookup.missing);
       entries.push({ row, outcome: "not solved", reason: lookup.missing });
@@ -117,6 +117,12 @@ export function findWorkspace(directory: string): string | null {
   return listAncestors(directory).find(hasSolution) ?? null;
 }
 
+/** A learner's folder may be inside our clone too, but not in one of its own folders. */
+export function isInWorkspace(directory: string): boolean {
+  const root = findWorkspace(directory);
+  return root !== null && ["", "packages", "tooling"].includes(relative(root, directory).split(sep)[0] ?? "");
+}
+
 /** Returns the line that says whose solutions are about to run. */
 export function describeSolutions(context: Pick<Context, "directory" | "installDirectory">): string {
   if (usesShippedSolutions(context))
@@ -127,18 +133,22 @@ export function describeSolutions(context: Pick<Context, "directory" | "installD
 
 type ProgramLookup = ({ readonly file: string } & ChallengeSettings) | { readonly missing: string };
 
-function findProgram({ id, challenge }: Challenge, kind: "bin" | "module", root: string): ProgramLookup {
+async function findProgram(
+  { id, challenge }: Challenge,
+  kind: "bin" | "module",
+  root: string,
+): Promise<ProgramLookup> {
   const folder = findPackageFolder(challenge, root);
   if (folder === null) return { missing: `no packages/${challenge}` };
   const manifestPath = join(folder, "package.json");
   const manifest = readManifest(manifestPath);
-  const target = kind === "bin" ? findBin(manifest) : findMainModule(manifest);
+  const target = kind === "bin" ? findBin(manifest) : ((await findMainModule(folder))?.path ?? null);
   if (target === null) {
     const isAmbiguous = kind === "bin" && hasSeveralBins(manifest);
     const problem = isAmbiguous ? "several bins, none of them named like the package" : `no ${kind}`;
     return { missing: `packages/${challenge} has ${problem}` };
   }
-  const file = join(folder, target);
+  const file = resolve(folder, target);
   if (!isFile(file)) return { missing: `packages/${challenge} is not built` };
   try {
     return { file, ...readChallengeSettings(manifest, id, CHALLENGE_IDS) };

@@ -38,6 +38,7 @@ export interface CommandLine {
   readonly directory: string;
   readonly env: NodeJS.ProcessEnv;
   readonly readFile: ReadFile;
+  readonly select?: Context["select"];
 }
 
 interface ReadInput<Table> extends CommandLine {

@@ -24,6 +24,8 @@ export interface Context {
   readonly programArgs: readonly string[];
   /** The folder of the bundle. It has the templates, the playground, and any solutions that ship with it. */
   readonly installDirectory: string;
+  /** Lets the user choose with the arrow keys, and returns the index. Absent without a terminal. */
+  readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;
   /** Generates a seed for a run without `--seed`. */
   drawSeed(): number;
   /** Reads a text file that an option names. */

@@ -28,7 +28,11 @@ const codes: { readonly [name: string]: ExitCode } = {
 /** The options that each command received. */
 interface Options {
   test?: TestOptions;
-  challenges?: { readonly ids: readonly string[]; readonly isExplicit: boolean };
+  challenges?: {
+    readonly ids: readonly string[];
+    readonly ownIds?: readonly string[];
+    readonly isExplicit: boolean;
+  };
   sweep?: SweepOptions;
   install?: InstallRequest;
   check?: unknown;
@@ -409,10 +413,10 @@ describe("challenges", () => {
   it("gives the user's program only official rows, unless others are named", async () => {
     const { challenges } = await run("challenges 5 --bin ./node -- --fast");
     expect(challenges).toMatchObject({
-      ids: ["5a", "5b", "5c"],
-      subject: { file: "./node", args: ["--fast"] },
+      ownIds: ["5a", "5b", "5c"],
+      flags: { named: { file: "./node" }, args: ["--fast"] },
     });
-    expect((await run("challenges 5c+f --bin ./node")).challenges?.ids).toEqual(["5c+f"]);
+    expect((await run("challenges 5c+f --bin ./node")).challenges?.ownIds).toEqual(["5c+f"]);
     expect((await run("challenges --bin ./node")).err).toMatch(
       /Name its rows: glomers challenges 3d --bin \.\/node/,
     );
@@ -421,8 +425,7 @@ describe("challenges", () => {
 
   it("runs the user's module in virtual time", async () => {
     expect((await run("challenges 3d --module server.ts")).challenges).toMatchObject({
-      virtual: true,
-      subject: { kind: "module", file: "server.ts" },
+      flags: { named: { kind: "module", file: "server.ts" } },
     });
   });
 

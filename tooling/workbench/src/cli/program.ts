@@ -52,7 +52,8 @@ export async function runProgram(
     directory,
     env,
     readFile,
-  }: Pick<Context, "version" | "output" | "directory" | "env" | "readFile">,
+    select,
+  }: Pick<Context, "version" | "output" | "directory" | "env" | "readFile" | "select">,
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,
   onRejected: (message: string) => void = () => {},
 ): Promise<ExitCode> {
@@ -60,7 +61,7 @@ export async function runProgram(
   let code: ExitCode = exitCode.valid;
   const program = createRootCommand(output, version);
   await addCommands(program, commands, { argv, programArgs }, async (command, name, parsed) => {
-    const invocation = await command.read({ ...parsed, argv, programArgs, directory, env, readFile });
+    const invocation = await command.read({ ...parsed, argv, programArgs, directory, env, readFile, select });
     code = await invoke(invocation, name);
   });
   try {

@@ -3,85 +3,55 @@
 import { resolve } from "node:path";
 import {
   CHALLENGES,
-  type Challenge,
   clusterOptions,
   flag,
   integerFrom,
-  type LookUpMetrics,
   OptionError,
   option,
   parseRunOptions,
   type Subject,
   textOption,
-  toSubjectArguments,
   withoutTargets,
-  withoutVirtualTargets,
 } from "@gossip-glomers/engine";
-import {
-  type RowResult,
-  renderResults,
-  renderResultsSummary,
-  renderRows,
-} from "@gossip-glomers/report/terminal";
-import { type Assignment, assignPrograms, type ProgramRequest } from "../challenges/assign-programs.ts";
-import { describeChallenge } from "../challenges/describe-challenge.ts";
-import { exitCodeForResults, gradeRows } from "../challenges/grade-rows.ts";
-import { concludeFailure, concludePass, prepareOwnProgram, renderAgain } from "../challenges/own-program.ts";
-import { listPassedRows, readProgramVersion, recordResults } from "../challenges/passed-rows.ts";
-import { runSolutions } from "../challenges/run-solutions.ts";
-import {
-  describeSolutions,
-  findSolutions,
-  isSolved,
-  type Solution,
-  selectChallenges,
-  type Unsolved,
-} from "../challenges/solutions.ts";
-import { createStoredLookup } from "../challenges/stored-baseline.ts";
+import { renderRows } from "@gossip-glomers/report/terminal";
+import { createProgramTable, listAssignments, type ProgramTable } from "../challenges/assign-programs.ts";
+import type { ChallengesOptions } from "../challenges/command-options.ts";
+import { rememberProgram } from "../challenges/own-program.ts";
+import { listPassedRows, readProgramVersion } from "../challenges/passed-rows.ts";
+import { renderProgramTable } from "../challenges/render-program-table.ts";
+import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
+import { runOwnPrograms } from "../challenges/run-own-programs.ts";
+import { runWorkspace } from "../challenges/run-workspace.ts";
+import { selectChallenges } from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
-import { displayPath, findNearestExisting, prepareStore } from "../files.ts";
-import { createLocationResolver } from "../result/locate.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
-import type { ResolvedSubject } from "../run/test.ts";
-import { warnOfLargeStore } from "../store/size.ts";
-import type { ChosenProgram } from "../subject/choose-program.ts";
-import { formatSubject, toResultProgram } from "../subject/prepare-program.ts";
+import { announceProgram, formatSubject, printChoice } from "../subject/describe-program.ts";
 import { readProgramFlags } from "../subject/program-options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
-
-interface ChallengesOptions extends ProgramRequest {
-  readonly ids: readonly string[];
-  readonly isExplicit: boolean;
-  /** The user's own program. Null until one is chosen, and for the solutions. */
-  readonly subject: Subject | null;
-  readonly watch: boolean;
-  readonly official: boolean;
-  /** Arguments of `glomers test` that are added to every run. */
-  readonly testArguments: readonly string[];
-  readonly verbose: boolean;
-  readonly jobs: number | null;
-  readonly seed: number | null;
-  readonly store: string;
-}
 
 export const challenges = defineCommand({
   description:
     "Runs the Gossip Glomers challenges on your program, and holds it to the official limits. It finds the program " +
-    "in this folder, or remembers the one that you name. In a folder without code, it tests this project's solutions, which " +
+    "for each row in this folder, or remembers the one that you name. In a folder without code, it tests this project's solutions, which " +
     "must also meet stricter targets.\n" +
     "Each row begins with short, hard runs, which do what its official run may do but seldom does.\n" +
     "Arguments after -- are passed to your program.",
   usage: "[rows...] [options] [-- ARGUMENTS]",
-  operands: [["[rows...]", "rows of the table, such as 3d, or 3 for the whole challenge; all by default"]],
+  operands: [
+    [
+      "[rows...]",
+      "rows of the table, such as 3d, or 3 for the whole challenge; by default, all that have a program",
+    ],
+  ],
   options: {
     list: flag({
       flags: "--list",
-      description: "print the table, and mark the rows that your program has passed",
+      description: "print the rows with their programs, and mark those that have passed",
     }),
     watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
     verbose: verboseOption,
@@ -119,6 +89,7 @@ export const challenges = defineCommand({
   // Whether there is a program depends on the working directory, so `read` decides.
   acceptsProgramArgs: () => true,
   help: `Examples:
+  glomers challenges                       in your repository: run every row that has a program
   glomers challenges 3b --watch            in a node's folder: run 3b after each change
   glomers challenges --list                there: see which rows it has passed
   glomers challenges 3d --bin ./my-node    run a row on any executable
@@ -131,7 +102,7 @@ A package can set its program's arguments for single rows in package.json:
 Exit codes:
   0 every row met its limits and targets   1 a row failed
   2 no row failed, but the machine was too busy to judge one
-  254 bad arguments, it is not clear which program you mean, or your program does not compile`,
+  254 bad arguments, it is not clear which program you mean, or it does not compile or start`,
   read({
     reader,
     operands,
@@ -150,7 +121,6 @@ Exit codes:
       testArguments,
       ownIds,
       hasRows: operands.length > 0,
-      subject: null,
     };
     // Otherwise a bad value would be reported as the failure of each row.
     parseRunOptions(testArguments);
@@ -167,41 +137,35 @@ Exit codes:
         "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module",
       );
     }
-    return withSubject(options, subject, ownIds);
+    return options;
   },
   async run(options, context) {
-    const assignments = assignPrograms(options, context);
+    const table = await createProgramTable(options, context);
+    const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
     assertOptionsApply(options, subjects);
-    if (options.list) return printTable(options, assignments, context);
-    if (assignments.length === 0) return runWorkspace(options, context);
+    if (options.list) return printTable(options, table, context);
+    if (table === null) return runWorkspace(options, context);
     if (options.watch) {
+      // The rounds cannot ask, so they get the answers from the folder's record.
+      const picked = assignments.filter(
+        ({ program }) => program.origin === "named" && options.flags.named === null,
+      );
+      for (const assignment of picked) rememberProgram(assignment, context);
       const argv = context.argv.filter((argument) => argument !== "--watch");
       return watchAndRepeat(
         { subjects, store: options.store, argv, programArgs: context.programArgs },
         context,
       );
     }
-    for (const assignment of assignments) {
-      const ids = assignment.rows.map(({ id }) => id);
-      const code = await runOwnProgram(
-        assignment,
-        withSubject(options, assignment.program.subject, ids),
-        context,
-      );
-      if (code !== exitCode.valid) return code;
-    }
-    return exitCode.valid;
+    const [first, ...others] = assignments;
+    if (options.hasRows && first !== undefined && others.length === 0)
+      announceProgram(first.program, context);
+    else printChoice(`${renderProgramTable(table)}\n`, context);
+    const seeded = { ...options, seed: options.seed ?? context.drawSeed() };
+    return reportOwnPrograms(table, await runOwnPrograms(assignments, seeded, context), seeded, context);
   },
 });
-
-function withSubject(
-  options: ChallengesOptions,
-  subject: Subject,
-  ids: readonly string[],
-): ChallengesOptions {
-  return { ...options, subject, ids, virtual: subject.kind === "module" };
-}
 
 /** @throws {OptionError} if an option makes no sense for the programs that were chosen */
 function assertOptionsApply(
@@ -228,176 +192,26 @@ function isOfficial(id: string): boolean {
   return CHALLENGES.some((row) => row.id === id && row.limit !== null);
 }
 
-function listRows({ ids, subject }: ChallengesOptions): readonly Challenge[] {
-  const rows = CHALLENGES.filter(({ id }) => ids.includes(id));
-  // The targets are for this project's solutions. The user's program must meet only the official limits.
-  return subject === null ? rows : rows.map(withoutTargets);
-}
-
 async function printTable(
   options: ChallengesOptions,
-  assignments: readonly Assignment[],
+  table: ProgramTable | null,
   { output, directory }: Context,
 ): Promise<ExitCode> {
-  const [first] = assignments;
-  if (first === undefined) {
-    output.print(renderRows(listRows(options), output, null));
+  if (table === null) {
+    const rows = CHALLENGES.filter(({ id }) => options.ids.includes(id));
+    output.print(renderRows(rows, output, null));
     return exitCode.valid;
   }
   const store = resolve(directory, options.store);
   const passed: string[] = [];
   const changed: string[] = [];
-  for (const { program, rows } of assignments) {
+  for (const { program, rows } of listAssignments(table)) {
     const { current, outdated } = listPassedRows(store, await readProgramVersion(program.subject, directory));
     const ids = rows.map(({ id }) => id);
     passed.push(...current.filter((id) => ids.includes(id)));
     changed.push(...outdated.filter((id) => ids.includes(id)));
   }
-  const rows = listRows(withSubject(options, first.program.subject, options.ownIds));
-  output.print(renderRows(rows, output, passed, changed));
+  output.print(renderRows([...table.keys()].map(withoutTargets), output, passed, changed));
+  if (options.flags.named === null) output.print(`\n${renderProgramTable(table)}`);
   return exitCode.valid;
-}
-
-async function runWorkspace(options: ChallengesOptions, context: Context): Promise<ExitCode> {
-  const { output } = context;
-  const rows = options.virtual ? listRows(options) : listRows(options).map(withoutVirtualTargets);
-  const selected = findSolutions(rows, options.virtual ? "module" : "bin", options.isExplicit, context);
-  const { code, seed, results } = await runRows(selected, options, context);
-  printResults(results, options, context);
-  if (code === exitCode.valid) notePartialPass(options, context);
-  // Passing runs in virtual time are not stored, so this line is the only record of the seed.
-  if (options.virtual) output.print(renderAgain(seed, context));
-  return code;
-}
-
-async function runOwnProgram(
-  assignment: Assignment,
-  options: ChallengesOptions,
-  context: Context,
-): Promise<ExitCode> {
-  const { output, directory, interruption } = context;
-  const program = await prepareOwnProgram(assignment, context);
-  const { subject, version } = program;
-  const selected = listRows(options).map((row) => ({ row, file: program.file, args: subject.args }));
-  const store = resolve(directory, options.store);
-  const lookUpStored = createStoredLookup(store, directory, version);
-  const { code, seed, results, attempts, describe } = await runRows(
-    selected,
-    options,
-    context,
-    lookUpStored,
-    program.built,
-  );
-  const failed =
-    results.find(({ outcome }) => outcome === "failed") ??
-    results.find(({ outcome }) => outcome !== "passed");
-  const last = failed === undefined ? undefined : attempts.get(failed.row.id);
-  const explained = last?.error === null && last.interrupted === null ? last : null;
-  // One screen has room for one failure. Fixing it often fixes the later rows, too.
-  if (explained !== null && !options.verbose)
-    output.print(results.length > 1 ? `\n${explained.text}` : explained.text);
-  // Among several rows, each has had a line with its error.
-  const error = results.length === 1 ? (last?.error ?? null) : null;
-  if (error !== null && !options.verbose) output.print(error);
-  const isExplained = explained !== null || error !== null;
-  const isBrief =
-    !options.verbose && isExplained && failed?.outcome === "failed" && interruption.cause === null;
-  if (!isBrief) printResults(results, options, context);
-
-  // Without its hard runs, or with other options, a row is not passed in full.
-  if (!options.official && options.testArguments.length === 0) recordResults(store, version, results);
-  const note = warnOfLargeStore(store, options.store);
-  if (note !== null) output.printError(note);
-  if (interruption.cause !== null) {
-    output.print(renderAgain(seed, context));
-    return code;
-  }
-
-  if (failed === undefined) notePartialPass(options, context);
-  const programWords = listProgramWords(program, options);
-  const lines =
-    failed === undefined
-      ? concludePass(program, results, programWords, context)
-      : await concludeFailure(
-          program,
-          { result: failed, test: describe(failed), report: explained, isBrief, seed, programWords },
-          context,
-        );
-  output.print(lines.join("\n"));
-  return code;
-}
-
-function notePartialPass({ testArguments }: ChallengesOptions, { output }: Context): void {
-  if (testArguments.length === 0) return;
-  output.print(`This is not a full pass: that needs a run without ${testArguments.join(" ")}.`);
-}
-
-/** Returns the words with which another command names the same program and store. */
-function listProgramWords(
-  { subject, origin }: ChosenProgram,
-  { flags: { args }, store }: ChallengesOptions,
-): readonly string[] {
-  const words = origin === "named" ? [...toSubjectArguments(subject)] : [];
-  if (store !== "store") words.push("--store", store);
-  if (args.length > 0) words.push("--", ...args);
-  return words;
-}
-
-async function runRows(
-  selected: readonly (Solution | Unsolved)[],
-  options: ChallengesOptions,
-  context: Context,
-  lookUpStored: LookUpMetrics | null = null,
-  built: ResolvedSubject | null = null,
-) {
-  const { output, interruption, directory } = context;
-  const { subject, virtual, jobs } = options;
-  // The workspace's solutions in virtual time create the store only by failing. Check that this will be possible.
-  const storesPasses = subject !== null || !virtual;
-  const store = resolve(directory, options.store);
-  prepareStore(storesPasses ? store : findNearestExisting(store), options.store);
-  if (subject === null) output.print(describeSolutions(context));
-
-  const seed = options.seed ?? context.drawSeed();
-  const kind = virtual ? "module" : "bin";
-  const runOptions = {
-    kind,
-    seed,
-    jobs,
-    store: options.store,
-    storesPasses,
-    subject,
-    built,
-    isOfficialOnly: options.official,
-    testArguments: options.testArguments,
-    isVerbose: options.verbose,
-  } as const;
-  const attempts = await runSolutions(selected.filter(isSolved), runOptions, context);
-  const results = gradeRows(selected, attempts, lookUpStored);
-  const resolveLocation = createLocationResolver(subject?.file ?? ".", directory);
-  const describe = (result: RowResult) =>
-    describeChallenge(result, attempts.get(result.row.id), resolveLocation);
-  for (const result of results.filter(({ outcome }) => outcome !== "not solved")) {
-    const solution =
-      subject === null ? selected.filter(isSolved).find(({ row }) => row.id === result.row.id) : undefined;
-    if (solution !== undefined) {
-      const file = displayPath(solution.file, directory);
-      context.results?.setProgram(toResultProgram({ kind, file, args: solution.args }, "solutions"));
-    }
-    context.results?.add(() => describe(result), attempts.get(result.row.id)?.tookMs ?? 0);
-  }
-  return { code: interruption.cause?.code ?? exitCodeForResults(results), seed, results, attempts, describe };
-}
-
-function printResults(
-  results: readonly RowResult[],
-  { subject }: ChallengesOptions,
-  { output }: Context,
-): void {
-  output.print(`\n${renderResults(results, output)}`);
-  output.print(renderResultsSummary(results));
-  if (results.some(({ outcome }) => outcome === "not judged")) {
-    const hint = subject === null ? " Or use --virtual: virtual time does not depend on the load." : "";
-    output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
-  }
 }

@@ -17,9 +17,10 @@ import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { defineCommand } from "../cli/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { resultOptions } from "../result/options.ts";
+import { buildProgram } from "../subject/build-program.ts";
 import type { ChosenProgram } from "../subject/choose-program.ts";
-import { announceProgram, buildSubject, nameProgram } from "../subject/prepare-program.ts";
-import { readProgramFlags, requireProgram } from "../subject/program-options.ts";
+import { announceProgram } from "../subject/describe-program.ts";
+import { nameProgram, readProgramFlags, requireProgram } from "../subject/program-options.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
@@ -157,10 +158,11 @@ export const sweep = defineCommand({
 Exit codes:
   0 all runs were valid   1 a run was invalid   2 a run was unknown   254 bad arguments
   255 a run crashed, or a node exited`,
-  read(line): SweepOptions & ChosenProgram {
+  async read(line): Promise<SweepOptions & { readonly program: ChosenProgram }> {
     const { reader, programArgs } = line;
     const { module: _module, bin: _bin, build: _build, ...values } = line.values;
-    const { subject, origin } = requireProgram(readProgramFlags(reader, programArgs), values.workload, line);
+    const program = await requireProgram(readProgramFlags(reader, programArgs), values.workload, line);
+    const { subject } = program;
     const defaults = DEFAULTS[subject.kind];
     const faults = values.faults ?? SWEEP_FAULTS.filter((fault) => !OPT_IN_FAULTS.includes(fault));
     // Otherwise the sweep would stop only at the first seed that draws such a fault.
@@ -169,7 +171,7 @@ Exit codes:
     return {
       ...values,
       subject,
-      origin,
+      program,
       nodeCounts: values.nodeCounts ?? defaults.nodeCounts,
       faults,
       distributions: LATENCY_DISTRIBUTIONS,
@@ -181,11 +183,11 @@ Exit codes:
       testArguments: readForwardedArguments("sweep", reader),
     };
   },
-  async run(options, context) {
-    announceProgram(options, context);
+  async run({ program, ...options }, context) {
+    announceProgram(program, context);
     noteIgnoredArguments(options.workload, options.testArguments, context);
-    await buildSubject(options.subject, context);
-    return runSweep(options, nameProgram(options, context));
+    const subject = await buildProgram(program, context);
+    return runSweep({ ...options, subject }, nameProgram(program, context));
   },
 });
 

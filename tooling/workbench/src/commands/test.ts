@@ -9,6 +9,8 @@ import {
   buildRepeatCommand,
   clusterOptions,
   isWorkloadFile,
+  needsRealTime,
+  OptionError,
   OptionReader,
   type RunOutcome,
   readTestOptions,
@@ -38,23 +40,20 @@ import type { CompletedRun } from "../run/run-test.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { noteIgnoredPreemption, type Test } from "../run/test.ts";
 import { warnOfLargeStore } from "../store/size.ts";
-import { admitGuess, type ChosenProgram } from "../subject/choose-program.ts";
-import {
-  announceProgram,
-  buildSubject,
-  nameProgram,
-  resolveChosenProgram,
-  toResultProgram,
-} from "../subject/prepare-program.ts";
-import { readProgramFlags, requireProgram } from "../subject/program-options.ts";
+import { buildProgram } from "../subject/build-program.ts";
+import type { ChosenProgram } from "../subject/choose-program.ts";
+import { announceProgram, toResultProgram } from "../subject/describe-program.ts";
+import { nameProgram, readProgramFlags, requireProgram } from "../subject/program-options.ts";
+import { resolveSubject } from "../subject/resolve-subject.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
+import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../subject/wrong-guess.ts";
 import { watchAndTest } from "../watch/watch.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 interface TestCommandOptions extends TestOptions {
   /** The workload, if a file defines it. */
   readonly loadedWorkload?: Workload;
-  readonly origin: ChosenProgram["origin"];
+  readonly program: ChosenProgram;
   readonly verbose: boolean;
 }
 
@@ -86,11 +85,12 @@ Exit codes:
     const loadedWorkload = isWorkloadFile(reference)
       ? await resolveWorkload(reference, directory)
       : undefined;
-    const { subject, origin } = requireProgram(
+    const program = await requireProgram(
       readProgramFlags(reader, [...operands, ...programArgs]),
       reference,
       line,
     );
+    const { subject } = program;
     const raw = {
       ...line.raw,
       [subject.kind]: subject.file,
@@ -103,7 +103,7 @@ Exit codes:
         readFile,
         loadedWorkload,
       ),
-      origin,
+      program,
       verbose: line.values.verbose,
       ...(loadedWorkload !== undefined && { loadedWorkload }),
     };
@@ -113,25 +113,33 @@ Exit codes:
   },
   run(options, context) {
     if (!options.watch) return testSeeds(options, context);
-    return watchAndTest(options, selectWorkload(options.workload, options.loadedWorkload), context);
+    const { program, workload, loadedWorkload } = options;
+    // The rounds cannot ask, so a program that the user has picked is named for them.
+    const watchContext = program.origin === "named" ? nameProgram(program, context) : context;
+    return watchAndTest(options, selectWorkload(workload, loadedWorkload), watchContext);
   },
 });
 
 /** Runs `--test-count` seeds, and stops at the first that is not valid. */
 async function testSeeds(
-  { loadedWorkload, origin, verbose, ...options }: TestCommandOptions,
+  { loadedWorkload, program, verbose, ...given }: TestCommandOptions,
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const program = { subject: options.subject, origin };
-  const goal = { workload: options.workload, row: null };
+  const advise = (falseStart: FalseStart | null): readonly string[] =>
+    adviseOnFalseStart(program, falseStart, { workload: given.workload, row: null }, context, context);
   // The report's last line names the program, so one that the user has just typed needs no announcement.
-  if (origin === "named" && options.subject.build === undefined)
-    context.results?.setProgram(toResultProgram(options.subject, origin));
+  if (program.origin === "named" && given.subject.build === undefined)
+    context.results?.setProgram(toResultProgram(given.subject, program.origin));
   else announceProgram(program, context);
-  const invariants = await loadInvariants(options.invariantsFile, directory);
-  await buildSubject(options.subject, context);
-  const subject = await resolveChosenProgram(program, goal, context);
+  const invariants = await loadInvariants(given.invariantsFile, directory);
+  const options = { ...given, subject: await buildProgram(program, context) };
+  const subject = await resolveSubject(options.subject, directory, context.watch).catch((error: unknown) => {
+    if (!(error instanceof OptionError)) throw error;
+    throw new OptionError(
+      [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
+    );
+  });
   const workload = selectWorkload(options.workload, loadedWorkload);
   prepareStore(resolve(directory, options.store), options.store);
   const notes = [...options.notes, ...noteIgnoredPreemption(options.preemptMs !== null, subject)];
@@ -146,8 +154,8 @@ async function testSeeds(
       verbose,
       nameProgram(program, context),
     );
-    if (outcome.kind === "crashed")
-      for (const text of admitGuess(program, goal, context)) output.printError(text);
+    const falseStart = detectFalseStart(outcome);
+    if (falseStart !== null) for (const text of advise(falseStart)) output.printError(text);
     const code = exitCodeForOutcome(outcome);
     if (interruption.cause !== null) return interruption.cause.code;
     if (code !== exitCode.valid) return code;

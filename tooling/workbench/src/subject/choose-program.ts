@@ -2,18 +2,35 @@
  * Answers "what is tested here?" for `challenges`, `test`, `sweep` and `doctor`. The first of these wins:
  *
  * 1. `--bin` or `--module`;
- * 2. the program that was last named in this folder, for this row or else for its challenge;
- * 3. the file that `glomers new` writes, or else the only node in the folder.
+ * 2. the program that was last named in this folder for this row;
+ * 3. the one that was named for another part of the challenge, unless this part has a program of its own;
+ * 4. the node with the best evidence, which `rank-programs.ts` weighs;
+ * 5. the only node in the folder.
  *
- * Otherwise nothing runs, and the user gets a command for each candidate.
+ * If two are level, or none is left, nothing is chosen.
  */
-import { OptionError, type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
-import type { Candidate } from "./discovery/candidate.ts";
-import { findPrograms, type RatedCandidate, rankCandidates } from "./discovery/find-programs.ts";
-import { type Goal, isWorse, rateName } from "./discovery/name-fit.ts";
+import { normalize } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { type Subject, splitShellWords } from "@gossip-glomers/engine";
+import {
+  type Build,
+  type Candidate,
+  joinWords,
+  type Launch,
+  type ProgramOptions,
+  toOperand,
+} from "./discovery/candidate.ts";
+import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
+import {
+  compareScores,
+  type Evidence,
+  isTemplateProgram,
+  type RankedProgram,
+  rankPrograms,
+} from "./discovery/rank-programs.ts";
 import type { Folder } from "./folder.ts";
+import { isWithin } from "./project-files.ts";
+import { isSource } from "./source-tree.ts";
 
 /** The values of the options that name a program. */
 export interface ProgramFlags {
@@ -24,123 +41,142 @@ export interface ProgramFlags {
   readonly args: readonly string[];
 }
 
+export const NO_FLAGS: ProgramFlags = { named: null, build: null, args: [] };
+
 export interface ChosenProgram {
+  /** What is started, with its build as a shell command. */
   readonly subject: Subject;
+  /** The options by which the user names it. */
+  readonly options: Subject;
+  /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
+  readonly build: Build | null;
   readonly origin: "named" | "remembered" | "guessed";
+  /** Null unless the program was guessed. */
+  readonly guess: Guess | null;
+}
+
+export interface Guess {
+  readonly candidate: Candidate;
+  /** Null if it is only the sole program here. */
+  readonly evidence: Evidence | null;
 }
 
 export interface NoChoice {
-  /** The best fit comes first. */
-  readonly candidates: readonly RatedCandidate[];
+  /** The best comes first. */
+  readonly ranked: readonly RankedProgram[];
+  /** Those that the evidence points to: nodes that are level, or programs that must not run unasked. */
+  readonly contenders: readonly RankedProgram[];
 }
 
 export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {
-  if (flags.named !== null) return { subject: applyFlags(flags.named, flags), origin: "named" };
+  if (flags.named !== null) return chooseByOptions({ ...flags.named, args: [] }, "named", flags, folder);
   const remembered = recallProgram(goal, folder);
-  if (remembered !== null) return { subject: applyFlags(remembered, flags), origin: "remembered" };
-
-  const guess = guessProgram(goal, folder);
-  return guess === null
-    ? { candidates: rankCandidates(folder.contents.candidates, goal) }
-    : { subject: applyFlags(guess.subject, flags), origin: "guessed" };
+  if (remembered !== null) return chooseByOptions(remembered, "remembered", flags, folder);
+  return guessProgram(flags, goal, folder);
 }
 
-/** Returns the folder's own node, which runs if no program is named or remembered. */
-export function guessProgram(goal: Goal, { contents }: Folder): Candidate | null {
-  return contents.main ?? findOnlyNode(rankCandidates(contents.candidates, goal));
+/** Chooses among the folder's own programs, as if none were named or remembered. */
+export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {
+  const ranked = rankPrograms(folder.contents, goal);
+  const contenders = listContenders(ranked);
+  const [best] = contenders;
+  const isClear = contenders.length === 1 && best?.candidate.isNode === true && !best.isDoubtful;
+  const winner = isClear ? best : findOnlyProgram(ranked, contenders);
+  if (winner === undefined) return { ranked, contenders };
+  const { candidate, args, evidence } = winner;
+  return { ...applyFlags(candidate.launch, args, flags), origin: "guessed", guess: { candidate, evidence } };
 }
 
-/** `--build` and the arguments after `--` also apply to a program that no flag names. */
-function applyFlags(
-  program: Candidate["subject"] & Partial<Subject>,
-  { build, args }: ProgramFlags,
-): Subject {
-  return {
-    ...program,
-    args: args.length > 0 ? args : (program.args ?? []),
-    ...(build !== null && { build }),
-  };
-}
-
-/** One program usually grows through the parts of a challenge, but one named `3c-broadcast` is not meant for 3d. */
-function recallProgram(goal: Goal, folder: Folder): Subject | null {
-  const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);
-  const recalled =
-    programs.find(({ row }) => row === goal.row) ??
-    programs.find(({ subject }) => rateName(subject.file, goal) !== "another part");
-  return recalled?.subject ?? null;
+function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgram[] {
+  const supported = ranked.filter(
+    ({ candidate, evidence }) => evidence !== null && (candidate.isNode || evidence.kind === "command"),
+  );
+  const [best] = supported;
+  return best === undefined ? [] : supported.filter((program) => compareScores(program, best) === 0);
 }
 
 /** A node whose name claims something else would fail for no fault of its own. */
-function findOnlyNode(candidates: readonly RatedCandidate[]): Candidate | null {
-  const [node, ...others] = candidates.filter(({ isNode }) => isNode);
-  if (node === undefined || others.length > 0) return null;
-  if (node.fit === "another part" || node.fit === "another challenge") return null;
-  return candidates.some(({ fit }) => isWorse(node.fit, fit)) ? null : node;
+function findOnlyProgram(
+  ranked: readonly RankedProgram[],
+  contenders: readonly RankedProgram[],
+): RankedProgram | undefined {
+  if (contenders.length > 0) return undefined;
+  const nodes = ranked.filter(({ candidate }) => candidate.isNode);
+  // In the middle of an edit, a template may show no sign of being a node.
+  const programs = nodes.length > 0 ? nodes : ranked.filter(({ candidate }) => isTemplateProgram(candidate));
+  const [only] = programs;
+  const isOutranked = ranked.some(({ evidence }) => evidence?.kind === "name");
+  return programs.length === 1 && only?.fit === "unknown" && !isOutranked ? only : undefined;
 }
 
-const MAX_LISTED_CANDIDATES = 20;
-
-/** The command line that each suggestion extends. */
-type Command = Pick<Context, "argv" | "programArgs">;
-
-/** @param problem - the first sentence of the message */
-export function createNoChoiceError(
-  problem: string,
-  { candidates }: NoChoice,
-  command: Command,
-): OptionError {
-  const lines = [problem];
-  if (candidates.length > 0) {
-    lines.push(
-      "These programs are here, the likeliest first:",
-      ...listCandidateCommands(candidates, command),
-    );
-  }
-  const example = { kind: "bin", file: "java -jar node.jar", build: "make" } as const;
-  lines.push(
-    `${candidates.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build if it has one:`,
-    `  ${formatCommand(example, command)}`,
+/** One program usually grows through the parts of a challenge, but some repositories have one for each. */
+function recallProgram(goal: Goal, folder: Folder): Subject | null {
+  const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);
+  const exact = programs.find(({ row }) => row === goal.row);
+  if (exact !== undefined) return exact.subject;
+  const carried = programs.find(({ subject }) => !claimsAnotherPart(subject, goal))?.subject;
+  if (carried === undefined || goal.row === null) return carried ?? null;
+  const own = listContenders(rankPrograms(folder.contents, goal)).filter(
+    ({ isForThisPart }) => isForThisPart,
   );
-  return new OptionError(lines.join("\n"));
+  const paths = [carried.file, ...listPaths(carried)].map(normalize);
+  const isOwn = own.some(
+    ({ candidate: { entry, launch } }) =>
+      paths.includes(launch.start.file) || paths.some((path) => isWithin(entry, path)),
+  );
+  return own.length === 0 || isOwn ? carried : null;
 }
 
-/** Where there are nodes, other programs are listed only if their names fit. */
-function listCandidateCommands(candidates: readonly RatedCandidate[], command: Command): readonly string[] {
-  const hasNodes = candidates.some(({ isNode }) => isNode);
-  const listed = candidates.filter(({ isNode, fit }) => isNode || !hasNodes || isWorse("unknown", fit));
-  const lines = listed
-    .slice(0, MAX_LISTED_CANDIDATES)
-    .map(({ subject }) => `  ${formatCommand(subject, command)}`);
-  if (listed.length > lines.length) lines.push(`  and ${listed.length - lines.length} more`);
-  return lines;
+function claimsAnotherPart(subject: Subject, goal: Goal): boolean {
+  return listPaths(subject).some((path) => rateClaim(readClaim(path), goal) === "another part");
 }
 
-/** The user's own `--build` is in `argv`, and wins over the candidate's. */
-function formatCommand({ kind, file, build }: Candidate["subject"], { argv, programArgs }: Command): string {
-  const hasBuild = argv.some((word) => /^--build(=|$)/.test(word));
-  const subject = { kind, file, ...(build !== undefined && !hasBuild && { build }) };
-  const words = [...argv, ...toSubjectArguments(subject)];
-  if (programArgs.length > 0) words.push("--", ...programArgs);
-  return [getCliName(), ...words.map(shellQuote)].join(" ");
+/** The `-c` of `sh -c` is no path, and claims no part. */
+function listPaths({ file }: Subject): readonly string[] {
+  const words = splitShellWords(file).flatMap((word) => word.split(" "));
+  return words.filter((word) => !word.startsWith("-"));
 }
 
-/**
- * Returns the lines that follow the report on a program which could not be built, started or set up. If the
- * program was a guess, the mistake may be ours.
- */
-export function admitGuess(
-  { subject, origin }: ChosenProgram,
-  goal: Goal,
-  context: Command & Pick<Context, "directory">,
-): readonly string[] {
-  if (origin !== "guessed") return [];
-  const { candidates } = findPrograms(context.directory);
-  const others = candidates.filter((candidate) => candidate.subject.file !== subject.file);
-  const admission = `${subject.file === "." ? "This folder's program" : subject.file} was only a guess.`;
-  if (others.length === 0) return [`${admission} If it is not your node, name that with --bin or --module.`];
-  return [
-    `${admission} If it is not your node:`,
-    ...listCandidateCommands(rankCandidates(others, goal), context),
-  ];
+function chooseByOptions(
+  options: Subject,
+  origin: ChosenProgram["origin"],
+  flags: ProgramFlags,
+  folder: Folder,
+): ChosenProgram {
+  const { args, ...program } = options;
+  const own = { options: program, start: { kind: program.kind, file: program.file }, build: null };
+  const launch = findLaunch(program, folder) ?? own;
+  return { ...applyFlags(launch, args, flags), origin, guess: null };
+}
+
+/** `--bin src/bin/echo.rs` names a program by its source, which needs the folder's plan to build and start it. */
+function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined {
+  const mayBePlanned =
+    options.build?.startsWith("make") ?? (isSource(options.file) && !folder.isProgram(options.file));
+  if (options.kind === "module" || !mayBePlanned) return undefined;
+  const wanted = { ...options, file: folder.toRelativePath(options.file) };
+  const launches = folder.contents.candidates.flatMap(({ launch, fallback }) => [launch, fallback ?? launch]);
+  return launches.find((launch) => isDeepStrictEqual(launch.options, wanted));
+}
+
+/** `--build` and the arguments after `--` also apply to a program that no flag names. */
+export function applyFlags(
+  launch: Launch,
+  ownArgs: readonly string[],
+  flags: ProgramFlags,
+): Pick<ChosenProgram, "subject" | "options" | "build"> {
+  const args = flags.args.length > 0 ? flags.args : ownArgs;
+  if (flags.build !== null) {
+    const subject = { ...launch.start, args, build: flags.build };
+    return { subject, options: subject, build: null };
+  }
+  const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
+  const subject = { ...launch.start, args, ...(build !== undefined && { build }) };
+  return { subject, options: { ...launch.options, args }, build: launch.build };
+}
+
+/** Returns the build as a user would type it. */
+function formatBuild({ words, folder }: Build): string {
+  const command = joinWords(words);
+  return folder === "." ? command : `${joinWords(["cd", toOperand(folder)])} && ${command}`;
 }

@@ -1,6 +1,9 @@
+import { relative, resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
+import { readHead } from "../files.ts";
 import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
+import { hasExecuteBit } from "./source-tree.ts";
 
 /** The working directory, as a source of programs. It is scanned at most once, and not if a flag decides. */
 export class Folder {
@@ -12,11 +15,21 @@ export class Folder {
   }
 
   get contents(): FolderContents {
-    this.#contents ??= findPrograms(this.#place.directory);
+    this.#contents ??= findPrograms(this.#place.directory, this.#place.env);
     return this.#contents;
   }
 
   get remembered(): readonly RememberedProgram[] {
     return listRememberedPrograms(this.#place);
+  }
+
+  toRelativePath(path: string): string {
+    return relative(this.#place.directory, resolve(this.#place.directory, path));
+  }
+
+  /** Whether a file names its own interpreter, and so needs no plan to start it. */
+  isProgram(path: string): boolean {
+    const absolute = resolve(this.#place.directory, path);
+    return hasExecuteBit(absolute) && readHead(absolute, 2) === "#!";
   }
 }

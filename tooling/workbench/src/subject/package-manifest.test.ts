@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { findBin, findMainModule, readChallengeSettings } from "./package-manifest.ts";
+import { findBin, readChallengeSettings } from "./package-manifest.ts";
 
 describe("the bin of a package", () => {
   it.each<[manifest: unknown, bin: string | null]>([
@@ -13,28 +13,6 @@ describe("the bin of a package", () => {
   ])("of %j is %j", (manifest, bin) => {
     expect(findBin(manifest)).toBe(bin);
   });
-});
-
-describe("the main module of a package", () => {
-  it.each<[manifest: unknown, module: string]>([
-    [{ exports: "./dist/index.js" }, "./dist/index.js"],
-    [{ exports: { default: "./a.js" } }, "./a.js"],
-    [{ exports: { ".": { types: "./a.d.ts", default: "./a.js" } } }, "./a.js"],
-    [{ exports: { ".": { require: "./a.cjs", node: { import: "./a.mjs" } } } }, "./a.mjs"],
-    [{ exports: { ".": [{ browser: "./b.js" }, "./a.js"], "./x": "./x.js" } }, "./a.js"],
-    [{ exports: { ".": { import: null, default: "./a.js" } } }, "./a.js"],
-    [{ main: "lib/main.js" }, "lib/main.js"],
-    [{}, "./index.js"],
-  ])("of %j is %s", (manifest, module) => {
-    expect(findMainModule(manifest)).toBe(module);
-  });
-
-  it.each([{ exports: {} }, { exports: { "./x": "./x.js" } }, { exports: { ".": { require: "./a.cjs" } } }])(
-    "of %j is null",
-    (manifest) => {
-      expect(findMainModule(manifest)).toBeNull();
-    },
-  );
 });
 
 const known = ["3d", "3e"];

@@ -1,13 +1,5 @@
-/**
- * Reads a solution's package.json: its bin, its main module, and its settings for single challenges.
- *
- * Node resolves `exports` only for a package's name, not for a path to its folder. So this file implements
- * the rules for finding the main module (Node.js documentation, "Packages": "Conditional exports", "main").
- */
+/** Reads a solution's package.json: its bin, and its settings for single challenges. */
 import { InvalidValue } from "@gossip-glomers/engine";
-
-/** The export conditions that match an `import` in Node. Their order in the package decides between them. */
-const IMPORT_CONDITIONS: ReadonlySet<string> = new Set(["import", "node", "module-sync", "default"]);
 
 /** Like npx, chooses the only bin, or else the one named like the package. The path is relative. */
 export function findBin(manifest: unknown): string | null {
@@ -21,29 +13,6 @@ export function findBin(manifest: unknown): string | null {
 export function hasSeveralBins(manifest: unknown): boolean {
   const bin = getField(manifest, "bin");
   return isObject(bin) && Object.keys(bin).length > 1;
-}
-
-/** Returns the relative path of the main module, or null if `exports` has none that can be imported. */
-export function findMainModule(manifest: unknown): string | null {
-  const exports = getField(manifest, "exports");
-  if (exports === undefined) {
-    const main = getField(manifest, "main");
-    return typeof main === "string" ? main : "./index.js";
-  }
-  const hasSubpaths = isObject(exports) && Object.keys(exports).some((key) => key.startsWith("."));
-  return resolveExportTarget(hasSubpaths ? getField(exports, ".") : exports);
-}
-
-/** A target is a path, an array of fallbacks, or an object of conditions. The first match wins. */
-function resolveExportTarget(target: unknown): string | null {
-  if (typeof target === "string") return target;
-  if (!isObject(target)) return null;
-  for (const [key, candidate] of Object.entries(target)) {
-    if (!Array.isArray(target) && !IMPORT_CONDITIONS.has(key)) continue;
-    const resolved = resolveExportTarget(candidate);
-    if (resolved !== null) return resolved;
-  }
-  return null;
 }
 
 /** Returns `echo` for the package `@me/echo`. */

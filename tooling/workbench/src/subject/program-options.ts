@@ -1,12 +1,15 @@
 /** Reads the options that name a program, for the commands that can also do without them. */
-import { clusterOptions, type OptionReader, readSubject } from "@gossip-glomers/engine";
-import type { CommandLine } from "../cli/command.ts";
 import {
-  type ChosenProgram,
-  chooseProgram,
-  createNoChoiceError,
-  type ProgramFlags,
-} from "./choose-program.ts";
+  clusterOptions,
+  type OptionReader,
+  readSubject,
+  toSubjectArguments,
+  withoutOptions,
+} from "@gossip-glomers/engine";
+import type { CommandLine } from "../cli/command.ts";
+import type { Context } from "../cli/context.ts";
+import { createNoChoiceError, pickProgram } from "./ask-for-program.ts";
+import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
 import { Folder } from "./folder.ts";
 
 /** @throws {OptionError} if both `--bin` and `--module` are given */
@@ -14,20 +17,34 @@ export function readProgramFlags(reader: OptionReader, args: readonly string[]):
   const isNamed = [clusterOptions.bin, clusterOptions.module].some(
     (option) => option.read(reader, {}) !== null,
   );
+  const { kind, file } = isNamed ? readSubject(reader, args) : { kind: null, file: "" };
   return {
-    named: isNamed ? readSubject(reader, args) : null,
+    named: kind === null ? null : { kind, file },
     build: clusterOptions.build.read(reader, {}),
     args,
   };
 }
 
 /** @throws {OptionError} with the candidates, if it is not clear which program is meant */
-export function requireProgram(flags: ProgramFlags, workload: string, line: CommandLine): ChosenProgram {
+export async function requireProgram(
+  flags: ProgramFlags,
+  workload: string,
+  line: CommandLine,
+): Promise<ChosenProgram> {
   const choice = chooseProgram(flags, { workload, row: null }, new Folder(line));
   if ("subject" in choice) return choice;
+  const picked = await pickProgram(`Which program is tested with ${workload}?`, choice, flags, line);
+  if (picked !== null) return picked;
   throw createNoChoiceError(
     "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
     choice,
     line,
   );
+}
+
+/** Adds the program to the command line, so that a command which repeats a run does not choose again. */
+export function nameProgram({ options }: ChosenProgram, context: Context): Context {
+  if (context.argv.some((word) => /^--(bin|module)(=|$)/.test(word))) return context;
+  const argv = [...withoutOptions(context.argv, [clusterOptions.build]), ...toSubjectArguments(options)];
+  return { ...context, argv, programArgs: options.args };
 }

@@ -32,20 +32,20 @@ export async function listProgramFiles(subject: Subject, directory: string): Pro
       : resolve(directory, subject.file);
   const dependencies = await listWatchedDependencies(subject, directory);
   const files = new Set(
-    [root, ...dependencies].flatMap((folder) => listFolderSources(folder, subject, directory)),
+    [...new Set([root, ...dependencies])].flatMap((folder) => listFolderSources(folder, subject, directory)),
   );
 
   const { candidates } = findPrograms(root);
   const own = candidates.find(
-    ({ entry, subject: { file } }) =>
-      file === subject.file || [join(root, entry), resolve(root, file)].includes(path),
+    ({ entry, launch: { start } }) =>
+      start.file === subject.file || [join(root, entry), resolve(root, start.file)].includes(path),
   );
   if (subject.build === undefined && statSync(path).isFile()) files.add(path);
   // If the program is none of the candidates, it may be built from any of them.
   for (const other of own === undefined ? [] : candidates) {
     if (other === own || !other.isNode) continue;
     const entry = join(root, other.entry);
-    const isGoPackage = entry.endsWith(".go") && other.subject.file !== other.entry;
+    const isGoPackage = entry.endsWith(".go") && other.launch.start.file !== other.entry;
     for (const file of files) {
       if (file === entry || (isGoPackage && file.endsWith(".go") && dirname(file) === dirname(entry)))
         files.delete(file);

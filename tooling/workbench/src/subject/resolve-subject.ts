@@ -20,6 +20,7 @@ import {
 } from "@gossip-glomers/engine";
 import {
   buildGuestProgram,
+  findMainModule,
   findProgramFolder,
   GuestPool,
   GuestWorker,
@@ -34,7 +35,7 @@ import type { WatchSession } from "../watch/session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
 import { createModuleServer } from "./module-server.ts";
-import { findBin, findMainModule } from "./package-manifest.ts";
+import { findBin } from "./package-manifest.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
 const GENERATED_NODES = ["node.mjs", "node.ts", "server.ts"];
@@ -62,7 +63,7 @@ export async function resolveSubject(
 ): Promise<ResolvedSubject> {
   const { kind, file, args } = subject;
   if (kind === "bin") return { kind, ...(await resolveExecutable(subject, directory)) };
-  const path = resolveModule(file, directory);
+  const path = await resolveModule(file, directory);
   const workerOptions = { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
   const isGo = isGoProgram(path);
   if (watch !== undefined && !isGo) watch.hasStaleModules = true;
@@ -82,7 +83,7 @@ export async function resolveSubject(
   } catch (error) {
     // A watch keeps its worker through a compile error.
     if (watch === undefined) spareWorker?.end();
-    if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message);
+    if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message, error);
     throw error;
   } finally {
     clearTimeout(slowBuildTimer);
@@ -192,7 +193,7 @@ async function importServer(path: string, args: readonly string[]): Promise<Serv
  * @param file - a source file, or a folder. That of a Go package stands for itself. Any other stands for its
  *   package's main module, or else for its bin or the node that `glomers new` has written.
  */
-function resolveModule(file: string, directory: string): string {
+async function resolveModule(file: string, directory: string): Promise<string> {
   const invalid = (reason: string): OptionError => invalidOptionError("--module", file, reason);
   const path = resolve(directory, file);
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -201,15 +202,16 @@ function resolveModule(file: string, directory: string): string {
 
   const manifestPath = join(path, "package.json");
   const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
-  const main = findMainModule(manifest);
-  const candidates = [main, findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
+  const main = await findMainModule(path);
+  if (main?.exists === true) return main.path;
+  const candidates = [findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
   const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
   if (found !== undefined) return found;
   if (manifest === null) throw invalid("Must be a module, or a directory with a package.json or Go files");
   if (main === null) throw invalid('Must be a package whose "exports" offer "." to an import');
-  throw invalid(`Must be a built package: ${join(path, main)} does not exist`);
+  throw invalid(`Must be a built package: ${main.path} does not exist`);
 }
 
-function invalidOptionError(flag: string, value: string, reason: string): OptionError {
-  return new OptionError(`Failed to validate "${flag} ${value}": ${reason}`);
+function invalidOptionError(flag: string, value: string, reason: string, cause?: Error): OptionError {
+  return new OptionError(`Failed to validate "${flag} ${value}": ${reason}`, { cause });
 }

@@ -1,9 +1,7 @@
-/** Lists the files that a person wrote in a project, as opposed to its dependencies and its build output. */
-import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+/** Sorts a project's files into sources, manifests and executables. */
+import { readFileSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
-
-const SKIPPED_FOLDERS =
-  /^(node_modules|vendor|venv|__pycache__|deps|target|dist|dist-newstyle|_?build|out|obj|zig-out|store|tests?|__tests__|testdata)$/;
+import { listProjectFiles } from "./project-files.ts";
 
 const SOURCE_EXTENSIONS: ReadonlySet<string> = new Set(
   [
@@ -18,15 +16,14 @@ const MANIFESTS =
 
 const TOOLS = /^(maelstrom|gradlew|mvnw|.*-wrapper)(\.jar)?$/;
 
-/** Bounds the scan, because the working directory may be the user's home. */
-const MAX_FOLDERS = 2_000;
-
 /** Larger files are generated, or are data. */
 const MAX_SOURCE_BYTES = 2 ** 20;
 
 export interface SourceTree {
   /** The absolute path. All others are relative to it. */
   readonly root: string;
+  /** Every file of the project. */
+  readonly files: readonly string[];
   /** Source files in any language. The nearest ones come first. */
   readonly sources: readonly string[];
   readonly manifests: readonly string[];
@@ -35,28 +32,23 @@ export interface SourceTree {
 }
 
 export function scanSourceTree(root: string): SourceTree {
+  return createSourceTree(root, listProjectFiles(root));
+}
+
+export function createSourceTree(root: string, files: readonly string[]): SourceTree {
   const sources: string[] = [];
   const manifests: string[] = [];
   const executables: string[] = [];
-  const folders = [""];
-  // The iterator also visits the folders that the loop appends.
-  for (const folder of folders) {
-    for (const entry of listVisibleEntries(join(root, folder))) {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) {
-        const isSkipped = SKIPPED_FOLDERS.test(entry.name) || isMaelstromDemo(join(root, path));
-        if (!isSkipped && folders.length < MAX_FOLDERS) folders.push(path);
-      } else if (SOURCE_EXTENSIONS.has(extname(path))) sources.push(path);
-      else if (MANIFESTS.test(entry.name)) manifests.push(path);
-      else if (isExecutable(join(root, path))) executables.push(path);
-    }
+  for (const path of files) {
+    if (isSource(path)) sources.push(path);
+    else if (MANIFESTS.test(basename(path))) manifests.push(path);
+    else if (isExecutable(join(root, path))) executables.push(path);
   }
-  return { root, sources, manifests, executables };
+  return { root, files, sources, manifests, executables };
 }
 
-/** Many people unpack Maelstrom in their repository. Its demos must not be taken for their nodes. */
-function isMaelstromDemo(folder: string): boolean {
-  return basename(folder) === "demo" && existsSync(join(folder, "ruby", "echo.rb"));
+export function isSource(path: string): boolean {
+  return SOURCE_EXTENSIONS.has(extname(path));
 }
 
 function isExecutable(path: string): boolean {
@@ -73,15 +65,6 @@ export function hasExecuteBit(path: string): boolean {
   }
 }
 
-function listVisibleEntries(folder: string): readonly Dirent[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.filter(({ name }) => !name.startsWith(".")).sort((a, b) => (a.name < b.name ? -1 : 1));
-  } catch {
-    return [];
-  }
-}
-
 /** Returns an empty text for anything but a readable file of a source's size. */
 export function readSource({ root }: Pick<SourceTree, "root">, path: string): string {
   try {
@@ -90,9 +73,4 @@ export function readSource({ root }: Pick<SourceTree, "root">, path: string): st
   } catch {
     return "";
   }
-}
-
-/** Whether a path is the folder, or is in it. Both are absolute, or relative to the same root, which is `.`. */
-export function isWithin(path: string, folder: string): boolean {
-  return folder === "." || path === folder || path.startsWith(`${folder}/`);
 }

@@ -4,13 +4,15 @@
  * It polls instead of using `fs.watch`. Polling works on every file system, and with editors that save by
  * replacing the file.
  */
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { readHead } from "../files.ts";
+import { isWithin, listProjectFiles } from "../subject/project-files.ts";
+import { isSource } from "../subject/source-tree.ts";
 
-/** Files that change without an edit: hidden files, dependencies, build output, runs, logs and backups. */
-const IGNORED_NAMES = /^(\..*|node_modules|__pycache__|target|Cargo\.lock|store|.*\.log|.*~)$/;
+/** Logs and backups change without an edit. */
+const BY_PRODUCTS = /(\.log|~)$/;
 
 /** Bounds the scan, because a script may be in the user's home directory. */
 const MAX_FILES = 1_000;
@@ -49,25 +51,20 @@ export async function waitForChange(
 }
 
 /**
- * Returns the names, sizes and modification times of the files at a path, as one string to compare. The scan
- * is breadth first, so the nearest files are covered even if there are too many.
+ * Returns the names, sizes and modification times of the files at a path, as one string to compare. The nearest
+ * files are covered even if there are too many.
  *
- * @param store - is skipped, or each run would trigger the next
+ * @param store - counts only with its sources, or each run would trigger the next
  */
 export function snapshotFiles(root: string, store: string): string {
-  const entries: string[] = [];
-  const queue = [root];
-  // The iterator also visits the paths that the loop appends.
-  for (const path of queue) {
-    if (entries.length >= MAX_FILES) break;
-    const stats = statSync(path, { throwIfNoEntry: false });
-    if (stats === undefined || path === store) continue;
-    if (stats.isDirectory()) {
-      const names = readdirSync(path).filter((name) => !IGNORED_NAMES.test(name));
-      queue.push(...names.map((name) => join(path, name)));
-    } else {
-      entries.push(`${path} ${stats.size} ${stats.mtimeMs}`);
-    }
-  }
-  return entries.sort().join("\n");
+  const isFolder = statSync(root, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (!isFolder) return snapshotFile(root);
+  const paths = listProjectFiles(root).map((file) => join(root, file));
+  const watched = paths.filter((path) => (isWithin(path, store) ? isSource(path) : !BY_PRODUCTS.test(path)));
+  return watched.slice(0, MAX_FILES).map(snapshotFile).join("\n");
+}
+
+function snapshotFile(path: string): string {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats === undefined ? "" : `${path} ${stats.size} ${stats.mtimeMs}`;
 }

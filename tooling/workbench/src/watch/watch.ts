@@ -10,7 +10,6 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { digestFiles, listFolderSources } from "../subject/program-sources.ts";
-import { isWithin } from "../subject/source-tree.ts";
 import { OwnRuns } from "./own-runs.ts";
 import { snapshotFiles, waitForChange } from "./program-files.ts";
 import { Runner } from "./runner.ts";
@@ -110,12 +109,12 @@ async function prepareSnapshots(
   directory: string,
 ): Promise<() => string> {
   if (!hasOpaqueSources(subject, directory)) {
-    const roots = [path, ...(await listWatchedDependencies(subject, directory))];
-    return () => roots.map((root) => snapshotFiles(root, store)).join("\n");
+    const roots = new Set([path, ...(await listWatchedDependencies(subject, directory))]);
+    return () => [...roots].map((root) => snapshotFiles(root, store)).join("\n");
   }
   let latest = { times: "", digest: "" };
   return () => {
-    const files = listFolderSources(path, subject, directory).filter((file) => !isWithin(file, store));
+    const files = listFolderSources(path, subject, directory);
     const times = files.map((file) => snapshotFiles(file, store)).join("\n");
     if (times !== latest.times) latest = { times, digest: digestFiles(files) };
     return latest.digest;

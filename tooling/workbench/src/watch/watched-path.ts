@@ -38,10 +38,12 @@ export async function findWatchedPath(subject: Subject, directory: string): Prom
 
 /**
  * Lists what else to watch: a Go program can depend on other modules on the disk, through `replace` or
- * go.work. An edit can change the list.
+ * go.work, and an edit can change that list. A script may be a compiler's output, which `.gitignore` hides.
  */
 export async function listWatchedDependencies(subject: Subject, directory: string): Promise<string[]> {
   const path = resolve(directory, subject.file);
-  if (subject.kind === "bin" || !existsSync(path) || !isGoProgram(path)) return [];
-  return listGoWatchPaths(path);
+  if (hasOpaqueSources(subject, directory) || !existsSync(path)) return [];
+  if (subject.kind === "module" && isGoProgram(path)) return listGoWatchPaths(path);
+  const program = await resolveSubjectPath(subject, directory).catch(() => path);
+  return [...new Set([choosePathToWatch(program, subject.kind), program])];
 }

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { devNull } from "node:os";
 import { join, relative } from "node:path";
-import { InvalidValue } from "@gossip-glomers/engine/data";
+import { InvalidValue, NeedsRealTime } from "@gossip-glomers/engine/data";
 import { type GoPackage, type GoProject, toNativeProject } from "./project.ts";
 import { findUnmetRequirement } from "./required-version.ts";
 import { listPackageFiles } from "./target.ts";
@@ -57,19 +57,23 @@ export async function explainBuildFailure(
   project: GoProject,
   packages: readonly GoPackage[],
   output: string,
-): Promise<string> {
+): Promise<InvalidValue> {
   const skipsFiles = packages.some(({ IgnoredGoFiles = [] }) => IgnoredGoFiles.length > 0);
   const cgoPackage = packages.find(
     (goPackage) => usesCgo(goPackage) && output.includes(goPackage.ImportPath),
   );
   const cgoCause = cgoPackage ?? (/build constraints/.test(output) ? packages.find(usesCgo) : undefined);
   if (cgoCause !== undefined) {
-    return `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go. ${BIN_ADVICE}\n${output}`;
+    return new NeedsRealTime(
+      `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go. ${BIN_ADVICE}\n${output}`,
+    );
   }
   if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
-    return `It compiles for this machine, but not for WebAssembly, which virtual time needs. ${BIN_ADVICE}\n${output}`;
+    return new NeedsRealTime(
+      `It compiles for this machine, but not for WebAssembly, which virtual time needs. ${BIN_ADVICE}\n${output}`,
+    );
   }
-  return describeGoFailure(project.toolchain, packages, output);
+  return new InvalidValue(describeGoFailure(project.toolchain, packages, output));
 }
 
 /** Quotes Go's output, and points out if the program asks for a newer Go, which old releases hardly do. */

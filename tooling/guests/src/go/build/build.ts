@@ -198,7 +198,7 @@ async function compile(build: Build): Promise<Compilation> {
   } catch (error) {
     if (!(error instanceof GoCommandError)) throw error;
     if (instrumenter === undefined) {
-      throw new InvalidValue(await explainBuildFailure(project, packages, error.message));
+      throw await explainBuildFailure(project, packages, error.message);
     }
     const { binary } = await compile({ ...build, instrumenter: undefined });
     instrumenter.reportFailure(error.message);

@@ -1,6 +1,6 @@
 /** Finds and runs the user's `go` command. */
 import { execFile } from "node:child_process";
-import { InvalidValue } from "@gossip-glomers/engine/data";
+import { InvalidValue, NeedsRealTime } from "@gossip-glomers/engine/data";
 
 /** The oldest supported release is 1.19. */
 export const MIN_GO_MINOR_VERSION = 19;
@@ -63,7 +63,7 @@ export async function findToolchain(invocation: GoInvocation): Promise<GoToolcha
   const version = settings.GOVERSION ?? "older than go1.16";
   const minorVersion = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   if (minorVersion < MIN_GO_MINOR_VERSION) {
-    throw new InvalidValue(
+    throw new NeedsRealTime(
       `Virtual time needs Go 1.${MIN_GO_MINOR_VERSION} or newer, but yours is ${version}. Install a newer ` +
         `one from ${GO_DOWNLOAD_URL}, or build the program with go build and pass it to --bin.`,
     );

@@ -194,8 +194,10 @@ class GoGuest implements Guest, GoProcess {
       if (isDeadlocked) this.#deliverCallback({ id: DEADLOCK_CALLBACK_ID, args: [] });
     } catch (error) {
       // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
-      if (error instanceof RangeError) this.#abortRun("overflowed the stack", "Is a recursion endless?");
-      if (isTrap(error)) this.system.abortRun(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
+      if (error instanceof RangeError)
+        this.system.abortRun(this.#describeAbort("overflowed the stack", "Is a recursion endless?"));
+      if (isTrap(error))
+        this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
       throw error;
     }
   }
@@ -210,10 +212,14 @@ class GoGuest implements Guest, GoProcess {
     this.#exports.resume();
   }
 
-  #abortRun(problem: string, advice: string): never {
+  #abortUnsupported(problem: string, advice: string): never {
+    this.system.abortUnsupported(this.#describeAbort(problem, advice));
+  }
+
+  #describeAbort(problem: string, advice: string): string {
     const source = findAuthorFrame(this.listOwnFrames())?.location;
     const place = source === undefined ? "" : ` at ${source.file}:${source.line}`;
-    this.system.abortRun(`${problem}${place}.\n${advice}`);
+    return `${problem}${place}.\n${advice}`;
   }
 
   #createRuntimeImports(): GoImports {
@@ -301,12 +307,12 @@ class GoGuest implements Guest, GoProcess {
         this.system.writeStderr(this.#stderrDecoder.decode(buffer));
         return buffer.length;
       case HOST_CALLS.startProcess:
-        return this.#abortRun(
+        return this.#abortUnsupported(
           `started the program ${JSON.stringify(new TextDecoder().decode(buffer))}`,
           "Virtual time has no child processes. Build the program with go build, and run it with --bin.",
         );
       case HOST_CALLS.dial:
-        return this.#abortRun(
+        return this.#abortUnsupported(
           `opened a socket to ${JSON.stringify(new TextDecoder().decode(buffer))}`,
           "Virtual time has no sockets. Build the program with go build, and run it with --bin.",
         );

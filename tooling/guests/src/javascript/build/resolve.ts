@@ -1,6 +1,6 @@
 /** Resolves a specifier as Node does, and also as TypeScript's tools do: without an extension, or with `.js` for `.ts`. */
 import fs from "node:fs";
-import { dirname } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import enhancedResolve from "enhanced-resolve";
 
 type Condition = "import" | "require";
@@ -24,4 +24,35 @@ export function resolveSpecifier(importer: string, specifier: string, condition:
   } catch {
     return null;
   }
+}
+
+export interface MainModule {
+  /** The absolute path. */
+  readonly path: string;
+  /** False if the package has not been built. */
+  readonly exists: boolean;
+}
+
+/** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */
+export function resolveMainModule(folder: string): Promise<MainModule | null> {
+  // `exports` applies only to a package's name, so the folder is looked up as a package in its parent.
+  const resolve = enhancedResolve.create({
+    fileSystem: fs,
+    conditionNames: ["node", "module-sync", "import"],
+    modules: [dirname(folder)],
+    // With extensions, a file `echo.js` would hide the folder `echo` beside it.
+    extensions: [],
+    mainFiles: ["index.js"],
+    symlinks: false,
+  });
+  const missingDependencies = new Set<string>();
+  return new Promise((settle) => {
+    resolve(folder, basename(folder), { missingDependencies }, (_, path) => {
+      if (typeof path === "string") return settle({ path, exists: true });
+      const isModule = (tried: string): boolean =>
+        tried.startsWith(join(folder, "/")) && /^\.[cm]?[jt]s$/.test(extname(tried));
+      const missing = [...missingDependencies].find(isModule);
+      settle(missing === undefined ? null : { path: missing, exists: false });
+    });
+  });
 }

@@ -99,6 +99,11 @@ class RemoteSystem implements ProcessSystem {
     throw new RunAborted(problem);
   }
 
+  abortUnsupported(problem: string): never {
+    this.#call({ kind: "abortUnsupported", text: problem });
+    throw new RunAborted(problem);
+  }
+
   #call(call: SystemCall): unknown {
     const result = this.#channel.exchange(call);
     const args = call.kind === "files" ? call.args : [];

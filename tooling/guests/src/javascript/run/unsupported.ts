@@ -25,7 +25,7 @@ export class Unsupported {
   }
 
   abort(api: string, reason: string): never {
-    return this.#system.abortRun(
+    return this.#system.abortUnsupported(
       `uses ${api}${this.#describeCaller()}, which cannot work in virtual time: ${reason}.\n` +
         "To run the program as a process, in real time, use --bin instead of --module.",
     );

@@ -96,7 +96,7 @@ Exit codes:
     }
     const jsonFile = prepareOutputFile("--json", options.json, directory);
     const summaryFile = prepareOutputFile("--summary", options.summary, directory);
-    const selected = findSolutions(rows.map(withoutVirtualTargets), "bin", options.isExplicit, context);
+    const selected = await findSolutions(rows.map(withoutVirtualTargets), "bin", options.isExplicit, context);
     const solutions = await Promise.all(
       selected
         .filter(isSolved)

@@ -1,24 +1,57 @@
 import { dirname, join } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import type { SourceTree } from "../source-tree.ts";
+import type { CodeSigns } from "./code-signs.ts";
 
-/** A program that was found in a folder, with the way to build it and the way to start it. */
-export interface Candidate {
-  readonly subject: Omit<Subject, "args">;
-  /** The file in which the program starts, relative to the folder. */
-  readonly entry: string;
-  /** Whether its code shows that it is a node. Others, such as a script that deploys, never run unasked. */
-  readonly isNode: boolean;
+/** The values of `--bin` or `--module`, and of `--build`. */
+export type ProgramOptions = Omit<Subject, "args">;
+
+/** A build that we have planned. Its words come from a repository, so no shell reads them. */
+export interface Build {
+  readonly words: readonly string[];
+  /** Where it runs, relative to the working directory. */
+  readonly folder: string;
+  /** Set if the tool is Cargo, which then says where it has put this binary. */
+  readonly cargoBinary?: string;
 }
 
-const REPLY_FIELDS = /\b(init|echo|generate|broadcast|topology|read|add|send|poll|txn)_ok\b|in_reply_to/;
+/** A way to build a program, and a way to start it. */
+export interface Launch {
+  /** The options by which a user selects it. A program that we build is named by its source. */
+  readonly options: ProgramOptions;
+  /** What is started after the build. */
+  readonly start: Pick<Subject, "kind" | "file">;
+  readonly build: Build | null;
+}
 
-const LIBRARY_IMPORT =
-  /\b(?:import|from|use|require\w*)[\s("']+[\w@./-]*(?:maelstrom|glomers)|"[\w./-]*\/maelstrom[\w./-]*"$/im;
+/** A program that was found in a folder. */
+export interface Candidate extends CodeSigns {
+  /** The file in which the program starts, relative to the folder. */
+  readonly entry: string;
+  readonly launch: Launch;
+  /** The other way to run it, such as a process in place of virtual time. */
+  readonly fallback: Launch | null;
+  /** The names that its owner's build may give the executable. */
+  readonly binaryNames: readonly string[];
+}
 
-/** Whether source code names a part of Maelstrom's protocol, or imports a library for it. */
-export function mentionsProtocol(text: string): boolean {
-  return REPLY_FIELDS.test(text) || LIBRARY_IMPORT.test(text);
+export function createLaunch(kind: Subject["kind"], file: string): Launch {
+  return { options: { kind, file }, start: { kind, file }, build: null };
+}
+
+/** @param executable - a file, or a command line */
+export function createSourceLaunch(entry: string, executable: string, build: Build | null): Launch {
+  return { options: { kind: "bin", file: entry }, start: { kind: "bin", file: executable }, build };
+}
+
+/** Lists the folders at and above a file, from the nearest to the root. */
+export function listParentFolders(file: string): readonly string[] {
+  const folders: string[] = [];
+  for (let folder = file; folder !== dirname(folder); ) {
+    folder = dirname(folder);
+    folders.push(folder);
+  }
+  return folders;
 }
 
 /** Lists the folders at and above a file that have a manifest of this name, from the nearest to the root. */
@@ -27,13 +60,7 @@ export function listProjectFolders(
   file: string,
   manifest: string,
 ): readonly string[] {
-  const folders: string[] = [];
-  let folder = file;
-  while (folder !== ".") {
-    folder = dirname(folder);
-    if (manifests.includes(join(folder, manifest))) folders.push(folder);
-  }
-  return folders;
+  return listParentFolders(file).filter((folder) => manifests.includes(join(folder, manifest)));
 }
 
 /** Joins the words of a command line. Double quotes stay readable inside the single ones of `--bin '…'`. */

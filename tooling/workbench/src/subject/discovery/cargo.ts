@@ -2,63 +2,107 @@
  * Finds Cargo's binaries, by the rules in "Cargo Targets" of The Cargo Book. `cargo metadata` would know them
  * too, but may download a toolchain, and finding programs must not run anything.
  */
+import { existsSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { isWithin, readSource, type SourceTree } from "../source-tree.ts";
-import { type Candidate, joinWords, listProjectFolders, mentionsProtocol, toOperand } from "./candidate.ts";
+import { parse } from "smol-toml";
+import { isWithin } from "../project-files.ts";
+import { readSource, type SourceTree } from "../source-tree.ts";
+import { type Candidate, createSourceLaunch, type Launch, listProjectFolders } from "./candidate.ts";
+import { mentionsProtocol, readCodeSigns } from "./code-signs.ts";
 
 const MANIFEST = "Cargo.toml";
+
+type Table = Readonly<Record<string, unknown>>;
+
+interface Crate {
+  readonly name: string;
+  readonly folder: string;
+  /** The folder of its workspace, or else its own. */
+  readonly workspace: string;
+}
 
 export function findCargoPrograms(tree: SourceTree): readonly Candidate[] {
   const manifests = tree.manifests.filter((path) => basename(path) === MANIFEST);
   return manifests.flatMap((manifest) => findCratePrograms(tree, manifest));
 }
 
-function findCratePrograms(tree: SourceTree, manifest: string): readonly Candidate[] {
-  const crate = dirname(manifest);
-  const isWorkspace = (folder: string): boolean =>
-    /^\[workspace\b/m.test(readSource(tree, join(folder, MANIFEST)));
-  const workspace = listProjectFolders(tree, manifest, MANIFEST).find(isWorkspace) ?? crate;
-  // Without --target-dir, the user's configuration could put the executable anywhere.
-  const target = toOperand(join(workspace, "target"));
-  const options = ["--release", "--quiet", "--target-dir", target];
-  // Without line numbers, a panic inside a library cannot be traced to the node's code.
-  options.push("--config", "profile.release.debug=1");
-  if (crate !== ".") options.push("--manifest-path", toOperand(manifest));
-  const isNode = tree.sources.some(
-    (path) => path.endsWith(".rs") && isWithin(path, workspace) && mentionsProtocol(readSource(tree, path)),
+function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Candidate[] {
+  const folder = dirname(manifestPath);
+  const manifest = readManifest(tree, folder);
+  const { name }: Table = Object(manifest.package);
+  if (typeof name !== "string") return [];
+  const isWorkspace = (parent: string): boolean => "workspace" in readManifest(tree, parent);
+  const workspace = listProjectFolders(tree, manifestPath, MANIFEST).find(isWorkspace) ?? folder;
+  const crate = { name, folder, workspace };
+
+  const binaries = listBinaries(tree, crate, manifest);
+  const rustFiles = tree.sources.filter((path) => path.endsWith(".rs"));
+  const modules = rustFiles
+    .filter((path) => isWithin(path, folder) && !binaries.has(path))
+    .map((path) => ({ path, text: readSource(tree, path) }));
+  const workspaceHasProtocol = rustFiles.some(
+    (path) => isWithin(path, workspace) && mentionsProtocol(readSource(tree, path)),
   );
-  return [...listBinaries(tree, manifest)].map(([entry, name]) => ({
-    subject: {
-      kind: "bin",
-      file: join(target, "release", name),
-      build: joinWords(["cargo", "build", ...options, "--bin", name]),
-    },
-    entry,
-    isNode,
-  }));
+  return [...binaries].map(([entry, binary]) => {
+    const signs = readCodeSigns({ path: entry, text: readSource(tree, entry) }, modules);
+    return {
+      ...signs,
+      // Serde derives `init_ok` from `InitOk`, and the envelope may be in another crate.
+      isNode: signs.isNode || workspaceHasProtocol,
+      entry,
+      launch: planBuild(tree, crate, entry, binary),
+      fallback: null,
+      binaryNames: [binary],
+    };
+  });
+}
+
+/** Builds in the crate's folder, where Cargo finds its `.cargo/config.toml`, and with the owner's profile. */
+function planBuild({ root }: SourceTree, crate: Crate, entry: string, binary: string): Launch {
+  const target = join(crate.workspace, "target");
+  const isDebug = existsSync(join(root, target, "debug")) && !existsSync(join(root, target, "release"));
+  // Line numbers trace a panic to the node's code. Asked of every package, they would recompile the dependencies.
+  const release = ["--release", "--config", `profile.release.package.${crate.name}.debug=1`];
+  const words = ["cargo", "build", ...(isDebug ? [] : release), `--bin=${binary}`];
+  const usualPath = join(target, isDebug ? "debug" : "release", binary);
+  return createSourceLaunch(entry, usualPath, { words, folder: crate.folder, cargoBinary: binary });
 }
 
 /** Returns the names of a crate's binaries, by their source files. */
-function listBinaries(tree: SourceTree, manifest: string): ReadonlyMap<string, string> {
-  const crate = dirname(manifest);
-  const tables = readSource(tree, manifest).split(/^\s*(?=\[)/m);
-  const packageName = readString(tables.find((table) => table.startsWith("[package]")) ?? "", "name");
+function listBinaries(tree: SourceTree, crate: Crate, manifest: Table): ReadonlyMap<string, string> {
   const binaries = new Map<string, string>();
-  if (packageName === null) return binaries;
   for (const path of tree.sources) {
-    const inCrate = relative(crate, path);
+    const inCrate = relative(crate.folder, path);
     const name =
-      inCrate === "src/main.rs" ? packageName : /^src\/bin\/([^/]+?)(\/main)?\.rs$/.exec(inCrate)?.[1];
+      inCrate === "src/main.rs" ? crate.name : /^src\/bin\/([^/]+?)(\/main)?\.rs$/.exec(inCrate)?.[1];
     if (name !== undefined) binaries.set(path, name);
   }
-  for (const table of tables.filter((text) => text.startsWith("[[bin]]"))) {
-    const name = readString(table, "name");
-    const path = readString(table, "path");
-    if (name !== null && path !== null) binaries.set(join(crate, path), name);
+  const declarations: readonly unknown[] = Array.isArray(manifest.bin) ? manifest.bin : [];
+  for (const declaration of declarations) {
+    const { name, path = "src/main.rs" }: Table = Object(declaration);
+    if (typeof name !== "string" || typeof path !== "string") continue;
+    const isInferred = !("path" in Object(declaration)) && [...binaries.values()].includes(name);
+    if (!isInferred) binaries.set(join(crate.folder, path), name);
   }
   return binaries;
 }
 
-function readString(table: string, key: string): string | null {
-  return new RegExp(`^\\s*${key}\\s*=\\s*["']([^"'\\n]+)["']`, "m").exec(table)?.[1] ?? null;
+/** Cargo explains a syntax error best, so a damaged manifest only declares nothing. */
+function readManifest(tree: SourceTree, folder: string): Table {
+  try {
+    return parse(readSource(tree, join(folder, MANIFEST)));
+  } catch {
+    return { package: { name: basename(join(tree.root, folder)) } };
+  }
+}
+
+/** Returns the executable that `cargo build --message-format json…` reports on stdout, or null. */
+export function findCargoExecutable(stdout: string, binary: string): string | null {
+  for (const line of stdout.split("\n")) {
+    if (!line.startsWith("{") || !line.includes('"executable":"')) continue;
+    const { target, executable }: Table = JSON.parse(line);
+    const { name }: Table = Object(target);
+    if (name === binary && typeof executable === "string") return executable;
+  }
+  return null;
 }

@@ -1,28 +1,20 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 import { listProgramFiles } from "../program-sources.ts";
+import { createProject, type Files } from "../project.fixture.ts";
 import { findPrograms } from "./find-programs.ts";
-import { type Fit, rateName } from "./name-fit.ts";
-
-type Files = Readonly<Record<string, string>>;
-
-/** A file with a shebang is made executable. */
-function createProject(files: Files): string {
-  const root = mkdtempSync(join(tmpdir(), "glomers-project-"));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text, { mode: text.startsWith("#!") ? 0o755 : 0o644 });
-  }
-  return root;
-}
 
 function findNodes(files: Files) {
   const { candidates } = findPrograms(createProject(files));
-  return candidates.filter(({ isNode }) => isNode).map(({ subject }) => subject);
+  return candidates
+    .filter(({ isNode }) => isNode)
+    .map(({ launch: { start, build } }) => ({
+      file: start.file,
+      build: build?.words.join(" "),
+      folder: build?.folder,
+    }));
 }
 
 const listNames = (files: Files): readonly string[] => findNodes(files).map(({ file }) => file);
@@ -41,9 +33,8 @@ describe("Go", () => {
   });
 
   it("takes the folder's own main.go for the program even if it does not compile", () => {
-    expect(findPrograms(createProject({ "main.go": "package main\nfunc mian() {" })).main?.subject.file).toBe(
-      ".",
-    );
+    const { candidates } = findPrograms(createProject({ "main.go": "package main\nfunc mian() {" }));
+    expect(candidates).toMatchObject([{ launch: { start: { file: "." } } }]);
   });
 
   it("takes a package for a node if a library that it imports speaks the protocol", () => {
@@ -79,12 +70,16 @@ describe("Cargo", () => {
     };
     expect(findNodes(files)).toEqual([
       {
-        kind: "bin",
         file: "rust/target/release/first",
-        build:
-          "cargo build --release --quiet --target-dir rust/target --config profile.release.debug=1 --manifest-path rust/a/Cargo.toml --bin first",
+        build: "cargo build --release --config profile.release.package.first.debug=1 --bin=first",
+        folder: "rust/a",
       },
     ]);
+  });
+
+  it("reuses the debug build of an owner who has no other", () => {
+    const files = { "Cargo.toml": 'package = { name = "a" }', "src/main.rs": REPLIES, "target/debug/a": "" };
+    expect(findNodes(files)).toMatchObject([{ file: "target/debug/a", build: "cargo build --bin=a" }]);
   });
 });
 
@@ -99,7 +94,17 @@ describe("Java", () => {
     });
   });
 
+  it("prefers Maven's wrapper", () => {
+    const [node] = findNodes({ "pom.xml": "", mvnw: "#!/bin/sh", "src/main/java/a/b/Node.java": main });
+    expect(node?.build).toMatch(/^\.\/mvnw /);
+  });
+
   it.each([
+    [
+      "application { mainClass = 'a.b.Node'; applicationName = 'x' }",
+      "installDist",
+      "app/build/install/x/lib/*",
+    ],
     ["plugins { id 'java' }", "jar", "app/build/libs/*"],
     ["application { mainClass = 'a.b.Node' }", "installDist", "app/build/install/app/lib/*"],
   ])("builds a Gradle project that has %s with the task %s", (script, task, classPath) => {
@@ -116,7 +121,10 @@ describe("Java", () => {
 
   it("compiles other sources from the root of their packages", () => {
     expect(findNodes({ "src/a/b/Node.java": main })).toMatchObject([
-      { file: "java -cp build/classes a.b.Node", build: "javac -d build/classes -cp src src/a/b/Node.java" },
+      {
+        file: "java -cp build/classes/src a.b.Node",
+        build: "javac -d build/classes/src -sourcepath src -cp build/classes/src src/a/b/Node.java",
+      },
     ]);
   });
 });
@@ -136,10 +144,27 @@ describe("a script", () => {
     expect(listNames(files)).toEqual([program]);
   });
 
+  it.each<[runtime: string, files: Files, command: string]>([
+    [
+      "a virtual environment",
+      { "a/b.py": REPLIES, ".venv/bin/python": "#!/bin/sh" },
+      ".venv/bin/python a/b.py",
+    ],
+    ["Deno, by its configuration", { "a.ts": REPLIES, "deno.json": "{}" }, "deno run -A a.ts"],
+    ["Deno, by its API", { "a.ts": `${REPLIES}Deno.stdin.readable` }, "deno run -A a.ts"],
+    ["Bun", { "a.ts": REPLIES, "package.json": '{ "packageManager": "bun@1.3.0" }' }, "bun a.ts"],
+  ])("starts with %s, if the project uses that", (_, files, command) => {
+    expect(listNames(files)).toEqual([command]);
+  });
+
+  it("is not made a library by an import in a comment", () => {
+    expect(listNames({ "a.mjs": REPLIES, "b.mjs": '// import "./a.mjs";' })).toEqual(["a.mjs"]);
+  });
+
   it("stays a program if only its test imports it, or if it has a main guard", () => {
     expect(listNames({ "a.mjs": REPLIES, "a.test.mjs": 'import "./a.mjs";' })).toEqual(["a.mjs"]);
     const guarded = { "node.py": `${REPLIES}if __name__ == "__main__": run()`, "bench.py": "import node" };
-    expect(findPrograms(createProject(guarded)).main?.entry).toBe("node.py");
+    expect(listNames(guarded)).toContain("python3 node.py");
   });
 
   it("stays a program if others import only its types, but a file of types alone is none", () => {
@@ -182,16 +207,8 @@ it("a program's files include its library, but not the other programs in its fol
   expect(files.map((file) => file.split("/").at(-1))).toEqual(["b.py", "lib.py"]);
 });
 
-it.each<[name: string, fit: Fit]>([
-  ["challenge-3c-broadcast/main.go", "this part"],
-  ["ch3c/main.go", "this part"],
-  ["broadcast/c/main.go", "this part"],
-  ["cmd/3bc-gossip/main.go", "this part"],
-  ["03-gossip.py", "this challenge"],
-  ["src/main/java/lab/BroadcastServer.java", "this challenge"],
-  ["cmd/broadcast-3e/main.go", "another part"],
-  ["src/main.rs", "unknown"],
-  ["cmd/5c-kafka/main.go", "another challenge"],
-])("for challenge 3c, the name %s claims: %s", (name, fit) => {
-  expect(rateName(name, { workload: "broadcast", row: "3c" })).toBe(fit);
+it("a link to a node outside the folder is no candidate", () => {
+  const root = createProject({});
+  symlinkSync(join(createProject({ "echo.py": REPLIES }), "echo.py"), join(root, "echo.py"));
+  expect(findPrograms(root).candidates).toEqual([]);
 });

@@ -1,47 +1,93 @@
-/** Finds the programs in a folder and below it. It only reads files. */
-import { LANGUAGES, languageNames } from "../../new/project.ts";
-import { scanSourceTree } from "../source-tree.ts";
+/** Finds the programs in a folder and below it, and what their owner says about them. It only reads files. */
+import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, isAbsolute, join } from "node:path";
+import { isWithin, listProjectFiles } from "../project-files.ts";
+import { createSourceTree, readSource, type SourceTree } from "../source-tree.ts";
 import type { Candidate } from "./candidate.ts";
 import { findCargoPrograms } from "./cargo.ts";
+import { mentionsProtocol } from "./code-signs.ts";
+import { type CommandTarget, findCommandTargets } from "./command-targets.ts";
 import { findGoPrograms } from "./go.ts";
 import { findJavaPrograms } from "./java.ts";
-import { FITS, type Fit, type Goal, isWorse, rateName } from "./name-fit.ts";
+import { findOwnerCommands } from "./owner-commands.ts";
 import { findExecutables, findScripts } from "./scripts.ts";
+
+/** These belong to the project, but hold other people's programs, tests or retired code. */
+const FOREIGN_FOLDERS = /(^|\/)(vendor|third_party|deps|tests?|__tests__|testdata|archived?|backups?|old)\//;
 
 export interface FolderContents {
   /** Whether anything here may be the user's program, also in a language that is not recognised. */
   readonly hasCode: boolean;
+  /** Whether any of that code speaks Maelstrom's protocol. */
+  readonly hasNodeCode: boolean;
   readonly candidates: readonly Candidate[];
-  /** The program that starts in the file which `glomers new` writes, such as `main.go` or `node.py`. */
-  readonly main: Candidate | null;
+  /** The owner's commands for Maelstrom, each with a program that it means. */
+  readonly targets: readonly CommandTarget[];
 }
 
-export function findPrograms(folder: string): FolderContents {
-  const tree = scanSourceTree(folder);
-  const finders = [findGoPrograms, findCargoPrograms, findScripts, findJavaPrograms, findExecutables];
-  const candidates = finders.flatMap((find) => find(tree));
-  const mainFiles = languageNames.map((name) => LANGUAGES[name].source);
-  const mains = mainFiles.flatMap((file) => candidates.filter(({ entry }) => entry === file));
+export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.env): FolderContents {
+  const files = listOwnFiles(folder);
+  const tree = createSourceTree(
+    folder,
+    files.filter((path) => !FOREIGN_FOLDERS.test(path)),
+  );
+  const found = [
+    ...findGoPrograms(tree, locateBuildCache(env)),
+    ...findCargoPrograms(tree),
+    ...findScripts(tree),
+    ...findJavaPrograms(tree),
+    ...findExecutables(tree),
+  ].filter(({ entry }) => isInside(tree, entry));
+
+  // The scripts in `tests` are no nodes, but they do name them.
+  const commandFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
+  const commands = findOwnerCommands({ ...tree, files: commandFiles }, listWorkflows(folder));
+  const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
+  // A target of the Makefile takes the place of the old executable at its path.
+  const byEntry = new Map(
+    [...found, ...targets.map(({ candidate }) => candidate)].map((candidate) => [candidate.entry, candidate]),
+  );
   return {
     hasCode: tree.sources.length + tree.executables.length > 0,
-    candidates,
-    main: mains[0] ?? null,
+    get hasNodeCode() {
+      return (
+        found.some(({ isNode }) => isNode) ||
+        tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
+      );
+    },
+    candidates: [...byEntry.values()],
+    targets,
   };
 }
 
-export interface RatedCandidate extends Candidate {
-  readonly fit: Fit;
+/** Many people unpack Maelstrom in their repository. Its demos and its manual say nothing about their nodes. */
+function listOwnFiles(root: string): readonly string[] {
+  const files = listProjectFiles(root);
+  const demos = files.filter((path) => /(^|\/)demo\/ruby\/echo\.rb$/.test(path));
+  const foreign = demos.flatMap((path) => {
+    const maelstrom = dirname(dirname(dirname(path)));
+    return ["demo", "doc", "README.md"].map((name) => join(maelstrom, name));
+  });
+  return files.filter((path) => !foreign.some((prefix) => isWithin(path, prefix)));
 }
 
-/** Sorts by how well the names fit the goal. A fitting name counts for less if the code shows no sign of a node. */
-export function rankCandidates(candidates: readonly Candidate[], goal: Goal): readonly RatedCandidate[] {
-  const rated = candidates.map((candidate) => ({ ...candidate, fit: rateName(candidate.entry, goal) }));
-  const getRank = ({ fit, isNode }: RatedCandidate): number =>
-    FITS.indexOf(isNode || isWorse(fit, "unknown") ? fit : "unknown");
-  return rated.sort(
-    (a, b) =>
-      getRank(a) - getRank(b) ||
-      FITS.indexOf(a.fit) - FITS.indexOf(b.fit) ||
-      Number(b.isNode) - Number(a.isNode),
-  );
+/** A link or a manifest may point anywhere, and a file outside the folder never runs unasked. */
+function isInside({ root }: SourceTree, entry: string): boolean {
+  const path = join(root, entry);
+  return existsSync(path) && isWithin(realpathSync(path), realpathSync(root));
+}
+
+function listWorkflows(root: string): readonly string[] {
+  try {
+    return readdirSync(join(root, ".github", "workflows"));
+  } catch {
+    return [];
+  }
+}
+
+function locateBuildCache(env: NodeJS.ProcessEnv): string {
+  // The XDG Base Directory Specification says to ignore a relative path.
+  const configured = env.XDG_CACHE_HOME ?? "";
+  return join(isAbsolute(configured) ? configured : join(homedir(), ".cache"), "glomers", "programs");
 }

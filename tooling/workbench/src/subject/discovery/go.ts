@@ -1,9 +1,25 @@
-import { basename, dirname } from "node:path";
+import { createHash } from "node:crypto";
+import { basename, dirname, join } from "node:path";
 import { readSource, type SourceTree } from "../source-tree.ts";
-import { type Candidate, mentionsProtocol } from "./candidate.ts";
+import {
+  type Candidate,
+  createLaunch,
+  createSourceLaunch,
+  type Launch,
+  listProjectFolders,
+} from "./candidate.ts";
+import { readCodeSigns, type SourceText } from "./code-signs.ts";
 
-/** Finds each `main` package. Some authors keep one program per file in a single folder; then, each file. */
-export function findGoPrograms(tree: SourceTree): readonly Candidate[] {
+interface GoFile extends SourceText {
+  readonly folder: string;
+}
+
+/**
+ * Finds each `main` package. Some authors keep one program per file in a single folder; then, each file.
+ *
+ * @param cache - the folder for executables that are built outside the project
+ */
+export function findGoPrograms(tree: SourceTree, cache: string): readonly Candidate[] {
   const files = tree.sources
     .filter((path) => path.endsWith(".go") && !/^_|_test\.go$/.test(basename(path)))
     .map((path) => ({ path, folder: dirname(path), text: readSource(tree, path) }));
@@ -11,16 +27,44 @@ export function findGoPrograms(tree: SourceTree): readonly Candidate[] {
   // In the middle of an edit, the compiler explains best what the folder's own main.go lacks.
   if (!mains.some(({ folder }) => folder === "."))
     mains.push(...files.filter(({ path }) => path === "main.go"));
-  const libraries = files.filter((file) => !mains.includes(file) && mentionsProtocol(file.text));
-  return mains.map(({ path, folder, text }) => {
-    const isAlone = mains.every((other) => other.path === path || other.folder !== folder);
-    const usesLibrary = libraries.some(
-      (library) => library.folder === folder || text.includes(`/${basename(library.folder)}"`),
-    );
+  const libraries = files.filter((file) => !mains.includes(file));
+  return mains.map((main) => {
+    const { path, folder } = main;
+    const isAlone = mains.every((other) => other === main || other.folder !== folder);
+    const siblings = libraries.filter((file) => file.folder === folder);
+    const targets = isAlone ? ["."] : [main, ...siblings].map((file) => `./${basename(file.path)}`);
     return {
-      subject: { kind: "module", file: isAlone ? folder : path },
+      ...readCodeSigns(main, [...siblings, ...listImportedFiles([main, ...siblings], libraries)]),
       entry: path,
-      isNode: mentionsProtocol(text) || usesLibrary,
+      launch: createLaunch("module", isAlone ? folder : path),
+      fallback: planNativeBuild(tree, main, targets, cache),
+      binaryNames: isAlone ? listBinaryNames(tree, main) : [basename(path, ".go")],
     };
   });
+}
+
+/** An import path ends in the name of its package's folder, unless that is the module's root. */
+function listImportedFiles(importers: readonly GoFile[], libraries: readonly GoFile[]): readonly GoFile[] {
+  const reached = new Set(importers);
+  // The loop also visits the files that it adds.
+  for (const { text } of reached) {
+    const names = new Set(Array.from(text.matchAll(/\/([\w.-]+)"$/gm), ([, name]) => name));
+    for (const library of libraries) if (names.has(basename(library.folder))) reached.add(library);
+  }
+  return [...reached].slice(importers.length);
+}
+
+/** Go names an executable after the last element of its package's import path. */
+function listBinaryNames(tree: SourceTree, { path, folder }: GoFile): readonly string[] {
+  const names = [basename(join(tree.root, folder))];
+  if (listProjectFolders(tree, path, "go.mod")[0] !== folder) return names;
+  const modulePath = /^module\s+"?([^\s"]+)/m.exec(readSource(tree, join(folder, "go.mod")))?.[1];
+  return modulePath === undefined ? names : [...names, basename(modulePath)];
+}
+
+function planNativeBuild(tree: SourceTree, main: GoFile, targets: readonly string[], cache: string): Launch {
+  const key = createHash("sha256").update(join(tree.root, main.path)).digest("hex").slice(0, 12);
+  const executable = join(cache, key);
+  const words = ["go", "build", "-o", executable, ...targets];
+  return createSourceLaunch(main.path, executable, { words, folder: main.folder });
 }

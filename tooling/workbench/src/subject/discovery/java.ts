@@ -1,6 +1,8 @@
 import { basename, join } from "node:path";
-import { hasExecuteBit, isWithin, readSource, type SourceTree } from "../source-tree.ts";
-import { type Candidate, joinWords, listProjectFolders, mentionsProtocol, toOperand } from "./candidate.ts";
+import { isWithin } from "../project-files.ts";
+import { hasExecuteBit, readSource, type SourceTree } from "../source-tree.ts";
+import { type Candidate, createSourceLaunch, joinWords, listProjectFolders, toOperand } from "./candidate.ts";
+import { readCodeSigns } from "./code-signs.ts";
 
 interface JavaBuild {
   readonly command: readonly string[];
@@ -13,23 +15,26 @@ export function findJavaPrograms(tree: SourceTree): readonly Candidate[] {
     .filter((path) => path.endsWith(".java"))
     .map((path) => ({ path, text: readSource(tree, path) }));
   const candidates: Candidate[] = [];
-  for (const { path, text } of files) {
-    if (!/\bvoid\s+main\s*\(/.test(text)) continue;
+  const mains = files.filter(({ text }) => /\bvoid\s+main\s*\(/.test(text));
+  for (const main of mains) {
+    const { path, text } = main;
     const packageParts = /^\s*package\s+([\w.]+)\s*;/m.exec(text)?.[1]?.split(".") ?? [];
     const className = [...packageParts, basename(path, ".java")].join(".");
     const sourceRoot = join(path, "..", ...packageParts.map(() => ".."));
     const mavenFolders = listProjectFolders(tree, path, "pom.xml");
     const { command, classPath } =
-      planMavenBuild(mavenFolders) ?? planGradleBuild(tree, path) ?? planJavacBuild(tree, path, sourceRoot);
+      planMavenBuild(tree, mavenFolders) ??
+      planGradleBuild(tree, path) ??
+      planJavacBuild(tree, path, sourceRoot);
     const project = mavenFolders.at(-1) ?? sourceRoot;
+    const libraries = files.filter((file) => isWithin(file.path, project) && !mains.includes(file));
+    const start = joinWords(["java", "-cp", classPath.join(":"), className]);
     candidates.push({
-      subject: {
-        kind: "bin",
-        file: joinWords(["java", "-cp", classPath.join(":"), className]),
-        build: joinWords(command),
-      },
+      ...readCodeSigns(main, libraries),
       entry: path,
-      isNode: files.some((file) => isWithin(file.path, project) && mentionsProtocol(file.text)),
+      launch: createSourceLaunch(path, start, { words: command, folder: "." }),
+      fallback: null,
+      binaryNames: [basename(path, ".java")],
     });
   }
   return candidates;
@@ -49,30 +54,41 @@ function planGradleBuild(tree: SourceTree, path: string): JavaBuild | null {
   const [project = module] = listGradleFolders(tree, path, "settings");
   const readScript = (name: string): string =>
     readSource(tree, join(module, `${name}.gradle`)) + readSource(tree, join(module, `${name}.gradle.kts`));
-  const wrapper = join(project, "gradlew");
-  const command = [hasExecuteBit(join(tree.root, wrapper)) ? `./${wrapper}` : "gradle", "-q"];
+  const command = [findWrapper(tree, project, "gradlew") ?? "gradle", "-q"];
   if (project !== ".") command.push("-p", toOperand(project));
   if (!/\bmainClass/.test(readScript("build"))) {
     return { command: [...command, "jar"], classPath: [join(module, "build/libs/*")] };
   }
-  const declaredName = /rootProject\.name\s*=\s*["'](.+?)["']/.exec(readScript("settings"))?.[1];
-  const name = declaredName ?? basename(join(tree.root, module));
+  const applicationName = /\bapplicationName\s*=\s*["'](.+?)["']/.exec(readScript("build"))?.[1];
+  const projectName = /rootProject\.name\s*=\s*["'](.+?)["']/.exec(readScript("settings"))?.[1];
+  const name = applicationName ?? projectName ?? basename(join(tree.root, module));
   return { command: [...command, "installDist"], classPath: [join(module, "build/install", name, "lib/*")] };
 }
 
+/** A wrapper runs the version of the build tool that the project asks for. */
+function findWrapper({ root }: SourceTree, project: string, name: string): string | null {
+  const path = join(project, name);
+  return hasExecuteBit(join(root, path)) ? `./${path}` : null;
+}
+
 /** @param folders - from the class's module to the outermost project, which also builds the modules it needs */
-function planMavenBuild(folders: readonly string[]): JavaBuild | null {
+function planMavenBuild(tree: SourceTree, folders: readonly string[]): JavaBuild | null {
   const [module] = folders;
   const project = folders.at(-1);
   if (module === undefined || project === undefined) return null;
-  const command = ["mvn", "-q", "-DskipTests", "package", "dependency:copy-dependencies"];
+  const tool = findWrapper(tree, project, "mvnw") ?? "mvn";
+  const command = [tool, "-q", "-DskipTests", "package", "dependency:copy-dependencies"];
   if (project !== ".") command.push("-f", toOperand(project));
   return { command, classPath: [join(module, "target/classes"), join(module, "target/dependency/*")] };
 }
 
 function planJavacBuild(tree: SourceTree, path: string, sourceRoot: string): JavaBuild {
   const jars = tree.executables.filter((file) => /(^|\/)libs?\/.*\.jar$/.test(file));
-  const classes = "build/classes";
-  const command = ["javac", "-d", classes, "-cp", [sourceRoot, ...jars].join(":"), toOperand(path)];
-  return { command, classPath: [classes, ...jars] };
+  // Two programs may each have a class Main.
+  const classes = join("build/classes", sourceRoot);
+  const classPath = [classes, ...jars];
+  // On the class path, the root would offer the owner's own .class files, and those classes would be left out.
+  const paths = ["-sourcepath", toOperand(sourceRoot), "-cp", classPath.join(":")];
+  const command = ["javac", "-d", classes, ...paths, toOperand(path)];
+  return { command, classPath };
 }

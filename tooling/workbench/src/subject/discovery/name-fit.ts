@@ -1,8 +1,7 @@
-/** Reads which challenge a program's name claims, as in `cmd/3e-broadcast`, `kafka/b` or `04-counter.py`. */
+/** Reads which challenge a name claims, as in `cmd/3e-broadcast`, `kafka/b` or `fault_tolerant.rb`. */
 
 /** From the best fit to the worst. */
-export const FITS = ["this part", "this challenge", "another part", "unknown", "another challenge"] as const;
-export type Fit = (typeof FITS)[number];
+export type Fit = "this part" | "this challenge" | "unknown" | "another part" | "another challenge";
 
 /** The purpose for which a program is sought. */
 export interface Goal {
@@ -11,36 +10,149 @@ export interface Goal {
   readonly row: string | null;
 }
 
-/** In the order of the challenges' numbers. */
-const TOPICS: readonly (readonly [workload: string, words: RegExp])[] = [
-  ["echo", /echo/],
-  ["unique-ids", /unique|generate|\b(uu)?ids?\b/],
-  ["broadcast", /broadcast/],
-  ["g-counter", /counter|grow only/],
-  ["kafka", /kafka|\blogs?\b/],
-  ["txn-rw-register", /txn|\btx\b|transaction/],
-];
-
-export function rateName(name: string, { workload, row }: Goal): Fit {
-  const words = name
-    .replace(/\.\w+$/, "")
-    .replace(/([a-z])(?=[A-Z\d])/g, "$1 ")
-    .toLowerCase()
-    .replace(/[^a-z\d]+/g, " ");
-  const [, number, attachedLetters] = /\b0?([1-6])([a-e]*)\b/.exec(words) ?? [];
-  const claimed = TOPICS.filter(([, pattern]) => pattern.test(words)).map(([topic]) => topic);
-  const numbered = TOPICS[Number(number) - 1];
-  if (claimed.length === 0 && numbered !== undefined) claimed.push(numbered[0]);
-  if (words.includes(workload.replaceAll("-", " "))) claimed.push(workload);
-  if (claimed.length === 0) return "unknown";
-  if (!claimed.includes(workload)) return "another challenge";
-
-  const letters = attachedLetters || /\b[a-e]\b/.exec(words)?.[0];
-  const rowLetter = /^\d([a-e])/.exec(row ?? "")?.[1];
-  if (letters === undefined || rowLetter === undefined) return "this challenge";
-  return letters.includes(rowLetter) ? "this part" : "another part";
+export interface Claim {
+  readonly workload: string;
+  /** The letters of the parts, such as `bc`. Empty if the name claims the whole challenge. */
+  readonly letters: string;
 }
 
-export function isWorse(fit: Fit, other: Fit): boolean {
-  return FITS.indexOf(fit) > FITS.indexOf(other);
+interface Topic {
+  readonly workload: string;
+  readonly words: RegExp;
+  /** The letters of the challenge's parts. */
+  readonly letters?: string;
+  /** Words from the titles of the parts. The first match wins, so a later part precedes an earlier one. */
+  readonly titles?: readonly (readonly [letters: string, words: RegExp])[];
+}
+
+/** In the order of their numbers. */
+const CHALLENGE_TOPICS: readonly Topic[] = [
+  { workload: "echo", words: /echo/ },
+  { workload: "unique-ids", words: /uniq|generate|\b(uu?|gu)?ids?\b/ },
+  {
+    workload: "broadcast",
+    words: /broadcast/,
+    letters: "abcde",
+    titles: [
+      ["e", /effic.* (2|ii|two)$/],
+      ["d", /effic.* (1|i|one)$/],
+      ["de", /effic/],
+      ["c", /fault|toleran/],
+      ["b", /multi/],
+      ["a", /single/],
+    ],
+  },
+  { workload: "g-counter", words: /counter|grow ?only/ },
+  {
+    workload: "kafka",
+    words: /kafka|\blogs?\b/,
+    letters: "abc",
+    titles: [
+      ["c", /effic/],
+      ["b", /multi/],
+      ["a", /single/],
+    ],
+  },
+  {
+    workload: "txn-rw-register",
+    words: /txn|\btx\b|transaction|totally/,
+    letters: "abc",
+    titles: [
+      ["b", /uncommit/],
+      ["c", /commit/],
+      ["bc", /multi/],
+      ["a", /single/],
+    ],
+  },
+];
+
+/** Maelstrom's other workloads come first, because their names contain those of the challenges. */
+const TOPICS: readonly Topic[] = [
+  { workload: "pn-counter", words: /\bpn ?counter/ },
+  { workload: "g-set", words: /\bg ?set\b/ },
+  { workload: "txn-list-append", words: /list ?append|datomic/ },
+  { workload: "lin-kv", words: /\blin ?kv\b/ },
+  ...CHALLENGE_TOPICS,
+];
+
+/** `3c` and `3bc`, also after a word: `ch3c`. */
+const PART_ID = /\b0?([1-6]) ?([a-e]+)\b/;
+
+/**
+ * The innermost folder or file that says something wins: `3-broadcast/3c/main.go` claims 3c.
+ *
+ * @param assumedWorkload - what the code handles, which gives a meaning to a name such as `multi-node.py`
+ */
+export function readClaim(path: string, assumedWorkload?: string): Claim | null {
+  const names = path
+    .replace(/\.\w+$/, "")
+    .split("/")
+    .reverse()
+    .map(toWords);
+  const named = findFirst(names, readTopic) ?? findFirst(names, readNumberedTopic);
+  const topic = named ?? TOPICS.find(({ workload }) => workload === assumedWorkload);
+  if (topic === undefined) return null;
+  const letters = findFirst(names, (name) => readLetters(name, topic, named !== undefined)) ?? "";
+  return named === undefined && letters === "" ? null : { workload: topic.workload, letters };
+}
+
+function toWords(name: string): string {
+  const spaced = name.replace(/([a-z])(?=[A-Z\d])/g, "$1 ");
+  return spaced
+    .toLowerCase()
+    .replace(/[^a-z\d]+/g, " ")
+    .trim();
+}
+
+function findFirst<Found>(
+  names: readonly string[],
+  read: (name: string) => Found | undefined,
+): Found | undefined {
+  return names.map(read).find((found) => found !== undefined);
+}
+
+function readTopic(name: string): Topic | undefined {
+  const numbered = CHALLENGE_TOPICS[Number(PART_ID.exec(name)?.[1]) - 1];
+  if (numbered?.words.test(name)) return numbered;
+  return (
+    TOPICS.find(({ words }) => words.test(name)) ?? (numbered?.letters === undefined ? undefined : numbered)
+  );
+}
+
+/** A bare number counts last, and not as a version: `main2.py` is no solution of challenge 2. */
+function readNumberedTopic(name: string): Topic | undefined {
+  const number = /^(?:.*\b(?:challenge|chall?|ch|c|problem|task|exercise|solution) )?0?([1-6])\b/.exec(
+    name,
+  )?.[1];
+  return CHALLENGE_TOPICS[Number(number) - 1];
+}
+
+/** A lone letter means a part only beside the challenge's name: `kafka/b` claims 5b, and `b.py` nothing. */
+function readLetters(
+  name: string,
+  { letters, titles = [] }: Topic,
+  isTopicNamed: boolean,
+): string | undefined {
+  if (letters === undefined) return undefined;
+  const titled = titles.find(([, words]) => words.test(name))?.[0];
+  const lone = isTopicNamed ? /\b[a-e]\b/.exec(name)?.[0] : undefined;
+  return PART_ID.exec(name)?.[2] ?? titled ?? lone;
+}
+
+export function rateClaim(claim: Claim | null, { workload, row }: Goal): Fit {
+  if (claim === null) return "unknown";
+  if (claim.workload !== workload) return "another challenge";
+  const letter = getPartLetter(row);
+  if (claim.letters === "" || letter === null) return "this challenge";
+  return claim.letters.includes(letter) ? "this part" : "another part";
+}
+
+/** Returns `d` for the rows 3d and 3d+f, and null for a challenge that has only one part. */
+export function getPartLetter(row: string | null): string | null {
+  return /^\d([a-e])/.exec(row ?? "")?.[1] ?? null;
+}
+
+/** Whether a name contains the workload's, which need not be one of Maelstrom's. */
+export function namesWorkload(path: string, workload: string): boolean {
+  return ` ${toWords(path)} `.includes(` ${toWords(workload.replace(/^.*\/|\.\w+$/g, ""))} `);
 }

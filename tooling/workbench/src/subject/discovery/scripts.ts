@@ -5,15 +5,14 @@
  * a library, unless it tests whether it was started itself.
  */
 import { basename, dirname, extname, join } from "node:path";
+import { initSync, parse } from "es-module-lexer";
 import { hasExecuteBit, readSource, type SourceTree } from "../source-tree.ts";
-import { type Candidate, joinWords, mentionsProtocol, toOperand } from "./candidate.ts";
+import { type Candidate, createLaunch, joinWords, toOperand } from "./candidate.ts";
+import { NO_SIGNS, readCodeSigns, type SourceText } from "./code-signs.ts";
+import { INTERPRETERS, JAVASCRIPT, planScriptLaunch, SERVER_EXPORT } from "./script-launch.ts";
 
-const JAVASCRIPT = /\.[cm]?[jt]s$/;
-
-const INTERPRETERS: ReadonlyMap<string, string> = new Map([
-  [".py", "python3"],
-  [".rb", "ruby"],
-]);
+/** The usual folders of a compiler's output, in case that no `.gitignore` lists them. */
+const COMPILED_JAVASCRIPT = /(^|\/)(dist|build|out)\/.*\.[cm]?js$/;
 
 /** Tests, declarations and the configuration of tools. */
 const AUXILIARY_FILE = /^test[_.-]|[_.-](test|spec|config|d)\.\w+$|^(conftest|setup)\.py$/;
@@ -24,34 +23,30 @@ const TESTS_A_NODE = /(glomers|workbench)\/(workload|simulate)["']|^#!.*sh\b[\s\
 const MAIN_GUARD =
   /__name__\s*==\s*["']__main__|__FILE__\s*==|==\s*__FILE__|require\.main\s*===?|import\.meta\.main|process\.argv\[1\]/;
 
-const SERVER_EXPORT = /^export (function server\b|const server\b.*(=>|Server))/m;
 const SERVER_START = /\brunNode\(\s*server\b/;
-
-interface Script {
-  readonly path: string;
-  readonly text: string;
-}
 
 export function findScripts(tree: SourceTree): readonly Candidate[] {
   const scripts = listScripts(tree);
   const imports = resolveImports(scripts);
-  const imported = new Set([...imports.values()].flat());
-  function isEntry(script: Script): boolean {
+  const libraries = new Set([...imports.values()].flat());
+  function isEntry(script: SourceText): boolean {
     if (SERVER_EXPORT.test(script.text)) return true;
     // The server itself runs faster than the program that only starts it.
     const startsServer =
       SERVER_START.test(script.text) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
     if (startsServer || basename(script.path) === "__init__.py") return false;
-    return !imported.has(script) || MAIN_GUARD.test(script.text);
+    return !libraries.has(script) || MAIN_GUARD.test(script.text);
   }
   return scripts.filter(isEntry).map((script) => {
     // The loop also visits the scripts that it adds.
     const reachable = new Set([script]);
     for (const importer of reachable) for (const target of imports.get(importer) ?? []) reachable.add(target);
+    const imported = [...reachable].slice(1);
     return {
-      subject: chooseStart(tree, script),
+      ...readCodeSigns(script, imported),
+      ...planScriptLaunch(tree, script, imported),
       entry: script.path,
-      isNode: [...reachable].some(({ text }) => mentionsProtocol(text)),
+      binaryNames: [removeExtension(basename(script.path))],
     };
   });
 }
@@ -60,21 +55,20 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
 export function findExecutables(tree: SourceTree): readonly Candidate[] {
   const binaries = tree.executables.filter((path) => !readSource(tree, path).startsWith("#!"));
   return binaries.map((path) => ({
-    subject: {
-      kind: "bin",
-      file: path.endsWith(".jar") ? joinWords(["java", "-jar", toOperand(path)]) : path,
-    },
+    ...NO_SIGNS,
     entry: path,
-    isNode: false,
+    launch: createLaunch("bin", path.endsWith(".jar") ? joinWords(["java", "-jar", toOperand(path)]) : path),
+    fallback: null,
+    binaryNames: [],
   }));
 }
 
-function listScripts(tree: SourceTree): readonly Script[] {
+function listScripts(tree: SourceTree): readonly SourceText[] {
   const sources = new Set(tree.sources);
-  const scripts: Script[] = [];
+  const scripts: SourceText[] = [];
   for (const path of [...tree.sources, ...tree.executables]) {
-    const isCompiledFromTypeScript = /\.[cm]?js$/.test(path) && sources.has(path.replace(/js$/, "ts"));
-    if (isCompiledFromTypeScript || AUXILIARY_FILE.test(basename(path))) continue;
+    const hasTypeScriptTwin = /\.[cm]?js$/.test(path) && sources.has(path.replace(/js$/, "ts"));
+    if (hasTypeScriptTwin || COMPILED_JAVASCRIPT.test(path) || AUXILIARY_FILE.test(basename(path))) continue;
     const hasInterpreter = JAVASCRIPT.test(path) || INTERPRETERS.has(extname(path));
     if (!hasInterpreter && !hasExecuteBit(join(tree.root, path))) continue;
     const text = readSource(tree, path);
@@ -83,29 +77,17 @@ function listScripts(tree: SourceTree): readonly Script[] {
   return scripts;
 }
 
-function chooseStart({ root }: SourceTree, { path, text }: Script): Candidate["subject"] {
-  const isExecutable = text.startsWith("#!") && hasExecuteBit(join(root, path));
-  const isForOtherRuntime = isExecutable && /^#!.*\b(deno|bun)\b/.test(text);
-  if (JAVASCRIPT.test(path) && !isForOtherRuntime) return { kind: "module", file: path };
-  const interpreter = INTERPRETERS.get(extname(path));
-  if (isExecutable || interpreter === undefined) return { kind: "bin", file: path };
-  // Python allows a relative import only in a file that was started as a module.
-  const isPythonModule = /^from \./m.test(text);
-  const args = isPythonModule ? ["-m", removeExtension(path).replaceAll("/", ".")] : [toOperand(path)];
-  return { kind: "bin", file: joinWords([interpreter, ...args]) };
-}
-
 /** Returns the scripts that each one imports. A name is looked up beside the importer, and then above it. */
-function resolveImports(scripts: readonly Script[]): ReadonlyMap<Script, readonly Script[]> {
+function resolveImports(scripts: readonly SourceText[]): ReadonlyMap<SourceText, readonly SourceText[]> {
   const toKey = (importer: string, name: string): string =>
     `${JAVASCRIPT.test(importer) ? ".js" : extname(importer) || ".js"} ${name}`;
-  const byName = new Map<string, Script>();
+  const byName = new Map<string, SourceText>();
   for (const script of scripts.filter((candidate) => !isProgramWithTypes(candidate))) {
     const name = removeExtension(script.path);
     byName.set(toKey(script.path, name), script);
     if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script.path, dirname(name)), script);
   }
-  function lookUp(importer: Script, name: string): readonly Script[] {
+  function lookUp(importer: SourceText, name: string): readonly SourceText[] {
     for (let folder = dirname(importer.path); ; folder = dirname(folder)) {
       const target = byName.get(toKey(importer.path, join(folder, name)));
       if (target !== undefined && target !== importer) return [target];
@@ -118,19 +100,36 @@ function resolveImports(scripts: readonly Script[]): ReadonlyMap<Script, readonl
 }
 
 /** An import of a file that exports only types is erased, so it does not make that file a library. */
-function isProgramWithTypes({ text }: Script): boolean {
+function isProgramWithTypes({ text }: SourceText): boolean {
   const exports = text.match(/^export \S+/gm) ?? [];
   const hasOnlyTypes = exports.length > 0 && exports.every((line) => /^export (type|interface)$/.test(line));
   return hasOnlyTypes && /^(await )?[\w.]+\(/m.test(text);
 }
 
 /** Returns paths without an extension. */
-function listImportedNames({ path, text }: Script): readonly string[] {
+function listImportedNames({ path, text }: SourceText): readonly string[] {
   if (path.endsWith(".py")) return listPythonImports(text);
-  const pattern = path.endsWith(".rb")
-    ? /\b(?:require|require_relative|load)[\s(]+["']([^"'\n]+)["']/g
-    : /\b(?:from|import|require)[\s(]*["'](\.[^"'\n]*)["']/g;
-  return [...text.matchAll(pattern)].map(([, name = ""]) => removeExtension(name));
+  if (path.endsWith(".rb")) return listMatches(text, RUBY_REQUIRE).map(removeExtension);
+  const specifiers = [...listEsImports(text), ...listMatches(text, COMMONJS_REQUIRE)];
+  return specifiers.filter((name) => name.startsWith(".")).map(removeExtension);
+}
+
+const RUBY_REQUIRE = /\b(?:require|require_relative|load)[\s(]+["']([^"'\n]+)["']/g;
+const COMMONJS_REQUIRE = /\brequire\(\s*["']([^"'\n]+)["']/g;
+
+function listMatches(text: string, pattern: RegExp): readonly string[] {
+  return Array.from(text.matchAll(pattern), ([, name = ""]) => name);
+}
+
+/** A file with a syntax error imports nothing. If it is run, the build explains the error. */
+function listEsImports(text: string): readonly string[] {
+  initSync();
+  try {
+    const [imports] = parse(text);
+    return imports.flatMap(({ n: specifier }) => specifier ?? []);
+  } catch {
+    return [];
+  }
 }
 
 /** In `from a import b`, either of `a` and `a.b` may be a file. */

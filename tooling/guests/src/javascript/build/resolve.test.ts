@@ -1,0 +1,38 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { resolveMainModule } from "./resolve.ts";
+
+/** Returns the folder of a package that has not been built. A file of the same name lies beside it. */
+function createPackage(manifest: object): string {
+  const parent = mkdtempSync(join(tmpdir(), "glomers-package-"));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const folder = join(parent, "echo");
+  mkdirSync(folder);
+  writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+  writeFileSync(join(parent, "echo.js"), "");
+  return folder;
+}
+
+it.each<[manifest: object, module: string]>([
+  [{ exports: "./a.js" }, "a.js"],
+  [{ exports: { ".": { types: "./a.d.ts", default: "./a.js" } } }, "a.js"],
+  [{ exports: { ".": { require: "./a.cjs", node: { import: "./a.mjs" } } } }, "a.mjs"],
+  [{ exports: { ".": [{ browser: "./b.js" }, "./a.js"], "./x": "./x.js" } }, "a.js"],
+  [{ main: "main.js" }, "main.js"],
+  [{}, "index.js"],
+])("the main module of %j is %s, before and after the build", async (manifest, module) => {
+  const folder = createPackage(manifest);
+  const path = join(folder, module);
+  expect(await resolveMainModule(folder)).toEqual({ path, exists: false });
+  writeFileSync(path, "");
+  expect(await resolveMainModule(folder)).toEqual({ path, exists: true });
+});
+
+it.each([{ exports: {} }, { exports: { "./x": "./x.js" } }, { exports: { ".": { require: "./a.cjs" } } }])(
+  "a package with %j has no main module",
+  async (manifest) => {
+    expect(await resolveMainModule(createPackage(manifest))).toBeNull();
+  },
+);

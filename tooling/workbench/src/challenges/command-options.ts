@@ -1,0 +1,15 @@
+import type { ProgramRequest } from "./assign-programs.ts";
+
+/** The options of `glomers challenges`. */
+export interface ChallengesOptions extends ProgramRequest {
+  readonly ids: readonly string[];
+  readonly isExplicit: boolean;
+  readonly watch: boolean;
+  readonly official: boolean;
+  /** Arguments of `glomers test` that are added to every run. */
+  readonly testArguments: readonly string[];
+  readonly verbose: boolean;
+  readonly jobs: number | null;
+  readonly seed: number | null;
+  readonly store: string;
+}

@@ -1,0 +1,120 @@
+/** The last lines of `challenges` on the user's own program: the verdict, and what to do next. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
+import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../cli/cli-name.ts";
+import { labelCommand, layOutCommand } from "../cli/command-layout.ts";
+import type { Context } from "../cli/context.ts";
+import { displayPath, readHead } from "../files.ts";
+import { buildCheckCommand } from "../run/print-run.ts";
+import { formatSubject } from "../subject/describe-program.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
+import { getWorkload, listNodes } from "./challenge-options.ts";
+import type { ChallengeResult, Conclusion } from "./challenge-result.ts";
+import { planNextStep, type SharedWords } from "./next-step.ts";
+import type { OwnProgram } from "./own-program.ts";
+
+/** Returns the last lines after rows that have all passed. The very last is the next command. */
+export function concludePass(
+  program: OwnProgram,
+  results: readonly RowResult[],
+  sharedWords: SharedWords,
+  context: Context,
+): readonly string[] {
+  const { subject, isGo } = program;
+  const rows = results.map(({ row }) => row);
+  const last = rows.at(-1);
+  if (last === undefined) return [];
+  const lines: string[] = [];
+  const limited = rows.findLast(({ limit }) => limit !== null && limit.length > 0);
+  if (subject.kind === "module" && limited !== undefined) {
+    lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
+  }
+  if (isGo) {
+    const isSingleNode = listNodes(last).length === 1;
+    const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
+    lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
+  }
+  const { text, command } = planNextStep(last, program, sharedWords, context);
+  return [...lines, "", text, ...(command === null ? [] : [layOutCommand(command, context.output)])];
+}
+
+/** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
+function listRealTimeCommand(
+  { id }: Challenge,
+  { subject, file, isGo }: OwnProgram,
+  { directory }: Context,
+): readonly string[] {
+  const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
+    `  ${getCliName()} challenges ${id} ${formatSubject({ ...bin, kind: "bin", args: subject.args })}`;
+  if (statSync(file).isFile())
+    return readHead(file, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(file, directory) })] : [];
+  if (!isGo) return [];
+  // The command is remembered. Without its build, later runs would test an old executable.
+  const build =
+    subject.file === "."
+      ? "go build -o node ."
+      : `cd ${shellQuote(displayPath(file, directory))} && go build -o node .`;
+  return [formatRun({ file: join(subject.file, "node"), build })];
+}
+
+interface Failure {
+  readonly result: RowResult;
+  readonly test: TestResult;
+  /** Null if the row did not run to its end. */
+  readonly report: ChallengeResult | null;
+  /** Whether the lines above are one screen, without the table of results. */
+  readonly isBrief: boolean;
+  readonly seed: number;
+  readonly sharedWords: SharedWords;
+}
+
+/** Returns the last lines after a row that has not passed: its verdict, and the command that repeats it. */
+export async function concludeFailure(
+  program: OwnProgram,
+  { result, test: { verdict, findings }, report, isBrief, seed, sharedWords }: Failure,
+  context: Context,
+): Promise<readonly string[]> {
+  const { output } = context;
+  const { row } = result;
+  const [first] = findings;
+  const conclusion = report?.conclusion ?? null;
+  const sentences: string[] = [];
+  if (conclusion !== null && verdict !== "unknown") {
+    sentences.push(`${stateVerdict(row, conclusion)} ${conclusion.basis}`.trim());
+  } else if (first !== undefined && verdict !== "unknown") {
+    const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
+    // The lines above are the error itself.
+    const reason = isBrief && first.kind === "cannot-run" ? "the program cannot be run." : first.headline;
+    sentences.push(`Challenge ${row.id} failed${place}: ${reason}`);
+  }
+  if (isBrief && "notes" in result) sentences.push(...result.notes);
+  const lines = sentences.flatMap((text) => wrapText(text, output.columns));
+
+  const offers = [await offerVirtualTime(program.subject, context)];
+  if (first?.kind === "missed-limit") {
+    const { command } = planNextStep(row, program, sharedWords, context);
+    if (command !== null)
+      offers.push(`The run is valid, so you may also leave the limits for later: ${command}`);
+  }
+  lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
+
+  if (isBrief && conclusion?.page) lines.push(labelCommand("Page", conclusion.page, output));
+  if (isBrief && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
+  return ["", ...lines, renderAgain(seed, context)];
+}
+
+/** "Failed at" is for a line at which the trace shows the failure. A reply's line is often innocent. */
+function stateVerdict({ id }: Challenge, { headline, line, hardRunName }: Conclusion): string {
+  const run = hardRunName === null ? "" : ` in the ${hardRunName} run`;
+  const place = line === null ? "" : `${line.file}:${line.line}`;
+  if (line?.relation === "failed") return `Challenge ${id} failed at ${place}${run}: ${headline}`;
+  const reply = line?.relation === "replied" ? ` The node replied at ${place}.` : "";
+  return `Challenge ${id} failed${run}: ${headline}${reply}`;
+}
+
+export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {
+  return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
+}

@@ -1,0 +1,56 @@
+/** Shows which program solves which part, and why. */
+import type { Challenge } from "@gossip-glomers/engine";
+import type { ChosenProgram, NoChoice } from "../subject/choose-program.ts";
+import { explainChoice, formatSubject } from "../subject/describe-program.ts";
+import type { ProgramTable } from "./assign-programs.ts";
+
+interface TableLine {
+  readonly ids: readonly string[];
+  readonly program: string;
+  readonly reason: string;
+}
+
+/** A longer program pushes only its own reason to the right. */
+const MAX_PROGRAM_WIDTH = 50;
+
+const MAX_NAMED_CONTENDERS = 3;
+
+/** Consecutive rows with the same program share a line, which gives the reason for the first of them. */
+export function renderProgramTable(table: ProgramTable): string {
+  const lines: TableLine[] = [];
+  for (const [row, choice] of table) {
+    const line = describeRow(row, choice);
+    const previous = lines.at(-1);
+    if (previous?.program === line.program)
+      lines[lines.length - 1] = { ...previous, ids: [...previous.ids, row.id] };
+    else lines.push(line);
+  }
+  const cells = [
+    { parts: "Part", program: "Program", reason: "Why" },
+    ...lines.map((line) => ({ ...line, parts: formatRange(line.ids) })),
+  ];
+  const partsWidth = Math.max(...cells.map(({ parts }) => parts.length));
+  const widths = cells.map(({ program }) => program.length).filter((width) => width <= MAX_PROGRAM_WIDTH);
+  const programWidth = Math.max(...widths);
+  return cells
+    .map(({ parts, program, reason }) =>
+      `${parts.padEnd(partsWidth)}   ${program.padEnd(programWidth)}   ${reason}`.trimEnd(),
+    )
+    .join("\n");
+}
+
+function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): TableLine {
+  if ("subject" in choice)
+    return { ids: [id], program: formatSubject(choice.options), reason: explainChoice(choice) };
+  const { contenders } = choice;
+  if (contenders.length === 0) return { ids: [id], program: "none", reason: "" };
+  const names = contenders.map(({ candidate, args }) => [candidate.entry, ...args].join(" "));
+  const shown =
+    names.length > MAX_NAMED_CONTENDERS ? [...names.slice(0, MAX_NAMED_CONTENDERS - 1), "…"] : names;
+  const reason = contenders.length > 1 ? "level" : "not certain";
+  return { ids: [id], program: `${shown.join(" or ")}?`, reason };
+}
+
+function formatRange(ids: readonly string[]): string {
+  return ids.length > 2 ? `${ids[0]}–${ids.at(-1)}` : ids.join(" ");
+}

@@ -1,0 +1,186 @@
+/** Prints the results of the user's programs, with the first failure, and derives the exit code. */
+import { resolve } from "node:path";
+import { CHALLENGE_IDS, needsRealTime, OptionError } from "@gossip-glomers/engine";
+import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { createLocationResolver } from "../result/locate.ts";
+import { warnOfLargeStore } from "../store/size.ts";
+import { listProgramCommands } from "../subject/ask-for-program.ts";
+import { toResultProgram } from "../subject/describe-program.ts";
+import { adviseOnFalseStart } from "../subject/wrong-guess.ts";
+import { identifyQuestion, listOpenQuestions, narrowCommand, type ProgramTable } from "./assign-programs.ts";
+import { getGoal } from "./challenge-options.ts";
+import type { ChallengeResult } from "./challenge-result.ts";
+import type { ChallengesOptions } from "./command-options.ts";
+import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
+import { describeChallenge } from "./describe-challenge.ts";
+import { exitCodeForResults } from "./grade-rows.ts";
+import { notePartialPass, printResults } from "./print-results.ts";
+import { renderVerdicts } from "./render-verdicts.ts";
+import type { ProgramOutcome, TestedProgram } from "./run-own-programs.ts";
+
+type Options = ChallengesOptions & { readonly seed: number };
+
+interface RowOutcome {
+  readonly result: RowResult;
+  readonly outcome: ProgramOutcome;
+}
+
+/** @throws {OptionError} if there is only one program, and it could not be built */
+export async function reportOwnPrograms(
+  table: ProgramTable,
+  outcomes: readonly ProgramOutcome[],
+  options: Options,
+  context: Context,
+): Promise<ExitCode> {
+  const { output, interruption, directory } = context;
+  const rows = listRowOutcomes(outcomes);
+  const [only] = outcomes;
+  if (outcomes.length === 1 && only !== undefined && "error" in only) {
+    throw new OptionError([only.error.message, ...advise(only, context)].join("\n"));
+  }
+  for (const row of rows) addTestResult(row, context);
+
+  const judged = rows.filter(({ outcome }) => hasStarted(outcome));
+  const results = judged.map(({ result }) => result);
+  const unstarted = rows.filter((row) => !judged.includes(row));
+  const shown =
+    judged.find(({ result }) => result.outcome === "failed") ??
+    unstarted[0] ??
+    judged.find(({ result }) => result.outcome !== "passed");
+  // One screen has room for one failure. Fixing it often fixes the later rows, too.
+  const explanation = shown === undefined ? null : explainRow(shown, rows.length, options);
+  if (explanation !== null) output.print(rows.length > 1 ? `\n${explanation}` : explanation);
+
+  const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
+  if (!options.hasRows || (outcomes.length > 1 && isBrief) || (unstarted.length > 0 && results.length > 0)) {
+    const unstartedIds = unstarted.map(({ result }) => result.row.id);
+    output.print(
+      `\n${renderVerdicts(table, results, unstartedIds, { hasNotes: shown === undefined }, output)}`,
+    );
+  } else if (!isBrief && results.length > 0) printResults(results, true, context);
+
+  const note = warnOfLargeStore(resolve(directory, options.store), options.store);
+  if (note !== null) output.printError(note);
+  if (interruption.cause !== null) {
+    output.print(renderAgain(options.seed, context));
+    return interruption.cause.code;
+  }
+
+  const questions = listQuestions(table, context);
+  const lines = await conclude(
+    rows,
+    shown,
+    { isBrief, hasQuestions: questions.length > 0 },
+    options,
+    context,
+  );
+  output.print([...questions, ...lines].join("\n"));
+  const code = exitCodeForResults(results);
+  const isIncomplete = unstarted.length > 0 || questions.length > 0;
+  return code !== exitCode.invalid && isIncomplete ? exitCode.badArguments : code;
+}
+
+function listRowOutcomes(outcomes: readonly ProgramOutcome[]): readonly RowOutcome[] {
+  const rows = outcomes.flatMap((outcome) => listResults(outcome).map((result) => ({ result, outcome })));
+  const getPosition = ({ result }: RowOutcome): number => CHALLENGE_IDS.indexOf(result.row.id);
+  return rows.sort((a, b) => getPosition(a) - getPosition(b));
+}
+
+function listResults(outcome: ProgramOutcome): readonly RowResult[] {
+  if (!("error" in outcome)) return outcome.results;
+  return outcome.rows.map((row) => ({ row, outcome: "failed", reason: outcome.error.message }));
+}
+
+function hasStarted(outcome: ProgramOutcome): outcome is TestedProgram {
+  return !("error" in outcome) && outcome.falseStart === null;
+}
+
+function findAttempt({ result, outcome }: RowOutcome): ChallengeResult | undefined {
+  return "error" in outcome ? undefined : outcome.attempts.get(result.row.id);
+}
+
+/** Returns null unless the row has run to its end. */
+function findReport(row: RowOutcome): ChallengeResult | null {
+  const attempt = findAttempt(row);
+  return attempt?.error === null && attempt.interrupted === null ? attempt : null;
+}
+
+/** Returns null if the row's own line, or `--verbose`, has already said all that is known. */
+function explainRow(row: RowOutcome, rowCount: number, { verbose }: Options): string | null {
+  if ("error" in row.outcome) return row.outcome.error.message;
+  if (verbose) return null;
+  const error = rowCount === 1 ? findAttempt(row)?.error : null;
+  return findReport(row)?.text ?? error ?? null;
+}
+
+function describeRow(row: RowOutcome, { directory }: Context): TestResult {
+  const { result, outcome } = row;
+  const resolveLocation = createLocationResolver(outcome.program.subject.file, directory);
+  const test = describeChallenge(result, findAttempt(row), resolveLocation);
+  return hasStarted(outcome) ? test : { ...test, verdict: "error" };
+}
+
+function addTestResult(row: RowOutcome, context: Context): void {
+  const { subject, origin } = row.outcome.program;
+  context.results?.setProgram(toResultProgram(subject, origin));
+  context.results?.add(() => describeRow(row, context), findAttempt(row)?.tookMs ?? 0);
+}
+
+/** A compile error is in the user's code, whoever chose the program. */
+function advise(outcome: ProgramOutcome, context: Context): readonly string[] {
+  const [row] = outcome.rows;
+  const isBuilt =
+    outcome.program.subject.build !== undefined || outcome.program.guess?.candidate.entry.endsWith(".go");
+  if (row === undefined || ("error" in outcome && isBuilt && !needsRealTime(outcome.error))) return [];
+  const errorStart = "error" in outcome && needsRealTime(outcome.error) ? "needs real time" : null;
+  const falseStart = "error" in outcome ? errorStart : outcome.falseStart;
+  return adviseOnFalseStart(outcome.program, falseStart, getGoal(row), narrowCommand(row, context), context);
+}
+
+/** Asks once for the rows that have the same contenders. */
+function listQuestions(table: ProgramTable, context: Context): readonly string[] {
+  const questions = listOpenQuestions(table).toReversed();
+  const firsts = new Map(questions.map((question) => [identifyQuestion(...question), question]));
+  return [...firsts.values()]
+    .toReversed()
+    .flatMap(([row, choice]) => [
+      `Which program solves challenge ${row.id}?`,
+      ...listProgramCommands(choice, narrowCommand(row, context)),
+    ]);
+}
+
+async function conclude(
+  rows: readonly RowOutcome[],
+  shown: RowOutcome | undefined,
+  { isBrief, hasQuestions }: { readonly isBrief: boolean; readonly hasQuestions: boolean },
+  options: Options,
+  context: Context,
+): Promise<readonly string[]> {
+  const { seed, store, flags } = options;
+  const sharedWords = { store: store === "store" ? [] : ["--store", store], args: flags.args };
+  if (shown === undefined) {
+    notePartialPass(options, context);
+    const last = rows.at(-1)?.outcome;
+    if (last === undefined || !hasStarted(last) || hasQuestions) return [];
+    return concludePass(last.program, last.results, sharedWords, context);
+  }
+  const { result, outcome } = shown;
+  // Without rows, the command would test the whole repository again.
+  const repeating = options.hasRows ? context : { ...context, ...narrowCommand(result.row, context) };
+  if (hasStarted(outcome)) {
+    const test = describeRow(shown, context);
+    const failure = { result, test, report: findReport(shown), isBrief, seed, sharedWords };
+    return concludeFailure(outcome.program, failure, repeating);
+  }
+  const sentences = [
+    `Challenge ${result.row.id} was not tested, because its program did not start as a node.`,
+    ...advise(outcome, context),
+  ];
+  // An indented line is a command.
+  return [
+    "",
+    ...sentences.flatMap((text) => (text.startsWith(" ") ? text : wrapText(text, context.output.columns))),
+  ];
+}

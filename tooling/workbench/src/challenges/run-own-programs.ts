@@ -1,0 +1,164 @@
+/** Builds the user's programs, runs each on its rows, and grades them. */
+import { basename, resolve } from "node:path";
+import { needsRealTime, OptionError, withoutTargets } from "@gossip-glomers/engine";
+import type { RowResult } from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import { prepareStore } from "../files.ts";
+import { formatSubject, printChoice } from "../subject/describe-program.ts";
+import { type FalseStart, findOtherWay } from "../subject/wrong-guess.ts";
+import type { Assignment } from "./assign-programs.ts";
+import type { ChallengeResults } from "./challenge-result.ts";
+import type { ChallengesOptions } from "./command-options.ts";
+import { gradeRows } from "./grade-rows.ts";
+import { type OwnProgram, prepareOwnProgram } from "./own-program.ts";
+import { recordResults } from "./passed-rows.ts";
+import { type RowProgram, runSolutions } from "./run-solutions.ts";
+import { createStoredLookup } from "./stored-baseline.ts";
+
+/** A program that could not be built or started. */
+export interface UnbuiltProgram extends Assignment {
+  readonly error: OptionError;
+}
+
+export interface TestedProgram extends Assignment {
+  readonly program: OwnProgram;
+  readonly results: readonly RowResult[];
+  readonly attempts: ChallengeResults;
+  /** Set if the program was our guess, and its results say nothing about a solution. */
+  readonly falseStart: FalseStart | null;
+}
+
+export type ProgramOutcome = UnbuiltProgram | TestedProgram;
+
+type Options = ChallengesOptions & { readonly seed: number; readonly hasOtherRows: boolean };
+
+/** Leaves out the programs that an interruption has kept from starting. */
+export async function runOwnPrograms(
+  assignments: readonly Assignment[],
+  options: ChallengesOptions & { readonly seed: number },
+  context: Context,
+): Promise<readonly ProgramOutcome[]> {
+  const batchOptions = { ...options, hasOtherRows: assignments.length > 1 };
+  const outcomes: ProgramOutcome[] = [];
+  for (const batch of planBatches(assignments)) {
+    if (context.interruption.cause !== null) break;
+    for (const outcome of await runBatch(batch, batchOptions, context)) {
+      outcomes.push((await tryOtherWay(outcome, batchOptions, context)) ?? outcome);
+    }
+  }
+  return outcomes;
+}
+
+/**
+ * Programs in virtual time come first, one by one, because each is quick and needs a whole core. Those in real
+ * time mostly wait, and share a batch. Two builds may write the same executable, and are then kept apart.
+ */
+function planBatches(assignments: readonly Assignment[]): readonly (readonly Assignment[])[] {
+  const inVirtualTime = assignments.filter(({ program }) => program.subject.kind === "module");
+  const batches: Assignment[][] = [];
+  for (const assignment of assignments.filter((other) => !inVirtualTime.includes(other))) {
+    const batch = batches.find((others) => !others.some((other) => mayOverwrite(assignment, other)));
+    if (batch === undefined) batches.push([assignment]);
+    else batch.push(assignment);
+  }
+  return [...inVirtualTime.map((assignment) => [assignment]), ...batches];
+}
+
+function mayOverwrite(
+  { program: { subject } }: Assignment,
+  { program: { subject: other } }: Assignment,
+): boolean {
+  return subject.build !== other.build && basename(subject.file) === basename(other.file);
+}
+
+async function runBatch(
+  batch: readonly Assignment[],
+  options: Options,
+  context: Context,
+): Promise<readonly ProgramOutcome[]> {
+  const unbuilt: UnbuiltProgram[] = [];
+  const prepared: Pick<TestedProgram, "program" | "rows">[] = [];
+  for (const assignment of batch) {
+    try {
+      prepared.push({ ...assignment, program: await prepareOwnProgram(assignment, context) });
+    } catch (error) {
+      if (!(error instanceof OptionError)) throw error;
+      unbuilt.push({ ...assignment, error });
+    }
+  }
+  const kind = prepared[0]?.program.subject.kind;
+  if (kind === undefined) return unbuilt;
+  prepareStore(resolve(context.directory, options.store), options.store);
+  const attempts = await runSolutions(prepared.flatMap(listRowPrograms), { ...options, kind }, context);
+  return [...unbuilt, ...prepared.map((assignment) => gradeProgram(assignment, attempts, options, context))];
+}
+
+/** The targets are for this project's solutions. The user's program must meet only the official limits. */
+function listRowPrograms({ program, rows }: Pick<TestedProgram, "program" | "rows">): readonly RowProgram[] {
+  return rows.map((row) => ({
+    row: withoutTargets(row),
+    file: program.file,
+    args: program.subject.args,
+    own: program,
+  }));
+}
+
+function gradeProgram(
+  assignment: Pick<TestedProgram, "program" | "rows">,
+  attempts: ChallengeResults,
+  options: Options,
+  { directory }: Context,
+): TestedProgram {
+  const { version } = assignment.program;
+  const store = resolve(directory, options.store);
+  const results = gradeRows(
+    listRowPrograms(assignment),
+    attempts,
+    createStoredLookup(store, directory, version),
+  );
+  const falseStart = findFalseStart(results, attempts);
+  // Without its hard runs, or with other options, a row is not passed in full.
+  if (!options.official && options.testArguments.length === 0) recordResults(store, version, results);
+  return { ...assignment, results, attempts, falseStart };
+}
+
+/** A program that has started in one row is a node, and its failure to start in another is its own. */
+function findFalseStart(results: readonly RowResult[], attempts: ChallengeResults): FalseStart | null {
+  const falseStarts = results.map(({ row, outcome }) =>
+    outcome === "failed" ? (attempts.get(row.id)?.falseStart ?? null) : null,
+  );
+  if (falseStarts.includes("needs real time")) return "needs real time";
+  return falseStarts.includes(null) ? null : (falseStarts[0] ?? null);
+}
+
+/** Returns null unless the program has another way to run, which may help. If neither starts, the first explains it best. */
+async function tryOtherWay(
+  outcome: ProgramOutcome,
+  options: Options,
+  context: Context,
+): Promise<ProgramOutcome | null> {
+  const program = findOtherWay(outcome.program);
+  if (program === null || options.virtual || context.interruption.cause !== null) return null;
+  const problem = describeProblemOfWay(outcome);
+  if (problem === null) return null;
+  printChoice(
+    `${formatSubject(outcome.program.options)} ${problem}. Trying ${formatSubject(program.options)}`,
+    context,
+  );
+  const [second] = await runBatch([{ program, rows: outcome.rows }], options, context);
+  if (second === undefined) return null;
+  const hasStarted = !("error" in second) && second.falseStart === null;
+  return hasStarted || needsProcess(outcome) ? second : null;
+}
+
+/** A compile error, or a node that runs but does not answer, is the same in both ways. */
+function describeProblemOfWay(outcome: ProgramOutcome): string | null {
+  if (needsProcess(outcome)) return "uses what virtual time lacks";
+  const hasNotStarted =
+    "error" in outcome ? outcome.program.subject.kind === "bin" : outcome.falseStart === "exited before init";
+  return hasNotStarted ? "does not start" : null;
+}
+
+function needsProcess(outcome: ProgramOutcome): boolean {
+  return "error" in outcome ? needsRealTime(outcome.error) : outcome.falseStart === "needs real time";
+}

@@ -1,0 +1,75 @@
+/** Asks which program is meant: with a menu in a terminal, and otherwise with a command for each. */
+import { OptionError, type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import { escapeControls } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../cli/cli-name.ts";
+import type { Context } from "../cli/context.ts";
+import { applyFlags, type ChosenProgram, type NoChoice, type ProgramFlags } from "./choose-program.ts";
+import { describeEvidence, formatSubject } from "./describe-program.ts";
+import type { RankedProgram } from "./discovery/rank-programs.ts";
+
+const MAX_LISTED_PROGRAMS = 20;
+
+/** The command line that each suggestion extends. */
+export type Command = Pick<Context, "argv" | "programArgs">;
+
+/** Returns null if there is nobody to ask, or nothing to offer, or if the user wants none of the programs. */
+export async function pickProgram(
+  question: string,
+  choice: NoChoice,
+  flags: ProgramFlags,
+  { select }: Pick<Context, "select">,
+): Promise<ChosenProgram | null> {
+  const offered = listOffers(choice).slice(0, MAX_LISTED_PROGRAMS);
+  if (select === undefined || offered.length === 0) return null;
+  const programs = offered.map(({ candidate, args }) => applyFlags(candidate.launch, args, flags));
+  const labels = programs.map(({ options }, index) => {
+    const evidence = offered[index]?.evidence ?? null;
+    return escapeControls(
+      formatSubject(options) + (evidence === null ? "" : `   (${describeEvidence(evidence)})`),
+    );
+  });
+  const program = programs[await select(question, [...labels, "none of these"])];
+  return program === undefined ? null : { ...program, origin: "named", guess: null };
+}
+
+/** Where there are nodes, another program is offered only if something speaks for it. */
+function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] {
+  if (contenders.length > 0) return contenders;
+  const hasNodes = ranked.some(({ candidate }) => candidate.isNode);
+  return ranked.filter(({ candidate, evidence }) => candidate.isNode || !hasNodes || evidence !== null);
+}
+
+/** @param problem - the first sentence of the message */
+export function createNoChoiceError(problem: string, choice: NoChoice, command: Command): OptionError {
+  const commands = listProgramCommands(choice, command);
+  const lines = [problem];
+  if (commands.length > 0) lines.push("These programs are here, the likeliest first:", ...commands);
+  const example = { kind: "bin", file: "java -jar node.jar", build: "make", args: [] } as const;
+  lines.push(
+    `${commands.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build if it has one:`,
+    `  ${formatCommand(example, command)}`,
+  );
+  return new OptionError(lines.join("\n"));
+}
+
+/** Returns an indented command for each program on offer. */
+export function listProgramCommands(choice: NoChoice, command: Command): readonly string[] {
+  const offered = listOffers(choice);
+  const lines = offered
+    .slice(0, MAX_LISTED_PROGRAMS)
+    .map(({ candidate, args }) => `  ${formatCommand({ ...candidate.launch.options, args }, command)}`);
+  if (offered.length > lines.length) lines.push(`  and ${offered.length - lines.length} more`);
+  return lines;
+}
+
+/** The user's own `--build` and arguments win over the program's. */
+export function formatCommand({ kind, file, build, args }: Subject, { argv, programArgs }: Command): string {
+  const hasBuild = argv.some((word) => /^--build(=|$)/.test(word));
+  const words = [
+    ...argv,
+    ...toSubjectArguments({ kind, file, ...(build !== undefined && !hasBuild && { build }) }),
+  ];
+  const finalArgs = programArgs.length > 0 ? programArgs : args;
+  if (finalArgs.length > 0) words.push("--", ...finalArgs);
+  return [getCliName(), ...words.map(shellQuote)].join(" ");
+}

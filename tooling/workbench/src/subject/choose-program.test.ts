@@ -1,0 +1,128 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { chooseProgram, NO_FLAGS } from "./choose-program.ts";
+import { formatSubject } from "./describe-program.ts";
+import { Folder } from "./folder.ts";
+import { createProject, type Files } from "./project.fixture.ts";
+import { rememberPrograms } from "./remembered.ts";
+
+const WORKLOADS = ["echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn-rw-register"];
+
+const toGoal = (row: string) => ({ row, workload: WORKLOADS[Number.parseInt(row, 10) - 1] ?? "" });
+
+/**
+ * Returns the options of the chosen program, or else the entries of the contenders.
+ *
+ * @param remembered - the values of `--bin`, by row
+ */
+function choose(
+  row: string,
+  files: Files,
+  remembered: Readonly<Record<string, string>> = {},
+): string | readonly string[] {
+  const directory = createProject(files);
+  const place = { directory, env: { XDG_STATE_HOME: join(directory, ".state") } };
+  for (const [id, file] of Object.entries(remembered)) {
+    rememberPrograms([{ ...toGoal(id), subject: { kind: "bin", file, args: [] } }], place);
+  }
+  const choice = chooseProgram(NO_FLAGS, toGoal(row), new Folder(place));
+  return "subject" in choice
+    ? formatSubject(choice.options)
+    : choice.contenders.map(({ candidate }) => candidate.entry);
+}
+
+const NODE = '"init_ok"';
+const BROADCAST = '"broadcast_ok"';
+const GO_NODE = `package main\nfunc main() { reply(${BROADCAST}) }`;
+const RUN_3C = "maelstrom test -w broadcast --node-count 5 --nemesis partition --bin";
+
+describe("the owner's command", () => {
+  const programs = { "first/main.go": GO_NODE, "second/main.go": GO_NODE, "broadcast/main.go": GO_NODE };
+
+  it.each<[evidence: string, files: Files]>([
+    ["names its executable", { "README.md": `${RUN_3C} ~/go/bin/second` }],
+    [
+      "names its module",
+      { "README.md": `${RUN_3C} ~/go/bin/gossip`, "second/go.mod": "module example/gossip" },
+    ],
+    ["lies in its folder", { "second/test.sh": `${RUN_3C} $PWD/bin` }],
+    ["follows its build", { Makefile: `test:\n\tcd second && go build\n\t${RUN_3C} node` }],
+    [
+      "has its build in another rule",
+      { Makefile: `b:\n\tgo build -o bin/x ./second\nt: b\n\t${RUN_3C} ./bin/x` },
+    ],
+    [
+      "names a script that starts it",
+      { "tests/run.sh": `${RUN_3C} start.sh`, "start.sh": "#!/bin/sh\ngo run ./second" },
+    ],
+    ["is in a workflow", { ".github/workflows/ci.yml": `      - run: ${RUN_3C} bin/second` }],
+  ])("outweighs a name, if it %s", (_, files) => {
+    expect(choose("3c", { ...programs, ...files })).toBe("--module second");
+  });
+
+  it("gives its arguments to the program", () => {
+    expect(choose("3c", { "a.mjs": NODE, "run.sh": `${RUN_3C} a.mjs -- gossip` })).toBe(
+      "--module a.mjs -- gossip",
+    );
+  });
+
+  it("does not hide the program of a part if it was copied from another", () => {
+    const files = { "3b/main.go": GO_NODE, "3b/test.sh": `${RUN_3C} bin`, "3c/main.go": GO_NODE };
+    expect(choose("3c", files)).toBe("--module 3c");
+  });
+
+  it("does not count if the program has since been rewritten for another challenge", () => {
+    const files = { "a.mjs": '"echo_ok"', "b.mjs": BROADCAST, "README.md": `${RUN_3C} a.mjs` };
+    expect(choose("3c", files)).toBe("--module b.mjs");
+  });
+
+  it("only offers a target of the Makefile, and a script that shows no sign of a node", () => {
+    expect(choose("3c", { "a.c": BROADCAST, Makefile: `t:\n\t${RUN_3C} out/a` })).toEqual(["out/a"]);
+    expect(choose("3c", { "go.sh": "#!/bin/sh", "README.md": `${RUN_3C} ./go.sh` })).toEqual(["go.sh"]);
+  });
+
+  it.each(["/usr/bin/env", "../other/node", "--eval=x", "$(touch x)"])("does not offer %s", (bin) => {
+    expect(choose("3c", { Makefile: `t:\n\t${RUN_3C}=${bin}` })).toEqual([]);
+  });
+});
+
+describe("without a command", () => {
+  it.each<[rule: string, files: Files, choice: string | readonly string[]]>([
+    [
+      "the part's name outweighs the challenge's",
+      { "3c.mjs": NODE, "broadcast.mjs": NODE },
+      "--module 3c.mjs",
+    ],
+    [
+      "a name outweighs the messages",
+      { "broadcast.mjs": NODE, "a.mjs": BROADCAST },
+      "--module broadcast.mjs",
+    ],
+    ["the messages decide among other names", { "a.mjs": BROADCAST, "b.mjs": '"echo_ok"' }, "--module a.mjs"],
+    ["the only node runs", { "a.mjs": NODE }, "--module a.mjs"],
+    ["another part's program does not run", { "3b.mjs": BROADCAST }, []],
+    ["level programs are both offered", { "a.mjs": BROADCAST, "b.mjs": BROADCAST }, ["a.mjs", "b.mjs"]],
+    [
+      "a program that may precede an earlier part's is only offered",
+      { "broadcast.mjs": NODE, "3b.mjs": NODE },
+      ["broadcast.mjs"],
+    ],
+    ["a template outlasts its copies", { "node.mjs": BROADCAST, "3b.mjs": BROADCAST }, "--module node.mjs"],
+  ])("%s", (_, files, choice) => {
+    expect(choose("3c", files)).toEqual(choice);
+  });
+
+  it("a file with a template's name does not hide the node beside it", () => {
+    expect(choose("1", { "node.py": "class Node: pass", "echo.py": NODE })).toBe("--bin 'python3 echo.py'");
+  });
+});
+
+describe("a program that was named for 3a", () => {
+  it("is carried over to 3b, also if it is started by sh -c", () => {
+    expect(choose("3b", { "broadcast.py": NODE }, { "3a": "sh -c ./mine" })).toBe("--bin 'sh -c ./mine'");
+  });
+
+  it("is not carried over to a part that has its own", () => {
+    expect(choose("3c", { "3c.mjs": NODE }, { "3a": "mine" })).toBe("--module 3c.mjs");
+  });
+});

@@ -1,0 +1,61 @@
+/** Says which program was chosen, and why. */
+import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import type { ResultProgram } from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import type { ChosenProgram } from "./choose-program.ts";
+import type { Evidence } from "./discovery/rank-programs.ts";
+
+/** Returns the options that name the program, such as `--bin 'python3 main.py' -- -v`. */
+export function formatSubject(subject: Subject): string {
+  const args = subject.args.length === 0 ? [] : ["--", ...subject.args];
+  return [...toSubjectArguments(subject), ...args].map(shellQuote).join(" ");
+}
+
+export function describeEvidence(evidence: Evidence | null): string {
+  switch (evidence?.kind) {
+    case "command":
+      return `as in ${evidence.command.file}:${evidence.command.line}`;
+    case "name":
+      return "by its name";
+    case "messages":
+      return "by the messages that it handles";
+    case undefined:
+      return "the only program here";
+  }
+}
+
+/** Returns why the program was chosen, and each tool that its options do not show. May be empty. */
+export function explainChoice({ origin, guess, options, subject, build }: ChosenProgram): string {
+  const notes: string[] = [];
+  if (origin === "remembered") notes.push("remembered for this folder");
+  if (guess !== null) notes.push(describeEvidence(guess.evidence));
+  if (build !== null && options.build === undefined) notes.push(`built with ${build.words[0]}`);
+  else if (options.file !== subject.file) notes.push(`run with ${subject.file.split(" ")[0]}`);
+  return notes.join("; ");
+}
+
+export function describeProgram(program: ChosenProgram): string {
+  const explanation = explainChoice(program);
+  return formatSubject(program.options) + (explanation === "" ? "" : `   (${explanation})`);
+}
+
+export function toResultProgram(
+  { kind, file, args, build }: Subject,
+  origin: ResultProgram["origin"],
+): ResultProgram {
+  return { kind, name: file, args, build: build ?? null, origin };
+}
+
+/** Names the program before any of it runs. */
+export function announceProgram(program: ChosenProgram, context: Context): void {
+  context.results?.setProgram(toResultProgram(program.subject, program.origin));
+  const line = `Program  ${describeProgram(program)}`;
+  if (program.origin === "named") context.output.print(line);
+  else printChoice(line, context);
+}
+
+/** With `--json`, stdout shows nothing until the end, and the user has not typed these commands. */
+export function printChoice(text: string, { output, results }: Context): void {
+  if (results?.isJson) output.printError(text);
+  else output.print(text);
+}

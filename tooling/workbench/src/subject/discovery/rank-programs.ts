@@ -1,0 +1,158 @@
+/**
+ * Weighs the evidence that a program solves a part. Each kind outweighs all that follow it:
+ *
+ * 1. a command of the owner's runs it with the options of this part;
+ * 2. its name claims this part, or else this challenge;
+ * 3. a command of the owner's runs it on another part of this challenge;
+ * 4. its code handles the challenge's messages.
+ */
+import { LANGUAGES, languageNames } from "../../new/project.ts";
+import type { Candidate } from "./candidate.ts";
+import type { FolderContents } from "./find-programs.ts";
+import { type Fit, type Goal, getPartLetter, namesWorkload, rateClaim, readClaim } from "./name-fit.ts";
+import { narrowLetters, type OwnerCommand } from "./owner-commands.ts";
+
+export type Evidence =
+  { readonly kind: "command"; readonly command: OwnerCommand } | { readonly kind: "name" | "messages" };
+
+export interface RankedProgram {
+  readonly candidate: Candidate;
+  /** The arguments that the owner's command gives it. */
+  readonly args: readonly string[];
+  readonly fit: Fit;
+  /** The strongest evidence. Null if there is none, or if the name speaks against it. */
+  readonly evidence: Evidence | null;
+  /** Whether a command or the name singles out this part, as opposed to the whole challenge. */
+  readonly isForThisPart: boolean;
+  /** Whether it may be meant for the first part only, as `kafka` beside `kafka-5b` may not be meant for 5c. */
+  readonly isDoubtful: boolean;
+  /** Compared from the first number to the last. Higher is better. */
+  readonly score: readonly number[];
+}
+
+const FIT_SCORES: { readonly [fit in Fit]: number } = {
+  "this part": 4,
+  "this challenge": 3,
+  unknown: 2,
+  "another part": 1,
+  "another challenge": 0,
+};
+
+/** Returns every program, the best first. One that the owner runs with different arguments has an entry for each. */
+export function rankPrograms({ candidates, targets }: FolderContents, goal: Goal): readonly RankedProgram[] {
+  const hasNamedProgram = candidates.some(
+    (candidate) => candidate.isNode && rateCandidate(candidate, goal) === "this part",
+  );
+  const ranked = candidates.flatMap((candidate) => {
+    const fit = rateCandidate(candidate, goal);
+    // A script that was copied from the previous part must not hide the program that is named for this one.
+    if (fit === "another part" && hasNamedProgram) return [rankProgram(candidate, fit, [], goal)];
+    const commands = targets
+      .filter((target) => target.candidate.entry === candidate.entry)
+      .map(({ command }) => command)
+      .filter(({ workload }) => workload === goal.workload);
+    return groupByArguments(commands).map((group) => rankProgram(candidate, fit, group, goal));
+  });
+  const followsNamedPart = candidates.some(
+    (candidate) => candidate.isNode && claimsEarlierPart(candidate, goal),
+  );
+  return ranked
+    .map((program) => ({
+      ...program,
+      isDoubtful: followsNamedPart && !program.isForThisPart && !isTemplateProgram(program.candidate),
+    }))
+    .sort((a, b) => compareScores(b, a));
+}
+
+function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
+  const claim = readCandidateClaim(candidate);
+  // `a` is left out: beside `kafka-single-node`, `kafka` is the program for several nodes.
+  const lastLetter = claim?.letters.at(-1) ?? "a";
+  return (
+    claim?.workload === goal.workload && lastLetter > "a" && lastLetter < (getPartLetter(goal.row) ?? "")
+  );
+}
+
+export function compareScores({ score }: RankedProgram, { score: other }: RankedProgram): number {
+  const differences = score.map((value, index) => value - (other[index] ?? 0));
+  return differences.find((difference) => difference !== 0) ?? 0;
+}
+
+/** Whether the program starts in a file that `glomers new` writes, such as `main.go` or `node.py`. */
+export function isTemplateProgram({ entry }: Candidate): boolean {
+  return languageNames.some((name) => LANGUAGES[name].source === entry);
+}
+
+function readCandidateClaim({ entry, workloads, binaryNames }: Candidate) {
+  const assumedWorkload = workloads.length === 1 ? workloads[0] : undefined;
+  // A Cargo binary's name is its own. That of the root's Go package is only the name of the clone.
+  const declaredNames = entry.endsWith(".rs") && !entry.endsWith("src/main.rs") ? binaryNames : [];
+  const claims = [entry, ...declaredNames].map((name) => readClaim(name, assumedWorkload));
+  return claims.find((claim) => claim !== null) ?? null;
+}
+
+function rateCandidate(candidate: Candidate, goal: Goal): Fit {
+  const claim = readCandidateClaim(candidate);
+  if (claim === null && namesWorkload(candidate.entry, goal.workload)) return "this challenge";
+  return rateClaim(claim, goal);
+}
+
+/** Always returns at least one group, which may be empty. */
+function groupByArguments(commands: readonly OwnerCommand[]): readonly (readonly OwnerCommand[])[] {
+  const keys = new Set(commands.map(({ args }) => args.join(" ")));
+  if (keys.size === 0) return [[]];
+  return [...keys].map((key) => commands.filter(({ args }) => args.join(" ") === key));
+}
+
+function rankProgram(
+  candidate: Candidate,
+  fit: Fit,
+  commands: readonly OwnerCommand[],
+  goal: Goal,
+): Omit<RankedProgram, "isDoubtful"> {
+  const claim = readCandidateClaim(candidate);
+  const letter = getPartLetter(goal.row) ?? "";
+  const partCommand = commands
+    .map((command) => ({ ...command, letters: narrowLetters(command.letters, claim) }))
+    .sort((a, b) => a.letters.length - b.letters.length)
+    .find(({ letters }) => letters.includes(letter));
+  const handles = candidate.workloads.includes(goal.workload);
+  const isTemplate = isTemplateProgram(candidate) && handles;
+  const evidence = selectEvidence(partCommand, commands, fit, handles);
+  return {
+    candidate,
+    args: commands[0]?.args ?? [],
+    fit,
+    evidence,
+    isForThisPart: partCommand !== undefined || fit === "this part",
+    score: [
+      Number(candidate.isNode && evidence !== null),
+      Number(partCommand !== undefined),
+      // A command for 3e fits it better than one that may be for 3d.
+      letter === "" ? 0 : -(partCommand?.letters.length ?? 0),
+      FIT_SCORES[isTemplate && fit === "unknown" ? "this challenge" : fit],
+      // `efficient-2` fits 3e better than `efficient`, which may be 3d.
+      fit === "this part" ? -(claim?.letters.length ?? 0) : 0,
+      Number(commands.length > 0),
+      Number(handles),
+      Number(candidate.entryWorkloads.includes(goal.workload)),
+      Number(isTemplate),
+      Number(candidate.isNode),
+      // `counter/first-try` is a variant of `counter`.
+      -candidate.entry.split("/").length,
+    ],
+  };
+}
+
+function selectEvidence(
+  partCommand: OwnerCommand | undefined,
+  [command]: readonly OwnerCommand[],
+  fit: Fit,
+  handles: boolean,
+): Evidence | null {
+  if (partCommand !== undefined) return { kind: "command", command: partCommand };
+  if (fit === "this part" || fit === "this challenge") return { kind: "name" };
+  if (fit === "another part") return null;
+  if (command !== undefined) return { kind: "command", command };
+  return fit === "unknown" && handles ? { kind: "messages" } : null;
+}

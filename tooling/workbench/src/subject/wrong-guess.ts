@@ -1,0 +1,66 @@
+/** What to do if a program that we chose does not start as a node. The mistake may be ours. */
+import type { RunOutcome } from "@gossip-glomers/engine";
+import type { Context } from "../cli/context.ts";
+import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
+import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import type { Goal } from "./discovery/name-fit.ts";
+import { rankPrograms } from "./discovery/rank-programs.ts";
+import { Folder } from "./folder.ts";
+
+/** Why a run says nothing about a solution. Virtual time may be the cause of the first two. */
+export type FalseStart = "needs real time" | "exited before init" | "did not answer init";
+
+export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
+  if (outcome.kind !== "crashed") return null;
+  if (outcome.needsRealTime === true) return "needs real time";
+  if (outcome.hasSetupFailed !== true) return null;
+  const hasExited = outcome.events.some((event) => "fault" in event && event.fault.fault === "exited");
+  return hasExited ? "exited before init" : "did not answer init";
+}
+
+/** Returns the same program, started the other way. Null if there is none, or if the user chose the way. */
+export function findOtherWay(program: ChosenProgram): ChosenProgram | null {
+  const { guess, subject, build } = program;
+  const fallback = guess?.candidate.fallback ?? null;
+  const hasOwnBuild = subject.build !== undefined && build === null;
+  if (fallback === null || fallback.start.kind === subject.kind || hasOwnBuild) return null;
+  return { ...program, ...applyFlags(fallback, subject.args, NO_FLAGS) };
+}
+
+/**
+ * Returns the lines that follow the report on a program which could not be built, started or set up. An indented
+ * line is a command.
+ *
+ * @param command - repeats the test, without naming a program
+ */
+export function adviseOnFalseStart(
+  program: ChosenProgram,
+  falseStart: FalseStart | null,
+  goal: Goal,
+  command: Command,
+  context: Pick<Context, "directory" | "env">,
+): readonly string[] {
+  const { guess, options } = program;
+  if (guess === null) return [];
+  const { entry, readsArguments } = guess.candidate;
+  if (falseStart === "exited before init" && readsArguments && options.args.length === 0) {
+    return [
+      `${entry} reads its arguments, and got none. Give them after --:`,
+      `  ${formatCommand({ ...options, args: ["ARGUMENTS"] }, command)}`,
+    ];
+  }
+  const otherWay = falseStart === "needs real time" ? findOtherWay(program) : null;
+  if (otherWay !== null) {
+    const argv = command.argv.filter((word) => word !== "--virtual");
+    return ["This runs it as a process:", `  ${formatCommand(otherWay.options, { ...command, argv })}`];
+  }
+
+  const ranked = rankPrograms(new Folder(context).contents, goal).filter(
+    ({ candidate, fit }) => candidate.entry !== entry && fit !== "another challenge",
+  );
+  const commands = listProgramCommands({ ranked, contenders: [] }, command);
+  const admission = `${entry} was only a guess. If it is not your node`;
+  return commands.length === 0
+    ? [`${admission}, name that with --bin or --module.`]
+    : [`${admission}:`, ...commands];
+}
