@@ -108,6 +108,12 @@ describe("in a folder with code, challenges", () => {
     ]);
   });
 
+  it("fails a guess that answers init, and then nothing else", async () => {
+    const node = `import { serve } from "./node.mjs"; serve(() => { throw new Error("unknown type"); });`;
+    const path = createProject({ "node.mjs": LIBRARY, "broadcast.mjs": node });
+    expect((await glomers(path, "challenges", "3a")).code).toBe(1);
+  });
+
   it("says where arguments go, if its guess reads them and exits", async () => {
     const path = createProject({ "echo.mjs": `${LIBRARY}\nserve({}[process.argv[2]].answer);` });
     const { code, out } = await glomers(path, "challenges", "1");
