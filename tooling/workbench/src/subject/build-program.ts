@@ -95,8 +95,11 @@ async function runBuild(
   const isCargo = build?.cargoBinary !== undefined;
   let messages = "";
   let text = "";
+  let unfinishedLine = "";
   function addText(chunk: string): void {
-    report(chunk.trim().split("\n").at(-1)?.trim() ?? "");
+    const lines = (unfinishedLine + chunk).split("\n");
+    unfinishedLine = lines.pop()?.slice(0, MAX_BUILD_OUTPUT_LENGTH) ?? "";
+    if (lines.length > 0) report(lines.at(-1)?.trim() ?? "");
     text = (text + chunk).replace(CARGO_PROGRESS, "").slice(0, MAX_BUILD_OUTPUT_LENGTH);
   }
   child.stderr.setEncoding("utf8").on("data", addText);

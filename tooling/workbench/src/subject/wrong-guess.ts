@@ -60,7 +60,8 @@ export function adviseOnFalseStart(
   }
 
   const ranked = rankPrograms(new Folder(context).contents, goal).filter(
-    ({ candidate, fit }) => candidate.entry !== entry && fit !== "another challenge",
+    ({ candidate, fit }) =>
+      candidate.isNode && candidate.entry !== entry && fit !== "another challenge" && fit !== "another part",
   );
   const commands = listProgramCommands({ ranked, contenders: [] }, command);
   const admission = `${entry} was only a guess. If it is not your node`;
