@@ -4,11 +4,11 @@
  * The hard part is assigning offsets, so that no two messages share one and no consumer skips one. There are
  * two strategies, behind the interface `Logs`:
  *
- * - `lin-kv-logs.ts` (5b) orders all writes by compare-and-set in a linearizable store: `shared-log.ts`.
- * - `gossip-logs.ts` (5c, the default) uses Lamport timestamps as offsets, which needs no coordination, and
+ * - `lin-kv-logs.ts` orders all writes by compare-and-set in a linearizable store: `shared-log.ts`.
+ * - `gossip-logs.ts` (the default) uses Lamport timestamps as offsets, which needs no coordination, and
  *   serves polls only up to a low watermark.
  *
- * This file splits each request into one operation per key.
+ * This file splits each request into one operation per key. The simpler solutions of 5a to 5c are in `parts/`.
  */
 import { type KafkaEntry, kafka, type Node } from "@gossip-glomers/protocol";
 import { commitOffsets } from "./commit-offsets.ts";
