@@ -43,6 +43,21 @@ It had not answered an echo from c2 yet. Maelstrom gives no verdict if a node ex
 0.100 killed: n0 exits ←`);
 });
 
+test.each([
+  [20, true],
+  [50, false],
+])(
+  "text after JSON is put down to a chunk of stdin only if messages came together: %d ms",
+  (atMs, isAdvised) => {
+    const stderr = ["SyntaxError: Unexpected non-whitespace character after JSON at position 72"];
+    const { story } = explainExit({ stderr }, (script) => {
+      script.message(20, "n1", "n0", { type: "gossip" });
+      script.message(atMs, "n2", "n0", { type: "gossip" });
+    });
+    expect(story.because.includes("read stdin by lines")).toBe(isAdvised);
+  },
+);
+
 test("a node that kept working after an open request is shown with the last message that it received", () => {
   const { story, messages } = explainExit({}, (script) => {
     script.message(10, "n2", "n0", { type: "append" });

@@ -22,6 +22,7 @@ import {
   type SourceLocation,
   typeOf,
 } from "@gossip-glomers/history";
+import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import type { CaseDraft } from "../finding/build-case.ts";
 import { readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
@@ -89,7 +90,9 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const circumstance = lacksType
     ? phrase("sent-without-type", { node: unhandled.message.src })
     : describeFatalMessage(run, node, fatal, at);
-  const advice = lacksType ? phrase("advice-export-fields") : adviseOnGoPanic(error);
+  const advice = lacksType
+    ? phrase("advice-export-fields")
+    : (adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at));
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
   const exitStep: Step = {
@@ -252,6 +255,22 @@ function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
   if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
   if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
   return null;
+}
+
+/** How the JSON parsers of JavaScript, Go, Python and Rust reject a second value. */
+const TEXT_AFTER_JSON =
+  /character after JSON|after top-level value|Extra data: line 2|trailing characters at line 2/;
+
+/** Recognises a node that parses a whole chunk of stdin as one message. */
+function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): Phrase | null {
+  if (!exit.stderr.some((line) => TEXT_AFTER_JSON.test(line))) return null;
+  const journal = Journal.of(run);
+  const arrivals = journal
+    .deliveriesTo(node)
+    .map(({ position }) => journal.timeAt(position))
+    .filter((at) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
+  const haveComeTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
+  return haveComeTogether ? phrase("advice-read-lines") : null;
 }
 
 /** Quotes the error with its frame, or else the complaint about a message, or else the end of stderr. */

@@ -155,6 +155,7 @@ export const TRIAGE_WORDING = {
 
   "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
   "advice-export-fields": "Does the JSON encoder see the fields of its struct? In Go, they must be exported.",
+  "advice-read-lines": "Two messages arrived together, and so may share one chunk: read stdin by lines.",
   "advice-guard-map": "Handlers run concurrently: guard the map with a mutex.",
   "advice-json-numbers-are-floats": "In an interface value, every JSON number is a float64.",
   "detail-fatal-message": (p: { id: number; body: string }): string => `message ${p.id}: ${p.body}`,
