@@ -71,6 +71,64 @@ test("new values for a service do not hide a storm between the nodes", () => {
   expect(isStopped({ destOf, valueOfMessage: (index) => (isWrite(index) ? index : 1) })).toBe(true);
 });
 
+interface Wait {
+  readonly dest?: string;
+  readonly calls?: number;
+  readonly latencyMs?: number;
+  readonly hopNs?: Nanoseconds;
+  /** The nemesis' operations before the client's request. */
+  readonly faults?: readonly string[];
+  readonly hasClientGivenUp?: boolean;
+  readonly isCalledBack?: boolean;
+}
+
+/** Lets n0 repeat one request, each time after the reply. A client's request is open meanwhile. */
+function isWaitStopped(wait: Wait): boolean {
+  const { dest = "lin-kv", calls = 10_000, latencyMs = 1, hopNs = 1e6, faults = [] } = wait;
+  const limit = new StormLimit({ nodeCount: 2, latencyMs, isRealTime: false });
+  const op = { index: 0, time: 0, type: "invoke", process: 0, f: "add", value: 1 } as const;
+  for (const f of faults)
+    limit.write({ kind: "op", at: 0, op: { ...op, type: "info", process: "nemesis", f } });
+  limit.write({ kind: "op", at: 0, op });
+  for (let id = 0; id < calls; id++) {
+    const call = (src: string, callee: string): void => {
+      const at = id * hopNs;
+      limit.write({ kind: "send", at, id, src, dest: callee, body: { type: "lock", msg_id: id } });
+      const refusal = { type: "error", in_reply_to: id };
+      limit.write({ kind: "send", at: at + hopNs, id, src: callee, dest: src, body: refusal });
+    };
+    call("n0", dest);
+    if (wait.isCalledBack)
+      limit.write({ kind: "send", at: (id + 1) * hopNs, id, src: dest, dest: "n0", body: { type: "lock" } });
+    const isTimeout = wait.hasClientGivenUp === true && id === calls / 2;
+    if (isTimeout) limit.write({ kind: "op", at: id * hopNs, op: { ...op, type: "info" }, request: 0 });
+  }
+  return limit.signal.aborted;
+}
+
+test("a node may spin on a lock, at a service or at a peer", () => {
+  expect(isWaitStopped({})).toBe(false);
+  expect(isWaitStopped({ dest: "n1" })).toBe(false);
+});
+
+test("a spin ends the run once a client has given up, with or without latency", () => {
+  expect(isWaitStopped({ hasClientGivenUp: true })).toBe(true);
+  expect(isWaitStopped({ hasClientGivenUp: true, latencyMs: 0, hopNs: 2e5, dest: "n1" })).toBe(true);
+});
+
+test("a spin may outlast a client while a fault holds up the lock's owner", () => {
+  expect(isWaitStopped({ hasClientGivenUp: true, faults: ["pause"] })).toBe(false);
+  expect(isWaitStopped({ hasClientGivenUp: true, faults: ["pause", "resume"] })).toBe(true);
+});
+
+test("a spin that would fill the memory ends the run", () => {
+  expect(isWaitStopped({ calls: 260_000, hopNs: 2e5 })).toBe(true);
+});
+
+test("a message that goes round ends the run although each copy is answered", () => {
+  expect(isWaitStopped({ dest: "n1", isCalledBack: true })).toBe(true);
+});
+
 function isStoppedInRealTime(operations: number, messages: number, seconds: number): boolean {
   const limit = new StormLimit({ nodeCount: 5, latencyMs: 0, isRealTime: true });
   const op = { index: 0, time: 0, type: "invoke", process: 0, f: "read", value: null } as const;

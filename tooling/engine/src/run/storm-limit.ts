@@ -6,6 +6,8 @@
  * clock, or slows it to a crawl, long before that: two nodes that reply to each other's replies take no time.
  * There, the limit is on the repeats within a *burst*, a series of messages without a pause: at one instant if
  * there is no latency, and else at most one hop apart.
+ *
+ * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart.
  */
 import {
   involvesClient,
@@ -20,6 +22,7 @@ import {
 
 import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
 import { DEFAULT_HOP_MS } from "../options/test-options.ts";
+import { Polls } from "./polls.ts";
 
 /** With their deliveries and logs, this many messages take several hundred megabytes. */
 const MAX_MESSAGES = 500_000;
@@ -45,6 +48,19 @@ interface Network {
   readonly isRealTime: boolean;
 }
 
+const HOP_NS: Nanoseconds = DEFAULT_HOP_MS * 1e6;
+
+/** The messages since the last one that was new in its burst. */
+class Repeats {
+  all = 0;
+  ofPolls = 0;
+
+  add(isRepeat: boolean, isPoll: boolean): void {
+    this.all = isRepeat ? this.all + 1 : 0;
+    this.ofPolls = isRepeat ? this.ofPolls + Number(isPoll) : 0;
+  }
+}
+
 export class StormLimit implements TraceSink {
   readonly #controller = new AbortController();
   readonly #nodeCount: number;
@@ -56,19 +72,20 @@ export class StormLimit implements TraceSink {
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
   #lastSentAt: Nanoseconds = 0;
+  #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
+  readonly #polls = new Polls();
   readonly #fingerprintsInBurst = new Set<string>();
-  /** The number of messages since the last one that was new in this burst. */
-  #repeats = 0;
+  #repeats = new Repeats();
   /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
-  #repeatsBetweenNodes = 0;
+  #repeatsBetweenNodes = new Repeats();
 
   constructor({ nodeCount, latencyMs, isRealTime }: Network) {
     this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
     // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
-    this.#maxGap = isFastNetwork ? DEFAULT_HOP_MS * 1e6 : 0;
+    this.#maxGap = isFastNetwork ? HOP_NS : 0;
   }
 
   get signal(): AbortSignal {
@@ -82,13 +99,14 @@ export class StormLimit implements TraceSink {
 
   write(event: TraceEvent): void {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
+    if (event.kind === "op") this.#polls.noteOperation(event);
     if (event.kind !== "send" || involvesClient(event)) return;
+    this.#messages += 1;
     if (this.#isRealTime) this.#limitSize(event);
     else this.#limitRepeats(event);
   }
 
   #limitSize({ at }: SendEvent): void {
-    this.#messages += 1;
     const limit = Math.max(
       MAX_MESSAGES,
       this.#operations * MAX_MESSAGES_PER_OPERATION,
@@ -99,23 +117,35 @@ export class StormLimit implements TraceSink {
 
   #limitRepeats(event: SendEvent): void {
     if (!isReply(event)) this.#requests += 1;
-    if (event.at - this.#lastSentAt > this.#maxGap) this.#beginBurst();
+    if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
     if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
 
-    const fingerprint = fingerprintWithoutIds(event);
+    const content = printWithoutIds(event);
+    const fingerprint = `${event.src} ${event.dest} ${content}`;
     const isRepeat = this.#fingerprintsInBurst.has(fingerprint);
     this.#fingerprintsInBurst.add(fingerprint);
-    this.#repeats = isRepeat ? this.#repeats + 1 : 0;
-    if (!isService(event.src) && !isService(event.dest)) {
-      this.#repeatsBetweenNodes = isRepeat ? this.#repeatsBetweenNodes + 1 : 0;
-    }
-    const repeats = Math.max(this.#repeats, this.#repeatsBetweenNodes);
+    const isPoll = this.#polls.noteMessage(event, content);
+    this.#repeats.add(isRepeat, isPoll);
+    if (!isService(event.src) && !isService(event.dest)) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
+    if (isPoll && isRepeat) this.#limitSize(event);
+
+    const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
     if (repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
-      const pace = this.#maxGap === 0 ? "at one instant" : "without a pause";
+      const pace = event.at === this.#burstStart ? "at one instant" : "without a pause";
       this.#controller.abort(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
     }
+  }
+
+  /** Even without latency, the round trips of a long wait take some time. */
+  #followsPause(event: SendEvent): boolean {
+    const gap = event.at - this.#lastSentAt;
+    return gap > this.#maxGap && (gap > HOP_NS || !isReply(event));
+  }
+
+  #countFutile({ all, ofPolls }: Repeats): number {
+    return this.#polls.areFutile ? all : all - ofPolls;
   }
 
   /**
@@ -127,11 +157,15 @@ export class StormLimit implements TraceSink {
     return 2 * Math.min(this.#requests, maxRequests);
   }
 
-  #beginBurst(): void {
-    if (this.#messagesInBurst > UNCOMPARED_MESSAGES) this.#fingerprintsInBurst.clear();
+  #beginBurst(at: Nanoseconds): void {
+    if (this.#messagesInBurst > UNCOMPARED_MESSAGES) {
+      this.#fingerprintsInBurst.clear();
+      this.#repeats = new Repeats();
+      this.#repeatsBetweenNodes = new Repeats();
+    }
+    this.#polls.beginBurst();
+    this.#burstStart = at;
     this.#messagesInBurst = 0;
-    this.#repeats = 0;
-    this.#repeatsBetweenNodes = 0;
   }
 }
 
@@ -139,7 +173,6 @@ function isReply({ body }: SendEvent): boolean {
   return isExactRecord(body) && typeof body.in_reply_to === "number";
 }
 
-function fingerprintWithoutIds({ src, dest, body }: SendEvent): string {
-  const content = isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body;
-  return `${src} ${dest} ${printExactJson(content)}`;
+function printWithoutIds({ body }: SendEvent): string {
+  return printExactJson(isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body);
 }

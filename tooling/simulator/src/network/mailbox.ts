@@ -42,6 +42,11 @@ export class Mailbox {
     this.#handler = handler;
   }
 
+  get hasDueMessage(): boolean {
+    const next = this.#inFlight ?? this.#queue.peek();
+    return next !== undefined && next.at <= this.#clock.now();
+  }
+
   /** Enqueues a message. Equal deadlines are ordered by message id. */
   enqueue(message: Envelope, deadline: Nanoseconds): void {
     this.#queue.push({ at: deadline, sequence: message.id, message });

@@ -34,6 +34,7 @@ import {
   type OutgoingMessage,
   type Route,
 } from "./message.ts";
+import { RoundTrips } from "./round-trips.ts";
 
 const NS_PER_MS = 1_000_000;
 
@@ -88,6 +89,8 @@ export class SimulatedNetwork {
   readonly #scheduler: MessageScheduler | undefined;
   readonly #baseline: Baseline | undefined;
   readonly #fifoOrder: FifoOrder | null;
+  /** Null if the network has a latency, which lets time pass by itself. */
+  readonly #roundTrips: RoundTrips | null;
   readonly #mailboxes = new Map<string, Mailbox>();
   /** Addresses that were detached. */
   readonly #detached = new Set<string>();
@@ -117,6 +120,7 @@ export class SimulatedNetwork {
     this.#scheduler = options.scheduler;
     this.#meanLatencyMs = options.latency.mean;
     this.#fifoOrder = options.isFifo === true ? new FifoOrder() : null;
+    this.#roundTrips = options.latency.mean === 0 ? new RoundTrips() : null;
     this.#baseline = options.baseline;
     this.#sampleLatency = this.#followBaseline(createLatencySampler(options.latency, options.random));
     // Duplicates use a separate stream, so that they do not shift the latencies of other messages.
@@ -178,6 +182,11 @@ export class SimulatedNetwork {
     return this.#mailboxes.has(address);
   }
 
+  /** Whether a message that is on its way to `address` is due now, besides one that is being delivered. */
+  hasDueMessage(address: string): boolean {
+    return this.#mailboxes.get(address)?.hasDueMessage === true;
+  }
+
   /**
    * Sends a message and returns its id.
    * @param source - the line that sent it, for the trace
@@ -195,7 +204,8 @@ export class SimulatedNetwork {
     const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
     if (this.#sendWatcher?.("before", message) === false) return id;
     this.#trace.write(createSendEvent(this.#clock.now(), message, source));
-    const latencyMs = this.#capLatency(this.#sampleLatency(message));
+    const waitMs = this.#roundTrips?.measureLatencyMs(message, this.#clock.now()) ?? 0;
+    const latencyMs = this.#capLatency(this.#sampleLatency(message)) + waitMs;
     if (this.#scheduler !== undefined && !involvesClient(message)) {
       this.#scheduler.hold(message, (delays) => this.#transmit(message, latencyMs, delays));
     } else if (this.#sampleDelays === null && this.#linkFaults.length === 0 && this.#fifoOrder === null) {

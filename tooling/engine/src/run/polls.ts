@@ -1,0 +1,75 @@
+/**
+ * Recognises the *polls* in a burst of messages: requests whose sender waits for the reply, as in a spin lock on
+ * lin-kv. A loop of polls ends once another node changes the answer, so its repeats prove nothing. They count as
+ * futile only when a client has given up meanwhile, and no fault can have kept that other node from acting.
+ */
+import {
+  bodyField,
+  classifyNemesisOperation,
+  NEMESIS_OPERATIONS,
+  type Operation,
+  type OperationEvent,
+  type SendEvent,
+} from "@gossip-glomers/history";
+
+/** With more requests than this in flight, their senders are not waiting for the replies. */
+const MAX_OPEN_POLLS = 1_000;
+
+export class Polls {
+  /** The sender and the `msg_id` of each poll that has no reply yet. */
+  readonly #open = new Set<string>();
+  /** The receiver and the content of each request. A node that sends what it has received is passing it round. */
+  readonly #received = new Set<string>();
+  /** For each fault in force, the operation that will stop it. */
+  readonly #awaitedStops = new Set<string>();
+  /** The clients' processes whose open operation has met no fault. */
+  readonly #undisturbed = new Set<Operation["process"]>();
+  #areFutile = false;
+
+  get areFutile(): boolean {
+    return this.#areFutile;
+  }
+
+  beginBurst(): void {
+    this.#areFutile = false;
+    if (this.#received.size === 0) return;
+    this.#open.clear();
+    this.#received.clear();
+  }
+
+  noteOperation({ op, request, reply }: OperationEvent): void {
+    if (op.process === "nemesis") {
+      this.#noteFault(op.f);
+    } else if (op.type === "invoke") {
+      if (this.#awaitedStops.size === 0) this.#undisturbed.add(op.process);
+    } else if (this.#undisturbed.delete(op.process) && request !== undefined && reply === undefined) {
+      this.#areFutile = true;
+    }
+  }
+
+  /**
+   * Returns whether the message is a poll, or the reply to one.
+   * @param content - the body without its ids
+   */
+  noteMessage(message: SendEvent, content: string): boolean {
+    const { src, dest } = message;
+    const requestId = bodyField(message, "in_reply_to");
+    if (typeof requestId === "number") return this.#open.delete(`${dest} ${requestId}`);
+    this.#received.add(`${dest} ${content}`);
+    const id = bodyField(message, "msg_id");
+    if (typeof id !== "number" || this.#received.has(`${src} ${content}`)) return false;
+    if (this.#open.size >= MAX_OPEN_POLLS) return false;
+    this.#open.add(`${src} ${id}`);
+    return true;
+  }
+
+  #noteFault(f: string): void {
+    const known = classifyNemesisOperation(f);
+    if (known?.phase !== "start") {
+      this.#awaitedStops.delete(f);
+      return;
+    }
+    this.#awaitedStops.add(NEMESIS_OPERATIONS[known.kind].stop);
+    this.#undisturbed.clear();
+  }
+}
