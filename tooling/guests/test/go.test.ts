@@ -123,6 +123,16 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     expect(replyTimesMs.some((at) => at > 1_300)).toBe(true);
   });
 
+  test.each([
+    ["raw-reads", "invalid character '{' after top-level value"],
+    ["new-readers", "net-timeout"],
+    ["one-reader", undefined],
+  ])("reads the messages of a pause in one chunk: %s", async (style, symptom) => {
+    const flags = ["--rate", "50", "--concurrency", "4", "--at", "0.5-0.8s pause n0"];
+    const trace = (await run([style], flags)).events.map(traceLine).join("\n");
+    expect(/invalid character '\{' after top-level value|net-timeout/.exec(trace)?.[0]).toBe(symptom);
+  });
+
   test("marks each message with the author's line, and the library's own replies with none", async () => {
     const { events } = await run(["plain"]);
     const [initReply, ...replies] = events.flatMap((event) =>

@@ -180,6 +180,60 @@ describe("Node's API", () => {
     expect([code, out + err]).toEqual([0, expect.stringMatching(/^VALID/)]);
   });
 
+  it.each<[when: string, script: readonly string[]]>([
+    ["at one instant", []],
+    ["during a pause", ["--at", "0.4-0.8s pause n0"]],
+  ])("messages that arrive %s come in one chunk, and others do not", async (_, script) => {
+    const delayMs = script.length === 0 ? 0 : 100;
+    const directory = writeFiles({
+      "main.mjs": `const note = (ms) => setTimeout(console.log, ms, '{"src":"n1","dest":"n0","body":{"type":"note"}}');
+        process.stdin.on("data", (chunk) => {
+          const messages = String(chunk).trim().split("\\n").map((line) => JSON.parse(line));
+          const notes = messages.filter(({ body }) => body.type === "note");
+          if (notes.length > 0) console.error(notes.length);
+          for (const message of messages) {
+            if (message.body.node_id === "n1") [100, 500, 500 + ${delayMs}, 1000].forEach(note);
+            if (message.body.type !== "note") console.log(reply(message));
+          }
+        });
+        ${REPLY}`,
+    });
+    expect((await runEcho(directory, "main.mjs", "--latency", "10", ...script)).logs).toEqual([
+      "1",
+      "2",
+      "1",
+    ]);
+  });
+
+  it("a long line comes in several chunks", async () => {
+    const directory = writeFiles({
+      "main.mjs": `import { createInterface } from "node:readline";
+        process.stdin.on("data", (chunk) => chunk.includes("xxx") && console.error(chunk.includes("\\n")));
+        createInterface({ input: process.stdin }).on("line", (line) => {
+          const message = JSON.parse(line);
+          const { dest, body } = message;
+          if (body.type === "init") console.log(JSON.stringify({ src: dest, dest, body: { text: "x".repeat(9000) } }));
+          if (body.type !== undefined) console.log(reply(message));
+        });
+        ${REPLY}`,
+    });
+    expect((await runEcho(directory, "main.mjs")).logs).toEqual(["false", "true"]);
+  });
+
+  it("an asynchronous call of the disk takes a time that follows the seed, in which messages arrive", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode(`import { appendFile } from "node:fs/promises";
+        const start = performance.now();
+        let hasInput = false;
+        process.stdin.once("data", () => { hasInput = true; });
+        appendFile("log", "x").then(() => console.error(hasInput, (performance.now() - start).toFixed(3)));`),
+    });
+    const { logs } = await runEcho(directory, "main.mjs");
+    expect(logs).toEqual([expect.stringMatching(/^true 0\.[012]\d\d$/)]);
+    expect((await runEcho(directory, "main.mjs")).logs).toEqual(logs);
+    expect((await runEcho(directory, "main.mjs", "--seed", "2")).logs).not.toEqual(logs);
+  });
+
   it("the data directory starts empty and survives a kill", async () => {
     const directory = writeFiles({
       "main.mjs":
@@ -231,7 +285,7 @@ describe("Node's API", () => {
       });`;
     const onEcho = 'if (storage.getStore()) console.error("leaked"); storage.enterWith("message");';
     const { logs } = await runEcho(writeFiles({ "main.mjs": echoNode(setup, onEcho) }), "main.mjs");
-    expect(logs).toEqual(["promise a", "promise b", "file a", "file b", "timeout a", "timeout b"]);
+    expect(logs.toSorted()).toEqual(["file a", "file b", "promise a", "promise b", "timeout a", "timeout b"]);
   });
 
   it("a package reads its own WebAssembly, which compiles in no time", async () => {
@@ -336,6 +390,51 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
     expect(text).toMatch(/virtual time stood still for the last \d+ messages/);
     expect(text).toMatch(/n\d and n\d reply to each other's replies/);
     expect(code).toBe(2);
+  });
+});
+
+describe("a node that spins on a lock in lin-kv", () => {
+  // n0 holds the lock until its timer fires. n1 needs it for an echo.
+  const NODE = `const pending = new Map();
+let nextId = 0;
+const call = (src, body) => new Promise((resolve) => {
+  pending.set(++nextId, resolve);
+  console.log(JSON.stringify({ src, dest: "lin-kv", body: { key: "lock", ...body, msg_id: nextId } }));
+});
+require("readline").createInterface({ input: process.stdin }).on("line", async (line) => {
+  const message = JSON.parse(line);
+  const { dest, body } = message;
+  if (body.in_reply_to !== undefined) return pending.get(body.in_reply_to)(body);
+  if (body.type === "init" && dest === "n0") setTimeout(call, Number(process.argv[2]), dest, { type: "write", value: "free" });
+  if (body.type === "echo") while ((await call(dest, { type: "read" })).value !== "free");
+  console.log(reply(message));
+});
+${REPLY}`;
+  const spin = (latency: string, holdMs: string) => {
+    const flags = [
+      "--latency",
+      latency,
+      "--at",
+      '0s n1 echo "a"',
+      "--at",
+      '6s n0 echo "b"',
+      "--time-limit",
+      "7",
+    ];
+    return runEcho(writeFiles({ "main.cjs": NODE }), "main.cjs", ...flags, "--", holdMs);
+  };
+
+  it.each([
+    ["0", "1000"],
+    ["0.5", "4000"],
+  ])("passes if the lock is released, at a latency of %s ms", async (latency, holdMs) => {
+    const { code, out } = await spin(latency, holdMs);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^VALID/m)]);
+  });
+
+  it("is stopped as a storm once its client has given up", async () => {
+    const { code, out } = await spin("0.5", "1e9");
+    expect([code, out.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("stopped by a storm")]);
   });
 });
 

@@ -33,6 +33,7 @@ import { GuestLog } from "./guest-log.ts";
 import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
+import { StdinPipe } from "./stdin-pipe.ts";
 
 const MAX_QUOTED_CHARS = 200;
 
@@ -154,6 +155,9 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly #context: NodeContext;
   /** Holds back input and timers during a pause. */
   readonly #gate: PauseGate;
+  readonly #stdin = new StdinPipe();
+  /** Whether a timer will pass on the input that is being held back. */
+  #isInputScheduled = false;
   readonly #stdout: GuestOutput;
   readonly #stderr: GuestLog;
   /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
@@ -194,7 +198,11 @@ class GuestNode implements HostedNode, GuestSystem {
 
   deliver({ id, src, dest, body }: Envelope): void {
     // The keys are in Maelstrom's order.
-    this.#dispatch(() => this.#guest?.input(`${printExactJson({ id, src, dest, body })}\n`, id));
+    this.#stdin.write(`${printExactJson({ id, src, dest, body })}\n`, id);
+    this.#dispatch(() => {
+      if (this.#guest?.splitsMessages !== true || this.#isInputScheduled) this.#passChunk();
+      else if (!this.#stdin.isEmpty) this.#guest.input(this.#stdin.readLine());
+    });
   }
 
   pause(): void {
@@ -318,6 +326,18 @@ class GuestNode implements HostedNode, GuestSystem {
   #abortForFlood(stream: "stdout" | "stderr", output: GuestOutput, flood: string): never {
     const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, MAX_QUOTED_CHARS));
     return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
+  }
+
+  /** Waits for the messages that are due at this instant, so that they come in one chunk. */
+  #passChunk(): void {
+    if (this.#stdin.isEmpty) return;
+    if (!this.#context.network.hasDueMessage(this.name)) this.#guest?.input(this.#stdin.readChunk());
+    if (this.#stdin.isEmpty || this.#isInputScheduled) return;
+    this.#isInputScheduled = true;
+    this.setTimer(0, () => {
+      this.#isInputScheduled = false;
+      this.#passChunk();
+    });
   }
 
   #sendLine(line: string): void {

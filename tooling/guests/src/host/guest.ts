@@ -55,15 +55,21 @@ export interface GuestSystem {
   abortUnsupported(problem: string): never;
 }
 
+/** A piece of stdin. */
+export interface Chunk {
+  readonly text: string;
+  /** The ids of the messages whose lines end in it. */
+  readonly messages: readonly number[];
+}
+
 /** One process of a program. */
 export interface Guest {
+  /** Whether the program is known to split its input into messages. It then gets one in each chunk. */
+  readonly splitsMessages?: boolean;
   /** Runs the program until it first waits. Called once, in a clock event of its own, before any input. */
   start(): void;
-  /**
-   * Appends a line, including its newline, to stdin, and runs the program until it waits again.
-   * @param message - the id of the message on that line
-   */
-  input(line: string, message: number): void;
+  /** Appends a chunk to stdin, and runs the program until it waits again. */
+  input(chunk: Chunk): void;
   /**
    * Called once at the end of the run, if the process is still alive, even if it is paused. The guest may still
    * report faults and write to stderr. Its stdout is ignored, and no timer fires any more.

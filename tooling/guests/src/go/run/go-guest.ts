@@ -8,13 +8,14 @@
  */
 import type { SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
-import type { CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
+import type { Chunk, CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import { writeCommandLine } from "./command-line.ts";
 import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
 import { createJsImports } from "./js-bridge.ts";
 import { createJsGlobals, fillRandomly } from "./js-globals.ts";
+import { ReaderStyle } from "./reader-style.ts";
 import {
   findAuthorFrame,
   findProgramPath,
@@ -23,7 +24,7 @@ import {
   SourceLines,
 } from "./source-lines.ts";
 import { StdinQueue } from "./stdin-queue.ts";
-import { SymbolTable } from "./symbol-table.ts";
+import { type StackFrame, SymbolTable } from "./symbol-table.ts";
 import { Utf8Stream } from "./utf8-stream.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
 
@@ -108,6 +109,7 @@ class GoGuest implements Guest, GoProcess {
   readonly #exports: GoExports;
   readonly #instrumentation: Instrumentation | undefined;
   readonly #stdin = new StdinQueue();
+  readonly #readerStyle = new ReaderStyle();
   readonly #stdoutDecoder = new Utf8Stream();
   readonly #stderrDecoder = new Utf8Stream();
   readonly #timers = new Map<number, Scheduled>();
@@ -145,11 +147,17 @@ class GoGuest implements Guest, GoProcess {
     this.#runUntilIdle(() => this.#exports.run(args.length, argv));
   }
 
-  input(line: string, message: number): void {
-    this.#stdin.push(line);
-    this.#instrumentation?.afterInput?.(message);
+  get splitsMessages(): boolean {
+    return this.#readerStyle.splitsMessages;
+  }
+
+  input({ text, messages }: Chunk): void {
+    this.#stdin.push(text);
+    for (const message of messages) this.#instrumentation?.afterInput?.(message);
     if (!this.#isWaitingForInput) return;
     this.#isWaitingForInput = false;
+    // With several messages, nobody knows which goroutine handles which.
+    const message = messages.length === 1 ? messages[0] : null;
     this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input), message);
   }
 
@@ -171,13 +179,16 @@ class GoGuest implements Guest, GoProcess {
   }
 
   listOwnFrames(): OwnFrame[] {
-    this.#shared.symbols ??= new SymbolTable(this.#memory);
-    const stack = this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
-    return this.#shared.sourceLines.listOwnFrames(stack);
+    return this.#shared.sourceLines.listOwnFrames(this.#walkStack());
   }
 
   toUserPath(programPath: string): string {
     return this.#shared.program.sources.get(programPath)?.file ?? programPath;
+  }
+
+  #walkStack(): StackFrame[] {
+    this.#shared.symbols ??= new SymbolTable(this.#memory);
+    return this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
   }
 
   /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
@@ -295,6 +306,8 @@ class GoGuest implements Guest, GoProcess {
       case HOST_CALLS.readStdin: {
         this.#instrumentation?.beforeRead?.();
         const count = this.#stdin.read(buffer);
+        // A read that has waited is repeated with the same buffer, so only the waiting one tells of a new reader.
+        if (count === 0) this.#readerStyle.noteRead(buffer, () => this.#walkStack());
         this.#isWaitingForInput = count === 0;
         return count;
       }

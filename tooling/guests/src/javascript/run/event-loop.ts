@@ -8,7 +8,7 @@
 import { EventEmitter } from "node:events";
 import { inspect } from "node:util";
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { milliseconds, type Scheduled } from "@gossip-glomers/simulator/host";
+import { milliseconds, type Random, type Scheduled } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import type { ProcessSystem } from "./process-system.ts";
 
@@ -17,6 +17,10 @@ import type { ProcessSystem } from "./process-system.ts";
  * the clock. Beyond this length, each link takes a millisecond.
  */
 const MAX_INSTANT_IMMEDIATES = 100;
+
+/** An asynchronous call of the disk takes a time in this range, as a trip through Node's thread pool does. */
+const MIN_DISK_CALL_NS = 20_000;
+const MAX_DISK_CALL_NS = 200_000;
 
 /** Unwinds the stack after `process.exit`. */
 class ProcessExited extends Error {}
@@ -43,6 +47,7 @@ export class EventLoop {
   readonly events: EventEmitter & { exitCode?: number | undefined } = new EventEmitter();
   readonly #system: ProcessSystem;
   readonly #isReadingInput: () => boolean;
+  readonly #diskRandom: Random;
   /** The number of pending callbacks that keep the process alive. */
   #referenceCount = 0;
   /** The length of the chain of immediates that led to the running callback. */
@@ -53,6 +58,7 @@ export class EventLoop {
   constructor(system: ProcessSystem, isReadingInput: () => boolean) {
     this.#system = system;
     this.#isReadingInput = isReadingInput;
+    this.#diskRandom = system.random.split("disk");
     listenForUncaughtErrors();
   }
 
@@ -84,10 +90,20 @@ export class EventLoop {
     return this.#system.setTimer(delay, () => this.enter(task, depth));
   }
 
-  /** Completes an asynchronous operation, such as a write to a file, in a later turn. */
+  /** Completes an asynchronous operation, such as a read of stdin, in a later turn. */
   defer(task: () => void): void {
     this.ref();
     this.setImmediate(() => {
+      this.unref();
+      task();
+    });
+  }
+
+  /** Completes a call of the disk after a seeded time, so that calls which overlap may finish in any order. */
+  awaitDisk(task: () => void): void {
+    this.ref();
+    const duration = MIN_DISK_CALL_NS + this.#diskRandom.integer(MAX_DISK_CALL_NS - MIN_DISK_CALL_NS);
+    this.setTimer(duration, () => {
       this.unref();
       task();
     });

@@ -1,6 +1,6 @@
 /**
  * `node:fs` and `node:fs/promises`, derived from the synchronous functions. An asynchronous call takes effect and
- * completes in a later turn of the event loop, so other handlers can run in between, as they can in Node.
+ * completes after a seeded time, so other handlers can run in between, as they can in Node.
  */
 import { constants, createReadStream, createWriteStream } from "node:fs";
 import { constants as osConstants } from "node:os";
@@ -115,7 +115,8 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
       };
       // A write to stdout is not deferred, so that its sender is still on the stack.
       if (name === "write" && args[0] === 1) complete();
-      else loop.defer(complete);
+      else if (args[0] === 0 || args[0] === 1 || args[0] === 2) loop.defer(complete);
+      else loop.awaitDisk(complete);
     });
 }
 

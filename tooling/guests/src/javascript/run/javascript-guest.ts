@@ -7,7 +7,7 @@
  * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
  */
 import { AsyncResource } from "node:async_hooks";
-import type { Guest } from "../../host/guest.ts";
+import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
@@ -24,12 +24,8 @@ import { Unsupported } from "./unsupported.ts";
 /** An error's stack has at most as many frames as in Node. */
 const MAX_PRINTED_FRAMES = 10;
 
-export interface JavaScriptProcess extends Guest {
-  input(line: string): void;
-}
-
 export interface LoadedJavaScript {
-  readonly createGuest: (system: ProcessSystem) => JavaScriptProcess;
+  readonly createGuest: (system: ProcessSystem) => Guest;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -52,7 +48,7 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   };
 }
 
-class JavaScriptGuest implements JavaScriptProcess {
+class JavaScriptGuest implements Guest {
   readonly #realm = new Realm();
   readonly #streams: StandardStreams;
   readonly #loop: EventLoop;
@@ -97,8 +93,8 @@ class JavaScriptGuest implements JavaScriptProcess {
     this.#enter(() => this.#loader.runEntryPoint());
   }
 
-  input(line: string): void {
-    this.#enter(() => this.#streams.receive(line));
+  input({ text }: Chunk): void {
+    this.#enter(() => this.#streams.receive(text));
   }
 
   dispose(): void {

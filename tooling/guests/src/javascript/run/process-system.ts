@@ -3,6 +3,6 @@ import type { GuestSystem } from "../../host/guest.ts";
 /** The system as a JavaScript process uses it. */
 export interface ProcessSystem
   extends Omit<GuestSystem, "sharedRandom" | "reportFault" | "reportPreemption"> {
-  /** Blocks until the next line of input, and returns it. Only a process with a thread of its own can do that. */
+  /** Blocks until the next chunk of input, and returns it. Only a process with a thread of its own can do that. */
   waitForInput?(): string;
 }

@@ -19,7 +19,7 @@ export async function runProcessThread(data: ThreadData): Promise<never> {
   const guest = loadJavaScript(data.program).createGuest(system);
   for (let command = start; ; command = channel.exchange({ kind: "idle" })) {
     if (command.kind === "start") guest.start();
-    if (command.kind === "input") guest.input(command.line);
+    if (command.kind === "input") guest.input(command.chunk);
     if (command.kind === "timer") system.fireTimer(command.id);
     // The turn includes the program's microtasks.
     await setImmediate();
@@ -79,7 +79,7 @@ class RemoteSystem implements ProcessSystem {
 
   waitForInput(): string {
     const command = this.#channel.exchange({ kind: "blocked" });
-    return command.kind === "input" ? command.line : "";
+    return command.kind === "input" ? command.chunk.text : "";
   }
 
   writeStdout(text: string, source?: SourceLocation): void {

@@ -36,16 +36,16 @@ export class StandardStreams {
     return !stdin.destroyed && (stdin.readableFlowing === true || stdin.listenerCount("readable") > 0);
   }
 
-  receive(line: string): void {
-    this.stdin.push(Buffer.from(line));
+  receive(text: string): void {
+    this.stdin.push(Buffer.from(text));
     while (this.stdin.readableLength > 0 && this.#waitingReads.length > 0) this.#waitingReads.shift()?.();
   }
 
   /** Moves input into `target`, and returns the number of bytes. If there is none, it blocks or else returns 0. */
   read(target: Uint8Array): number {
-    const line =
+    const text =
       this.stdin.readableLength === 0 && target.length > 0 ? this.#system.waitForInput?.() : undefined;
-    if (line !== undefined) this.stdin.push(Buffer.from(line));
+    if (text !== undefined) this.stdin.push(Buffer.from(text));
     const length = Math.min(target.length, this.stdin.readableLength);
     if (length === 0) return 0;
     const bytes = Buffer.from(this.stdin.read(length));

@@ -8,7 +8,7 @@
 import { Worker } from "node:worker_threads";
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
-import type { Guest, GuestSystem } from "../../host/guest.ts";
+import type { Chunk, Guest, GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import { type ChannelEnd, createChannelEnds, LockstepChannel } from "./lockstep-channel.ts";
 import type { JavaScriptProgram } from "./program.ts";
@@ -22,7 +22,7 @@ export interface ThreadData extends Pick<GuestSystem, "node"> {
 /** From the simulator to the process. */
 export type Command =
   | { readonly kind: "start" }
-  | { readonly kind: "input"; readonly line: string }
+  | { readonly kind: "input"; readonly chunk: Chunk }
   | { readonly kind: "timer"; readonly id: number }
   /** The result of a system call. It includes the arguments, because a read fills one of them. */
   | { readonly kind: "return"; readonly value: unknown; readonly args: readonly unknown[] }
@@ -64,8 +64,8 @@ export class ThreadedGuest implements Guest {
     this.#takeTurn({ kind: "start" });
   }
 
-  input(line: string): void {
-    this.#takeTurn({ kind: "input", line });
+  input(chunk: Chunk): void {
+    this.#takeTurn({ kind: "input", chunk });
   }
 
   dispose(): void {

@@ -1,0 +1,60 @@
+/**
+ * The messages that a node has received and not yet read, divided into chunks as by a real pipe.
+ *
+ * Messages that are there together are read together. A line is split only if it is longer than the buffer
+ * through which Maelstrom writes it.
+ */
+import type { Chunk } from "./guest.ts";
+
+/** The buffer of Java's `OutputStreamWriter`, and the capacity of a pipe on Linux. A character counts as a byte. */
+const MAX_WRITE_LENGTH = 8_192;
+const MAX_CHUNK_LENGTH = 65_536;
+
+const MAX_ONE_UNIT_CODE_POINT = 0xffff;
+
+interface Line {
+  /** The part that has not been read. */
+  text: string;
+  readonly message: number;
+}
+
+export class StdinPipe {
+  readonly #lines: Line[] = [];
+
+  get isEmpty(): boolean {
+    return this.#lines.length === 0;
+  }
+
+  write(text: string, message: number): void {
+    this.#lines.push({ text, message });
+  }
+
+  /** Removes one line, however long it is. */
+  readLine(): Chunk {
+    const line = this.#lines.shift();
+    return line === undefined ? { text: "", messages: [] } : { text: line.text, messages: [line.message] };
+  }
+
+  /** Removes as much as one `read` returns. */
+  readChunk(): Chunk {
+    let text = "";
+    const messages: number[] = [];
+    for (const line of this.#lines) {
+      const length = measureWrite(line.text);
+      if (text.length + length > MAX_CHUNK_LENGTH) break;
+      text += line.text.slice(0, length);
+      line.text = line.text.slice(length);
+      if (line.text !== "") break;
+      messages.push(line.message);
+    }
+    this.#lines.splice(0, messages.length);
+    return { text, messages };
+  }
+}
+
+/** Returns the length of the text's first write. Half of a surrogate pair could not be encoded. */
+function measureWrite(text: string): number {
+  if (text.length <= MAX_WRITE_LENGTH) return text.length;
+  const endsInPair = (text.codePointAt(MAX_WRITE_LENGTH - 1) ?? 0) > MAX_ONE_UNIT_CODE_POINT;
+  return endsInPair ? MAX_WRITE_LENGTH - 1 : MAX_WRITE_LENGTH;
+}
