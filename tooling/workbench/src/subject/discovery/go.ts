@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
 import { readSource, type SourceTree } from "../source-tree.ts";
 import {
   type Candidate,
@@ -12,6 +13,12 @@ import { readCodeSigns, type SourceText } from "./code-signs.ts";
 
 interface GoFile extends SourceText {
   readonly folder: string;
+}
+
+/** The packages whose folders have one name. An import path ends in that name, unless it is a module's root. */
+interface Library {
+  readonly files: GoFile[];
+  readonly importedNames: Set<string>;
 }
 
 /**
@@ -27,11 +34,11 @@ export function findGoPrograms(tree: SourceTree, cache: string): readonly Candid
   // In the middle of an edit, the compiler explains best what the folder's own main.go lacks.
   if (!mains.some(({ folder }) => folder === "."))
     mains.push(...files.filter(({ path }) => path === "main.go"));
-  const libraries = files.filter((file) => !mains.includes(file));
+  const libraries = indexLibraries(files.filter((file) => !mains.includes(file)));
   return mains.map((main) => {
     const { path, folder } = main;
     const isAlone = mains.every((other) => other === main || other.folder !== folder);
-    const siblings = libraries.filter((file) => file.folder === folder);
+    const siblings = libraries.get(basename(folder))?.files.filter((file) => file.folder === folder) ?? [];
     const targets = isAlone ? ["."] : [main, ...siblings].map((file) => `./${basename(file.path)}`);
     return {
       ...readCodeSigns(main, [...siblings, ...listImportedFiles([main, ...siblings], libraries)]),
@@ -43,15 +50,31 @@ export function findGoPrograms(tree: SourceTree, cache: string): readonly Candid
   });
 }
 
-/** An import path ends in the name of its package's folder, unless that is the module's root. */
-function listImportedFiles(importers: readonly GoFile[], libraries: readonly GoFile[]): readonly GoFile[] {
-  const reached = new Set(importers);
-  // The loop also visits the files that it adds.
-  for (const { text } of reached) {
-    const names = new Set(Array.from(text.matchAll(/\/([\w.-]+)"$/gm), ([, name]) => name));
-    for (const library of libraries) if (names.has(basename(library.folder))) reached.add(library);
+function indexLibraries(files: readonly GoFile[]): ReadonlyMap<string, Library> {
+  const libraries = new Map<string, Library>();
+  for (const file of files) {
+    const library = getOrAdd(libraries, basename(file.folder), () => ({
+      files: [],
+      importedNames: new Set<string>(),
+    }));
+    library.files.push(file);
+    for (const name of listImportedNames(file)) library.importedNames.add(name);
   }
-  return [...reached].slice(importers.length);
+  return libraries;
+}
+
+function listImportedNames({ text }: GoFile): readonly string[] {
+  return Array.from(text.matchAll(/\/([\w.-]+)"$/gm), ([, name = ""]) => name);
+}
+
+function listImportedFiles(
+  importers: readonly GoFile[],
+  libraries: ReadonlyMap<string, Library>,
+): readonly GoFile[] {
+  const names = new Set(importers.flatMap(listImportedNames));
+  // The loop also visits the names that it adds.
+  for (const name of names) for (const next of libraries.get(name)?.importedNames ?? []) names.add(next);
+  return [...names].flatMap((name) => libraries.get(name)?.files ?? []);
 }
 
 /** Go names an executable after the last element of its package's import path. */

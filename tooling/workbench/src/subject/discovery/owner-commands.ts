@@ -4,7 +4,7 @@
  */
 import { basename, dirname, join, normalize } from "node:path";
 import { CHALLENGES, getOfficialOptions, splitShellWords } from "@gossip-glomers/engine";
-import { flagValue } from "@gossip-glomers/history";
+import { flagValue, getOrAdd } from "@gossip-glomers/history";
 import { readSource, type SourceTree } from "../source-tree.ts";
 import { type Claim, getPartLetter, readClaim } from "./name-fit.ts";
 
@@ -59,7 +59,7 @@ export function findOwnerCommands(tree: SourceTree, workflows: readonly string[]
 export function parseOwnerCommands(file: string, text: string): readonly OwnerCommand[] {
   if (!text.includes("--bin")) return [];
   const commands: Omit<OwnerCommand, "builders">[] = [];
-  const buildLines: (readonly string[])[] = [];
+  const buildersByOutput = new Map<string, string[]>();
   const variables = new Map<string, string>();
   let label = "";
   let recent: string[] = [];
@@ -75,7 +75,10 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
     }
     recent = [...recent, line].slice(-MAX_CONTEXT_LINES);
     const command = parseCommand(line);
-    if (command === null && / -o /.test(line)) buildLines.push(splitShellWords(line));
+    if (command === null && line.includes(" -o ")) {
+      const words = splitShellWords(line);
+      getOrAdd(buildersByOutput, normalize(words[words.indexOf("-o") + 1] ?? ""), () => []).push(...words);
+    }
     if (command === null) continue;
     const names = [join(dirname(file), label), file].map((path) => readClaim(path, command.workload));
     const letters = names.reduce(narrowLetters, command.letters);
@@ -84,10 +87,10 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
     commands.push({ ...command, letters, file, line: number, context });
     recent = [];
   }
-  return commands.map((command) => {
-    const isOutput = (word: string): boolean => normalize(word) === normalize(command.bin);
-    return { ...command, builders: buildLines.filter((words) => words.some(isOutput)).flat() };
-  });
+  return commands.map((command) => ({
+    ...command,
+    builders: buildersByOutput.get(normalize(command.bin)) ?? [],
+  }));
 }
 
 /** The options of 3d and 3e are the same, and so are those of 5b and 5c. A name may tell them apart. */
