@@ -1,7 +1,7 @@
 /**
  * The client of `lww-kv`, an eventually consistent, last-write-wins store (MAELSTROM.md 11.2).
  *
- * Any replica may serve a request, and the replicas merge only while they serve requests. A client may miss
+ * Any replica may serve a request, and on Maelstrom the replicas never merge. A client may miss
  * its own write, two clients may both win the same compare-and-set, and no read is guaranteed to be fresh.
  * The service also ignores `create_if_not_exists`. So `createIfAbsent`, `update` and `sync` cannot be
  * implemented correctly, and this client does not offer them.

@@ -82,7 +82,7 @@ export const kv: Protocol = {
     "seq-kv":
       "Sequential consistency. All nodes see the writes in one order, and each sees its own. But a read may stay stale for any time, and a cas may be refused because of a stale value. A cas never succeeds in changing a value that differs from `from`. To catch up, a node first writes a value that the store has never held, to any key.",
     "lww-kv":
-      "Eventual consistency: the last write wins. A request goes to a random replica, so a node may miss its own write, two nodes may both succeed with the same cas, and an acknowledged write may be lost.",
+      "Eventual consistency: the last write wins. A request goes to a random replica, so a node may miss its own write, two nodes may both succeed with the same cas, and an acknowledged write may be lost. On Maelstrom 0.2.4 the two replicas never converge, so about half of all reads miss a write for ever. In glomers they converge, except with --maelstrom-compat.",
   },
   rpcs: [read, write, casOrCreate],
 };

@@ -4,6 +4,8 @@
  * The replicas do not gossip. Instead, each request first merges one random replica into another, and is then
  * served by a third random choice. So a client may miss its own write, a cas may succeed twice, and an
  * earlier write may win because it has the higher timestamp.
+ *
+ * Maelstrom is written that way too, but discards the result of each merge, so its replicas never converge.
  */
 import { evaluateRequest, isKvRequest } from "./kv-request.ts";
 import type { Draw, Service, ValueType } from "./service.ts";
@@ -15,8 +17,16 @@ interface Replica<Value> {
   readonly values: Map<string, { readonly value: Value | null; readonly timestamp: number }>;
 }
 
-/** Creates `lww-kv`. */
-export function createLwwKv<Value>(values: ValueType<Value>, draw: Draw): Service<Value> {
+/**
+ * Creates `lww-kv`.
+ *
+ * @param options - with `discardsMerges`, the replicas stay apart, as Maelstrom's do
+ */
+export function createLwwKv<Value>(
+  values: ValueType<Value>,
+  draw: Draw,
+  { discardsMerges = false }: { readonly discardsMerges?: boolean } = {},
+): Service<Value> {
   const replicas: readonly [Replica<Value>, Replica<Value>] = [
     { clock: 0, values: new Map() },
     { clock: 0, values: new Map() },
@@ -27,7 +37,7 @@ export function createLwwKv<Value>(values: ValueType<Value>, draw: Draw): Servic
     const destination = pickReplica();
     const server = pickReplica();
     if (!isKvRequest(request)) return undefined;
-    merge(source, destination);
+    if (!discardsMerges) merge(source, destination);
     const key = values.encode(request.key ?? null);
     // Maelstrom's lww-kv ignores create_if_not_exists, and replies with key-does-not-exist.
     const withoutCreate = { ...request, create_if_not_exists: null };

@@ -29,16 +29,18 @@ export interface ServiceOptions {
   readonly random: Random;
   /** The past state from which seq-kv answers. Defaults to `clamped`. */
   readonly lostStates?: SeqKvPolicy;
+  /** Whether the replicas of lww-kv stay apart, as Maelstrom's do. */
+  readonly discardsMerges?: boolean;
   /** Called for each request that gets no reply, because it is invalid or its sender is gone. */
   readonly warn: (service: ServiceName, line: string) => void;
 }
 
 /** Attaches all services. Call this before starting the nodes, which may use them immediately. */
 export function attachServices(options: ServiceOptions): void {
-  const { lostStates = "clamped" } = options;
+  const { lostStates = "clamped", discardsMerges = false } = options;
   attachService("lin-kv", () => createLinKv(EXACT_VALUES), options);
   attachService("seq-kv", (draw) => createSeqKv(EXACT_VALUES, draw, lostStates), options);
-  attachService("lww-kv", (draw) => createLwwKv(EXACT_VALUES, draw), options);
+  attachService("lww-kv", (draw) => createLwwKv(EXACT_VALUES, draw, { discardsMerges }), options);
   attachService("lin-tso", createLinTso, options);
 }
 
