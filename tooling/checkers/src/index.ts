@@ -13,6 +13,7 @@ export {
   type Divergence,
   type FinalPhaseAnalysis,
   type FinalPhaseRules,
+  findClient,
   isAnswered,
   listFinalCalls,
   type OpenQuestion,

@@ -45,6 +45,7 @@ export {
   type StoryStep,
 } from "./story.ts";
 export { describeExitCause } from "./triage/crash.ts";
+export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { findLoggedError, type LoggedError } from "./triage/stack-trace.ts";

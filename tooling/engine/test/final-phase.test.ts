@@ -1,5 +1,6 @@
 /** `--final-phase` fails the nodes that stop serving or lose data, and no others. */
 import {
+  broadcast,
   type Json,
   kafka,
   linKvWorkload,
@@ -16,7 +17,9 @@ import {
   inVirtualTime,
   parseTestArguments,
   type RunResult,
+  readReportedMetrics,
   runAndJudge,
+  selectWorkload,
   workloadNames,
 } from "../src/index.ts";
 import { unreplicatedNodes } from "./unreplicated-nodes.ts";
@@ -46,13 +49,16 @@ function expectError(result: RunResult, kind: string, node?: string): void {
 }
 
 /** Lets `intercept` handle each request of `server`, which it can pass on with `next`. */
-function wrap(server: Server, intercept: (node: Node, type: string, next: () => unknown) => unknown): Server {
+function wrap(
+  server: Server,
+  intercept: (node: Node, type: string, next: () => unknown, request: unknown, context: unknown) => unknown,
+): Server {
   return (node) => {
     const original = node.serve;
     const serve = (protocol: object, handlers: { [type: string]: (...args: unknown[]) => unknown }): void => {
       const wrapped = Object.entries(handlers).map(([type, handle]) => [
         type,
-        (...args: unknown[]) => intercept(node, type, () => handle(...args)),
+        (...args: unknown[]) => intercept(node, type, () => handle(...args), args[0], args[1]),
       ]);
       Reflect.apply(original, node, [protocol, Object.fromEntries(wrapped)]);
     };
@@ -74,6 +80,16 @@ const proxiedStore: Server = (node) =>
     write: async ({ key, value }) => void (await node.rpc("lin-kv", linKvWorkload.write, { key, value })),
     cas: async ({ key, from, to }) => void (await node.rpc("lin-kv", linKvWorkload.cas, { key, from, to })),
   });
+
+/** A log in which n0 serves the sends and polls of all nodes, and their commits if those are shared. */
+function createProxiedLog(sharesCommits: boolean): Server {
+  const forwarded = ["send", "poll", ...(sharesCommits ? ["commit_offsets", "list_committed_offsets"] : [])];
+  return wrap(unreplicatedNodes.kafka, async (node, type, next, request) => {
+    if (node.id === "n0" || !forwarded.includes(type)) return next();
+    const { msgs, offset, offsets } = await node.rpc("n0", message<Body, Body>(type), Object(request));
+    return JSON.parse(JSON.stringify({ msgs, offset, offsets }));
+  });
+}
 
 describe.each(workloadNames)("a single node of %s", (workload) => {
   const args = `-w ${workload} --node-count 1`;
@@ -100,6 +116,21 @@ describe.each(workloadNames)("a single node of %s", (workload) => {
       availability: { "valid?": true },
     });
   });
+});
+
+test.each([0, 1])("a node fails if it refuses client %i for good, and serves the other", async (refused) => {
+  const server: Server = (node) => {
+    const clients = new Set<string>();
+    let count = 0;
+    node.serve(uniqueIds, {
+      generate(_, { src }) {
+        if (node.runtime.now() > 4500) clients.add(src);
+        if ([...clients][refused] === src) throw new RpcError(UNAVAILABLE, "not you");
+        return { id: count++ };
+      },
+    });
+  };
+  expectError(await run("-w unique-ids --node-count 1", server), "no-final-answer");
 });
 
 describe("a node that refuses every request", () => {
@@ -195,6 +226,25 @@ describe("kafka", () => {
     expectError(await run(args, server, send(1), send(2)), "lost-commit");
   });
 
+  test("warns of a node that does not list the commits of another", async () => {
+    const script = [
+      '0s n0 send [[:send "1" 1]]',
+      '0s n0 send [[:send "1" 2]]',
+      '1s n0 assign ["1"]',
+      "2s n0 poll [[:poll]]",
+    ];
+    const runLog = (recovery: number, isShared: boolean) =>
+      run(
+        `-w kafka --node-count 2 --concurrency 1n --recovery ${recovery}`,
+        createProxiedLog(isShared),
+        ...script,
+      );
+    expect(summarize(await runLog(10, false))).toEqual([true, "warning unshared-commit"]);
+    expect(summarize(await runLog(10, true))).toEqual([true]);
+    // A commit may still be on its way after so short a recovery.
+    expect(summarize(await runLog(1, false))).toEqual([true]);
+  });
+
   test("does not ask a node for the commits that a kill has erased", async () => {
     const result = await run(args, unreplicatedNodes.kafka, "3.5-3.6s kill n0");
     expect(result.results).toMatchObject({ "final-phase": { "valid?": true } });
@@ -248,6 +298,32 @@ describe("transactions under a weak model", () => {
     expect(result.findings[0]?.story.phrases.headline.id).toBe("txn-replicas-diverge");
   });
 
+  test("are told of the stale read if they differ because they read from seq-kv", async () => {
+    const server: Server = (node) =>
+      node.serve(txnRwRegister, {
+        async txn({ txn }) {
+          const steps: (TxnReadRegister | TxnWrite)[] = [];
+          for (const step of txn) {
+            const [f, key, value] = step;
+            if (f === "w") {
+              await node.rpc("seq-kv", linKvWorkload.write, { key, value });
+              steps.push(step);
+            } else {
+              const reply = await node
+                .rpc("seq-kv", linKvWorkload.read, { key })
+                .catch(() => ({ value: null }));
+              steps.push([f, key, reply.value]);
+            }
+          }
+          return { txn: steps };
+        },
+      });
+    const writes = Array.from({ length: 20 }, (_, value) => `0s n0 txn [[:w 1 ${value}]]`);
+    const { findings } = await run(args, server, ...writes);
+    const divergence = findings.find(({ kind }) => kind === "diverged-replicas");
+    expect(divergence?.story.phrases.because[0]?.id).toBe("stale-service-read");
+  });
+
   test("get no warning if messages are delayed for longer than the main phase", async () => {
     const server = createReplica(() => true);
     const script = ["0.1s n0 txn [[:w 1 1]]", "3s n1 txn [[:r 1 nil]]", "0s delay n0->n1 8s"];
@@ -262,5 +338,137 @@ describe("transactions under a weak model", () => {
       "3-3.1s kill n0",
     );
     expect(result.valid).toBe(true);
+  });
+});
+
+const spread = message<{ values: Json[] }, Body>("spread");
+
+/** Sends all its values to each peer, with a pause after each acknowledgement. */
+function createGossiper(pauseMs: number): Server {
+  return (node) => {
+    const known = new Set<Json>();
+    node.on(spread, ({ values }) => {
+      for (const value of values) known.add(value);
+      return {};
+    });
+    async function keepSending(peer: string): Promise<void> {
+      for (;;) {
+        await node.sleep(pauseMs);
+        await node.rpc(peer, spread, { values: [...known] });
+      }
+    }
+    node.serve(broadcast, {
+      topology() {
+        for (const peer of node.peers) keepSending(peer).catch(() => {});
+      },
+      broadcast: ({ message }) => void known.add(message),
+      read: () => ({ messages: [...known] }),
+    });
+  };
+}
+
+describe("--official-figures", () => {
+  const heartbeat = message<Body, Body>("heartbeat");
+  const chattyIds: Server = (node) => {
+    let count = 0;
+    node.serve(uniqueIds, {
+      async generate() {
+        for (const peer of node.peers) await node.rpc(peer, heartbeat, {});
+        return { id: `${node.id}-${count++}` };
+      },
+    });
+    node.on(heartbeat, () => ({}));
+  };
+
+  test.each([
+    ["broadcast --latency 100", createGossiper(1)],
+    ["kafka --rate 300", createProxiedLog(true)],
+    ["unique-ids", chattyIds],
+  ])("gives the figures of a run without the final phase: %s", async (workload, server) => {
+    async function measure(options: string) {
+      const argv = `-w ${workload} --module any --node-count 2 --time-limit 4 --recovery 1 ${options}`;
+      const config = { options: parseTestArguments(argv.trim().split(" ")), seed: 1 };
+      const { results } = await runAndJudge({ ...config, environment: inVirtualTime(server) });
+      return readReportedMetrics(results);
+    }
+    const official = await measure("");
+    expect(await measure("--final-phase --official-figures")).toEqual(official);
+    expect(await measure("--final-phase")).not.toEqual(official);
+  });
+});
+
+describe("a final poll that outlasts its client", () => {
+  /** n1 takes `durationMs` for the first of the final polls, and calls a service all the while. */
+  function runSlowPoll(durationMs: number): Promise<RunResult> {
+    let isSlow = true;
+    const server = wrap(createProxiedLog(true), async (node, type, next, _, context) => {
+      const start = node.runtime.now();
+      const reply = await next();
+      // A slow listing makes the run outlast the final polls.
+      if (node.id === "n1" && type === "list_committed_offsets") await node.sleep(4500);
+      // Only a final poll has messages, because the script assigns no key.
+      if (node.id !== "n1" || type !== "poll" || !isSlow || !JSON.stringify(reply).includes("["))
+        return reply;
+      isSlow = false;
+      while (node.runtime.now() < start + durationMs) {
+        await node.rpc("lin-kv", linKvWorkload.write, { key: 0, value: 0 });
+        await node.sleep(100);
+      }
+      // The library would drop a reply that is so late.
+      const { src, msgId } = Object(context);
+      node.runtime.send({ src: node.id, dest: src, body: { type: "poll_ok", msgs: {}, in_reply_to: msgId } });
+      return reply;
+    });
+    const script = ['0s n0 send [[:send "1" 1]]', '0s n0 send [[:send "1" 2]]'];
+    return run("-w kafka --node-count 2 --official-figures", server, ...script);
+  }
+
+  test("is said to be still in progress when the run ends", async () => {
+    const { valid, findings } = await runSlowPoll(60_000);
+    expect(valid).toBe(true);
+    expect(findings.map(({ story }) => story.phrases.headline.id)).toEqual(["request-still-in-progress"]);
+  });
+
+  test("fails the node only if Maelstrom would have seen its reply", async () => {
+    expectError(await runSlowPoll(7000), "late-reply");
+    expect(summarize(await runSlowPoll(12_000))).toEqual([true, "warning late-reply"]);
+  });
+});
+
+describe("--probe-recovery", () => {
+  const PROBED = "--recovery 10 --probe-recovery";
+  const findRecoveryEnd = (result: RunResult) =>
+    (result.run.history.find(({ final }) => final)?.time ?? 0) / 1e9;
+  const probedWorkloads = workloadNames.filter((name) => selectWorkload(name).probeRecovery !== undefined);
+
+  test.each(probedWorkloads)("ends the recovery of a correct node of %s at once", async (workload) => {
+    const result = await run(`-w ${workload} --node-count 1 ${PROBED}`, unreplicatedNodes[workload]);
+    expect(summarize(result)).toEqual([true]);
+    expect(findRecoveryEnd(result)).toBeCloseTo(4, 0);
+  });
+
+  test.each(["broadcast", "g-counter", "kafka", "txn-rw-register"] as const)(
+    "leaves nodes of %s the full recovery, and no more, if they never agree",
+    async (workload) => {
+      const args = `-w ${workload} --node-count 2 --consistency-models read-committed ${PROBED}`;
+      const result = await run(args, unreplicatedNodes[workload]);
+      expect(result.valid).toBe(false);
+      expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
+    },
+  );
+
+  test("waits for a node that gossips slowly, but no longer", async () => {
+    const result = await run(`-w broadcast --node-count 2 ${PROBED}`, createGossiper(7000));
+    expect(result.valid).toBe(true);
+    expect(findRecoveryEnd(result)).toBeCloseTo(7, 0);
+  });
+
+  test("does not wait beyond the recovery for a node that hangs", async () => {
+    const server = wrap(unreplicatedNodes.broadcast, (node, _, next) =>
+      node.runtime.now() > 3990 ? new Promise(() => {}) : next(),
+    );
+    const result = await run("-w broadcast --node-count 1 --recovery 2 --probe-recovery", server);
+    expect(result.valid).toBe(false);
+    expect(findRecoveryEnd(result)).toBeCloseTo(6, 0);
   });
 });

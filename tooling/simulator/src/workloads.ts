@@ -31,6 +31,7 @@ export type {
   Connection,
   FinalStage,
   GeneratorOptions,
+  RecoveryProbe,
   Workload,
   WorkloadClient,
 } from "./run/workload.ts";

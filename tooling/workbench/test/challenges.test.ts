@@ -135,6 +135,8 @@ it("reports a row whose node exits as crashed, and as the node's fault", async (
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: false },
     storesPasses: false,
     isOfficialOnly: false,
+    isRealTime: false,
+    mayOverlap: false,
     isGuess: false,
   };
   const context = { directory: project.path, interruption: new Interruption(() => {}), version: "0.0.0" };

@@ -1,11 +1,11 @@
 /** The commands, with the Go programs of the package `guests`. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import { fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const FIXTURES = join(import.meta.dirname, "../../guests/test/fixtures");
 const FOLDER = join(FIXTURES, "go-node");
@@ -53,6 +53,23 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       `Data race on s.next: two goroutines write it at go-races/faulty.go:${line}.`,
     );
     expect(out).toMatch(/--preempt \d+/);
+  });
+
+  test("fails a challenge for its wrong result, with its race beneath, or else for the race", async () => {
+    const { path } = createDirectory();
+    copyFileSync(fixture("racing_broadcast.go"), join(path, "main.go"));
+    writeFileSync(join(path, "go.mod"), "module racing\n\ngo 1.21\n");
+    const run = (mode: string) =>
+      glomers(path, "challenges", "3c", "--module", ".", "--seed", "1", "--", mode);
+
+    const losing = await run("once");
+    expect(losing.out).toMatch(/^✗ 3c +n\d never heard of .*Also found: Data race on values/ms);
+    expect(losing.code).toBe(1);
+
+    const racing = await run("resend");
+    expect(racing.out).toMatch(/^✗ 3c +Data race on values/m);
+    expect(racing.out).not.toContain("Also found");
+    expect(racing.code).toBe(1);
   });
 
   test("is told that a dependency must not poll, and where it does", async () => {

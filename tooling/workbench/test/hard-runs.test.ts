@@ -34,7 +34,10 @@ describe("a row fails", () => {
   it.each([
     ["4", "lost-update", /invalid in the (smoke|stale reads|contention) run/],
     ["3c", "no-retry", /invalid in the healed partition run/],
-    ["3e", "no-retry", /invalid in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
+    ["3d", "no-retry", /invalid in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
+    ["3e", "no-retry", /invalid in the healed partition run.*\sbuilds\son\s3d,\swhose\spage\sasks/s],
+    ["3b", "hangs-late", /✗ 3b .* invalid$.*n1 (stopped answering|never answered)/ms],
+    ["6b", "waits-for-service", /transactions through a service in the \w+ run.*not totally available/s],
     ["3c", "values-in-service", /values kept in a service in the smoke run/],
     ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
     ["4", "fails-on-missing-key", /invalid in the smoke run.*never written gives error 20/s],
@@ -44,6 +47,13 @@ describe("a row fails", () => {
   ])("%s: %s", async (row, mode, reason) => {
     const { code, out } = await run(`challenges ${row} --verbose`, mode);
     expect(out).toMatch(reason);
+    expect(code).toBe(1);
+  });
+
+  it("if its counter gives up on a refused cas, also with a seed whose random adds hide that", async () => {
+    const args = ["--module", PROGRAM, "--seed", "14", "--", "gives-up-on-cas"];
+    const { code, out } = await glomers(directory.path, "challenges", "4", ...args);
+    expect(out).toContain("in the last add run");
     expect(code).toBe(1);
   });
 
@@ -57,6 +67,7 @@ describe("a row passes", () => {
   it.each([
     ["3b", "no-retry", "needs no retries where there are no partitions"],
     ["3b", "values-in-service", "its page does not forbid"],
+    ["3b --official", "hangs-late", "hangs when Maelstrom's own run has no more to ask"],
     ["3c", "paced", "keeps up with the official rate, but not with a burst"],
   ])("%s: %s, which %s", async (row, mode) => {
     expect((await run(`challenges ${row}`, mode)).code).toBe(0);
@@ -66,8 +77,9 @@ describe("a row passes", () => {
     ["4", "polling", /warning in the stale reads run: The nodes keep asking seq-kv/],
     ["4", "waits-in-init", /warning in the stale reads run: The nodes keep asking seq-kv/],
     ["3a", "warms-up", /not tested: the hard runs from smoke on/],
-    ["3a --official", "no-retry", /not tested: the hard runs, which --official skips/],
+    ["3a --official", "no-retry", /not tested: the hard runs and the final phase, which --official skips/],
     ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
+    ["3a", "answers-init-twice", /twice\. On Maelstrom .* ignores the node .* already answer init/],
     ["3a", "repeats-values", /warning: .*(twice|more than once)/],
   ])("%s: %s, with a remark", async (row, mode, warning) => {
     const { code, out } = await run(`challenges ${row}`, mode);
@@ -93,6 +105,7 @@ async function runHardOnly(id: string, mode: string, { isRealTime = false } = {}
 describe("the hard runs do not accuse a node that relies on", () => {
   it.each([
     ["the order of a link", "5b", "streams-log"],
+    ["a service to save its state in the background", "6b", "saves-in-background"],
     ["seq-kv retaining only 32 states", "4", "pads-history"],
   ])("%s", async (_, id, mode) => {
     const completed = await runHardOnly(id, mode);
@@ -101,6 +114,27 @@ describe("the hard runs do not accuse a node that relies on", () => {
     ).toEqual([]);
   });
 });
+
+it.each(["hangs-on-timeout", "exits-on-timeout"])(
+  "only a wrong result fails the slow node run: %s",
+  async (mode) => {
+    const completed = await runHardOnly("5b", mode);
+    expect(completed.map(({ verdict }) => verdict)).toEqual(["passed", "passed", "too slow"]);
+  },
+);
+
+it.each(["answers-init-twice", "answers-init-again-before-topology"])(
+  "a node that --maelstrom-compat ignores is told after which message: %s",
+  async (mode) => {
+    const { out, err } = await run(
+      "test -w broadcast --node-count 1 --time-limit 2 --maelstrom-compat",
+      mode,
+    );
+    expect(`${out}${err}`.replace(/\s+/g, " ")).toMatch(
+      /(INVALID|crashed:) n0 answered an init by c0 twice\. .* ignored from then on/,
+    );
+  },
+);
 
 describe("the short recovery of real time", () => {
   async function runHurried(mode: string) {

@@ -3,8 +3,9 @@
  *
  * Errors and timeouts are consistent with any history, so no safety checker objects to a dead node. And the weak
  * models let a node return old data for ever. Both are questions of liveness, which a finite run can only
- * decide by a deadline: clients repeat each question until it is *settled*, and a node fails if one stays open
- * for the whole `patience`. Whether an answer is consistent with the history is for the workload's checker.
+ * decide by a deadline: clients repeat each question until it is *settled*, and a node fails if any client's
+ * stays open for the whole `patience`. Whether an answer is consistent with the history is for the workload's
+ * checker.
  */
 import {
   type Datum,
@@ -44,6 +45,8 @@ export interface FinalPhaseRules {
   isRegularFailure?(completion: Operation): boolean;
   /** Whether a cluster may serve through one node, while the others refuse, as Raft's followers do. */
   readonly allowsSingleLeader?: boolean;
+  /** Whether the questions are Maelstrom's own final reads, and so a part of its run. */
+  readonly asksMaelstromsReads?: boolean;
   /** Returns a function that inspects a successful call of the final phase. */
   inspectAnswers?(finalCalls: readonly CompletedCall[]): (call: CompletedCall) => Omission | undefined;
   findDivergences?(history: readonly Operation[]): readonly Divergence[];
@@ -51,6 +54,8 @@ export interface FinalPhaseRules {
 
 export interface FinalPhaseOptions extends FinalPhaseRules {
   readonly patience: Nanoseconds;
+  /** The number of clients. */
+  readonly concurrency: number;
   readonly maelstromCompat: boolean;
 }
 
@@ -83,7 +88,12 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
   const callsByNode = groupBy(calls, ({ completion }) => run.operationEvents.get(completion.index)?.node);
   for (const [node, callsOfNode] of callsByNode) {
     if (node === undefined) continue;
-    const question = findOpenQuestion(node, callsOfNode, options, findOmission);
+    const callsByClient = groupBy(callsOfNode, ({ invocation }) =>
+      findClient(invocation, options.concurrency),
+    );
+    const question = [...callsByClient.values()]
+      .map((callsOfClient) => findOpenQuestion(node, callsOfClient, options, findOmission))
+      .find((open) => open !== undefined);
     if (question !== undefined) questions.push(question);
     else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
   }
@@ -115,10 +125,16 @@ export function listFinalCalls(history: readonly Operation[]): readonly Complete
   return calls;
 }
 
+/** A client's process grows by the concurrency whenever it is retired. */
+export function findClient({ process }: Operation, concurrency: number): number {
+  return Number(process) % concurrency;
+}
+
 export function isAnswered(completion: Operation, rules: FinalPhaseRules): boolean {
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
 }
 
+/** @param calls - those of one client, because an answer to one settles nothing for another */
 function findOpenQuestion(
   node: string,
   calls: readonly CompletedCall[],

@@ -62,11 +62,18 @@ interface Candidate extends Lag {
   readonly rank: number;
 }
 
-/** Returns the first poll with the greatest lag, or null if no acknowledged poll had a key. */
-export function worstRealtimeLag(analysis: LogAnalysis): Lag | null {
+/**
+ * Returns the first poll with the greatest lag, or null if no acknowledged poll had a key.
+ *
+ * @param measured - the operations to measure
+ */
+export function worstRealtimeLag(
+  analysis: LogAnalysis,
+  measured: readonly Operation[] = analysis.history,
+): Lag | null {
   const search = new LagSearch(analysis);
   followCalls(
-    analysis.history,
+    measured,
     (invocation) => invocation.time,
     (completion, invokedAt) => search.add(completion, invokedAt ?? completion.time),
   );

@@ -53,21 +53,24 @@ export interface KafkaAnalysis {
  */
 export function checkKafka(
   run: Run,
-  { maelstromCompat = false }: Partial<CheckOptions> = {},
+  { maelstromCompat = false, officialFigures = false }: Partial<CheckOptions> = {},
 ): Verdict<KafkaAnalysis> {
-  const asRecorded = analyseHistory(run, run.history);
+  const asRecorded = analyseHistory(run, run.history, officialFigures);
   const completed = completeOpenCalls(run.history);
   const definition = judgeByDefinition(
-    completed === run.history ? asRecorded : analyseHistory(run, completed),
+    completed === run.history ? asRecorded : analyseHistory(run, completed, officialFigures),
   );
   return selectVerdict({ definition, maelstrom: judgeAsMaelstrom(asRecorded) }, maelstromCompat);
 }
 
-function analyseHistory(run: Run, history: readonly Operation[]): KafkaAnalysis {
+function analyseHistory(run: Run, history: readonly Operation[], officialFigures: boolean): KafkaAnalysis {
   const log = analyse(run, history);
   const found = [...findAnomalies(log)];
   const allowedTypes = listAllowedTypes(log);
-  const worstLag = worstRealtimeLag(log);
+  const worstLag = worstRealtimeLag(
+    log,
+    officialFigures ? history.filter(({ final }) => final !== true) : history,
+  );
   const blindSpot = findBlindSpot(log);
   return {
     kind: "kafka",

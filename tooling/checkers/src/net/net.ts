@@ -11,18 +11,24 @@ import type { Verdict } from "../verdict.ts";
 
 type MessageCounts = Record<"send-count" | "recv-count" | "msg-count", number>;
 
-/** Always valid. */
-export function checkNet(run: Run): Verdict<null> {
+/**
+ * Always valid.
+ *
+ * @param counted - the part of the run to count
+ */
+export function checkNet(run: Run, counted: Pick<Run, "events" | "history"> = run): Verdict<null> {
   const clients: MessageCounts = { "send-count": 0, "recv-count": 0, "msg-count": 0 };
   const servers: MessageCounts = { ...clients };
   const countsFor = (message: SendEvent): MessageCounts => (involvesClient(message) ? clients : servers);
-  for (const event of run.events) {
-    if (event.kind === "send") countsFor(event)["send-count"]++;
+  for (const event of counted.events) {
+    if (event.kind === "send") {
+      countsFor(event)["send-count"]++;
+      // Unlike `send-count`, this counts a message once even if the trace has it twice.
+      if (run.messages.get(event.id) === event) countsFor(event)["msg-count"]++;
+    }
     const received = event.kind === "recv" ? run.messages.get(event.id) : undefined;
     if (received !== undefined) countsFor(received)["recv-count"]++;
   }
-  // Unlike `send-count`, this counts a message once even if the trace has it twice.
-  for (const message of run.messages.values()) countsFor(message)["msg-count"]++;
   const all: MessageCounts = {
     "send-count": clients["send-count"] + servers["send-count"],
     "recv-count": clients["recv-count"] + servers["recv-count"],
@@ -30,7 +36,7 @@ export function checkNet(run: Run): Verdict<null> {
   };
 
   let operations = 0;
-  for (const { type, process } of run.history) {
+  for (const { type, process } of counted.history) {
     if (type === "invoke" && process !== "nemesis") operations++;
   }
   return {

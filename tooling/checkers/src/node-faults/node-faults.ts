@@ -42,10 +42,15 @@ export interface NodeFaultsAnalysis {
   readonly lateness: Nanoseconds;
 }
 
-/** Invalid after a data race or a deadlock, and if Maelstrom would ignore a node or stop the test. */
+/**
+ * Invalid after a data race or a deadlock, and if Maelstrom would ignore a node or stop the test.
+ *
+ * @param officialEnd - when Maelstrom would have ended the run. It would never see a reply that is later still.
+ */
 export function checkNodeFaults(
   run: Run,
   { lateness = 0, maelstromCompat }: CheckOptions,
+  officialEnd: Nanoseconds = Number.POSITIVE_INFINITY,
 ): Verdict<NodeFaultsAnalysis> {
   const excused = findRepliesDelayedByLoad(run, lateness);
   // Interleaved output causes two faults, and only the second is kept.
@@ -56,7 +61,9 @@ export function checkNodeFaults(
   // The user has asked for an invariant, so it counts under both kinds of verdict.
   const isFatal = ({ fault }: NodeFaultEvent): boolean =>
     fault.fault === "broken-invariant" || (!maelstromCompat && FATAL_FAULTS.has(fault.fault));
-  const errors = new Set(faults.filter(isFatal));
+  const isAfterEnd = ({ fault, at }: NodeFaultEvent): boolean =>
+    fault.fault === "late-reply" && at > officialEnd;
+  const errors = new Set(faults.filter((event) => isFatal(event) && !isAfterEnd(event)));
   return {
     valid: errors.size === 0,
     result: {},

@@ -7,6 +7,7 @@ import { checkAvailability, type RequiredAvailability } from "../availability/av
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
 import { checkFinalPhase, type FinalPhaseOptions } from "../final-phase/final-phase.ts";
+import { selectOfficialPart } from "../final-phase/official-part.ts";
 import { ModelError } from "../model/model-error.ts";
 import { checkNet } from "../net/net.ts";
 import { checkNodeFaults } from "../node-faults/node-faults.ts";
@@ -60,6 +61,9 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
   // The final phase repeats what fails, and has a checker of its own, so it must not shift the share of successes.
   const counted =
     finalPhaseRules === undefined ? run : runOfHistory(run.history.filter(({ final }) => final !== true));
+  const extendsMaelstromsRun = finalPhaseRules !== undefined && finalPhaseRules.asksMaelstromsReads !== true;
+  const official =
+    options.officialFigures === true && extendsMaelstromsRun ? selectOfficialPart(run) : undefined;
   const parts = new Map<string, PartVerdict>([
     // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     ["perf", checkPerf()],
@@ -70,7 +74,7 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
   ]);
   // A history alone has no messages, and counts of zero would mislead.
   if (run.events.length > 0) {
-    const net = runChecker(() => checkNet(run));
+    const net = runChecker(() => checkNet(run, official));
     parts.set("net", net);
   }
   const workload = runChecker(() => checkWorkload(run, options));
@@ -80,7 +84,7 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
     parts.set("final-phase", finalPhase);
   }
   const faultOptions = { ...options, maelstromCompat: maelstromCompat || isForeignRun };
-  const nodeFaults = runChecker(() => checkNodeFaults(run, faultOptions));
+  const nodeFaults = runChecker(() => checkNodeFaults(run, faultOptions, official?.end));
 
   const verdicts = [nodeFaults, ...parts.values()];
   const valid = mergeValidity(verdicts.map((verdict) => verdict.valid));

@@ -7,6 +7,8 @@ import {
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
+import { explainStaleServiceRead } from "../causes/service-reads.ts";
+import { listServiceCalls } from "../evidence/service-calls.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { listAcknowledged } from "../kafka/exchanges.ts";
@@ -14,6 +16,7 @@ import { messageStep, replyStep, requestStep, type StepOverrides } from "../step
 import type { Step } from "../story.ts";
 import { toReadResult } from "../transactions/read-result.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { fitWordLimit } from "../wording/word-limit.ts";
 
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;
 
@@ -84,11 +87,27 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
       otherNode: findNode(run, second),
       otherResult: toReadResult(second.value),
     }),
-    because: [phrase("advice-make-replicas-converge")],
+    because: explainStaleSource(run, reads) ?? [phrase("advice-make-replicas-converge")],
     steps: steps.sort((a, b) => a.at - b.at),
     at: second.completion.time,
     operations: [...writes, ...reads].map(({ completion }) => completion.index),
   };
+}
+
+/** Nodes that keep their data in a service have no replicas. They differ because it answered one from an old state. */
+function explainStaleSource(run: Run, reads: readonly CompletedCall[]): readonly Phrase[] | undefined {
+  for (const read of reads) {
+    const node = findNode(run, read);
+    const calls = listServiceCalls(run).filter(
+      (call) =>
+        call.node === node &&
+        call.request.at >= read.invocation.time &&
+        call.receivedAt <= read.completion.time,
+    );
+    const cause = calls.map((call) => explainStaleServiceRead(call)).find((found) => found !== undefined);
+    if (cause !== undefined) return fitWordLimit(...cause.facts, cause.advice);
+  }
+  return undefined;
 }
 
 /** A read of null completes with the value of its request, which the default step takes for a confirmation. */

@@ -85,6 +85,7 @@ type OwnKind =
   | "unreadable-error"
   | "unresponsive"
   | "unseen"
+  | "unshared-commit"
   | "untold"
   | "unwritten-value"
   | "value-nobody-sent"

@@ -170,6 +170,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "huge-offset": PLAIN,
   "only-empty-polls": PLAIN,
   "lost-commit": DELAY,
+  "unshared-commit": PLAIN,
   "stale-poll": MISSING_UPDATE,
   "invented-commit": PLAIN,
 

@@ -1,14 +1,14 @@
 /**
- * Warns of a node that forgets a commit which it acknowledged itself.
+ * Warns of a node that forgets a commit which it acknowledged itself, or never learns of another node's.
  *
  *     c1 -> n0   commit_offsets {"7":4}        n0 -> c1   commit_offsets_ok
  *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
  *
  * Two consumers of a key can commit in any order, and on any node, so a listed offset may decrease. It is wrong
- * only if it is below every commit that was requested before. Only the node's own commits must be listed,
- * because no deadline is set for replicating one.
+ * only if it is below every commit that was requested before. No deadline is set for replicating a commit,
+ * so another node's is expected only in the final phase, and only if it is old.
  */
-import type { Run } from "@gossip-glomers/history";
+import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
@@ -21,6 +21,9 @@ import {
   listsLessThan,
 } from "./exchanges.ts";
 
+/** A final phase may begin at once, when a node that shares its commits periodically has yet to do so. */
+const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
+
 interface LostCommit {
   readonly commit: AcknowledgedExchange;
   readonly listing: AcknowledgedExchange;
@@ -28,14 +31,35 @@ interface LostCommit {
 
 /** Returns one warning for each such node. */
 export function explainLostCommits(run: Run): readonly Finding[] {
-  const lost = [...groupExchangesByKey(run).keys()].flatMap((key) => findLostCommits(run, key));
+  const finalStart = run.history.find(({ final }) => final === true)?.time ?? Number.POSITIVE_INFINITY;
+  const isOldAtEnd: IsDue = (commit, listing) =>
+    // Many nodes take 0 for "no commit".
+    commit.offset !== 0 &&
+    commit.node !== listing.node &&
+    listing.request.at >= finalStart &&
+    listing.request.at - commit.reply.at >= MIN_FOREIGN_COMMIT_AGE_NS;
+  const forgotten = explainUnlisted(run, "lost-commit", wasAcknowledgedAtSameNodeBefore);
+  // A node that lists not even its own commits has one mistake, and not two.
+  if (forgotten.length > 0 || finalStart === Number.POSITIVE_INFINITY) return forgotten;
+  return explainUnlisted(run, "unshared-commit", isOldAtEnd);
+}
+
+/** Whether a listing must reflect a commit. */
+type IsDue = (commit: AcknowledgedExchange, listing: AcknowledgedExchange) => boolean;
+
+function explainUnlisted(
+  run: Run,
+  kind: "lost-commit" | "unshared-commit",
+  isDue: IsDue,
+): readonly Finding[] {
+  const lost = [...groupExchangesByKey(run).keys()].flatMap((key) => findLostCommits(run, key, isDue));
   lost.sort((a, b) => a.listing.reply.id - b.listing.reply.id);
   const getNode = ({ listing }: LostCommit) => listing.node;
   const explain = (found: LostCommit) => buildLostCommitCase(run, found);
-  return buildFindingsByNode(run, "lost-commit", "warning", lost, getNode, explain);
+  return buildFindingsByNode(run, kind, "warning", lost, getNode, explain);
 }
 
-function findLostCommits(run: Run, key: string): readonly LostCommit[] {
+function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostCommit[] {
   const lowestFirst = listAcknowledged(run, "commit_offsets", key).toSorted(
     (a, b) => (a.offset ?? 0) - (b.offset ?? 0),
   );
@@ -45,7 +69,7 @@ function findLostCommits(run: Run, key: string): readonly LostCommit[] {
       ?.filter(({ type }) => type === "commit_offsets") ?? [];
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
-    const lowest = lowestFirst.find((commit) => wasAcknowledgedAtSameNodeBefore(commit, listing));
+    const lowest = lowestFirst.find((commit) => isDue(commit, listing));
     const earlier = commits.filter(({ request }) => request.id < listing.reply.id);
     const isBelowAll = earlier.every((commit) => listsLessThan(listing, commit));
     if (lowest !== undefined && isBelowAll) lost.push({ commit: lowest, listing });
@@ -68,9 +92,13 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   // The history does not have these offsets, so the default step cannot say them.
   const lists = phrase("step-lists-offset", { node: reply.src, key, offset: listing.offset });
   const wrong = { phrase: lists, isWrong: true, isGuilty: true };
+  const params = { node, key, offset: commit.offset ?? 0 };
+  const isOwn = commit.node === node;
   return buildCase({
-    headline: phrase("commit-forgotten", { node, key, offset: commit.offset ?? 0 }),
-    advice: phrase("advice-consumer-rereads"),
+    headline: isOwn
+      ? phrase("commit-forgotten", params)
+      : phrase("commit-unshared", { ...params, committer: commit.node }),
+    advice: phrase(isOwn ? "advice-consumer-rereads" : "advice-share-commits"),
     steps: [...context.map((message) => messageStep(run, message)), messageStep(run, reply, wrong)],
     at: reply.at,
     node,

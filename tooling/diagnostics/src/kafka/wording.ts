@@ -150,6 +150,8 @@ export const KAFKA_WORDING = {
     `${p.node} listed offset ${p.offset} for key ${quoteExcerpt(p.key, 1)}, which nobody had committed.`,
   "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
     `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
+  "commit-unshared": (p: { node: string; committer: string; key: string; offset: number }): string =>
+    `${p.node} did not list offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} in the end, which ${p.committer} had committed.`,
 
   // Evidence for a pattern
   "polls-asked-for-acknowledged-records": (p: { pollCount: number }): string =>
@@ -201,6 +203,8 @@ export const KAFKA_WORDING = {
 
   // Advice: committed offsets
   "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
+  "advice-share-commits":
+    "A consumer that moves to that node reads messages again. Share commits between the nodes.",
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
 
   // Labels of further cases

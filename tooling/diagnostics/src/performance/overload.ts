@@ -85,8 +85,9 @@ function mayBeCausedByLoad(facts: LoadFacts): boolean {
   const { absence, mayBeDueToLoad } = getTraits(first);
   if (!mayBeDueToLoad) return false;
   if (first.kind === "unresponsive") {
-    // Any idle processor would have let the node run, so every second must have been starved.
-    return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds;
+    // Any idle processor would have let the node run, so every second must have been starved. The first is
+    // never counted as such, because the nodes start in it.
+    return machineLoad !== null && machineLoad.starvedSeconds >= machineLoad.seconds - 1;
   }
   return absence !== "update" || mayUpdateBeQueued(facts);
 }

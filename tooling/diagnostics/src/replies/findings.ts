@@ -12,12 +12,15 @@ import { explainInvalidErrorCodes } from "./error-codes.ts";
 import { explainUnmatchedReplies } from "./explain-unmatched-replies.ts";
 
 /** These never affect the verdict. The costly searches run only if the history gives a reason. */
-export function explainReplies(run: Run, { lateness = 0 }: Partial<CheckOptions> = {}): readonly Finding[] {
+export function explainReplies(
+  run: Run,
+  { lateness = 0, maelstromCompat = false }: Partial<CheckOptions> = {},
+): readonly Finding[] {
   const hasTimeouts = run.history.some((op) => mayLackReply(run, op));
   const hasFailures = run.history.some((op) => op.error !== undefined || op.exception !== undefined);
   return [
     ...(hasTimeouts ? [...explainMissingReplies(run, lateness), ...explainUnmatchedReplies(run)] : []),
-    ...explainDuplicateReplies(run),
+    ...explainDuplicateReplies(run, maelstromCompat),
     ...(hasFailures ? explainInvalidErrorCodes(run) : []),
   ];
 }

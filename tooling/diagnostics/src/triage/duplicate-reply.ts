@@ -7,6 +7,8 @@
  *
  * The client takes the first reply and drops the second, so the history never shows it. The usual cause is a
  * handler that sends an error and then carries on, and so changes state that the client believes unchanged.
+ *
+ * The client of init leaves with the first reply. A second one that comes after that makes Maelstrom ignore the node.
  */
 
 import { findLateRequest } from "@gossip-glomers/checkers";
@@ -25,6 +27,7 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import type { OwnTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { Step } from "../story.ts";
@@ -39,14 +42,17 @@ export interface DuplicateReply {
   readonly second: SendEvent | NodeFaultEvent;
 }
 
-export function explainDuplicateReplies(run: Run): readonly Finding[] {
-  // A contradiction does harm and a mere repetition does none, so contradictions are shown first.
+/** @param mutesNodes whether the run ignored a node after a reply to a client that had left, as Maelstrom does */
+export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly Finding[] {
+  // A mere repetition does no harm, so the others are shown first.
+  const isHarmful = (duplicate: DuplicateReply) =>
+    isContradictory(duplicate) || (mutesNodes && duplicate.second.kind === "fault");
   const duplicates = findDuplicateReplies(run).toSorted(
-    (a, b) => Number(isContradictory(b)) - Number(isContradictory(a)),
+    (a, b) => Number(isHarmful(b)) - Number(isHarmful(a)),
   );
   const nodeOf = ({ request }: DuplicateReply) => request.dest;
   return buildFindingsByNode(run, "duplicate-reply", "warning", duplicates, nodeOf, (duplicate) =>
-    explainDuplicate(run, duplicate),
+    explainDuplicate(run, duplicate, mutesNodes),
   );
 }
 
@@ -107,11 +113,17 @@ function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boole
 
 const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(hasTimedOut));
 
-function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
+function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boolean): FindingCase {
   const { request, first, second } = duplicate;
   const node = request.dest;
   const facts: Phrase[] = [];
-  const advice = [phrase("advice-client-keeps-first-reply")];
+  const advice: Phrase[] = [];
+  const isInit = typeOf(request) === "init";
+  const isMuted = mutesNodes && second.kind === "fault";
+  if (isMuted) advice.push(phrase("advice-second-reply-has-muted"));
+  else if (isInit || second.kind === "fault") advice.push(phrase("advice-second-reply-may-mute"));
+  else advice.push(phrase("advice-client-keeps-first-reply"));
+  if (isInit) advice.push(phrase("advice-library-answers-init"));
   if (typeOf(first) === "error" && isContradictory(duplicate)) {
     facts.push(phrase("succeeded-after-error", { node }));
     advice.push(phrase("advice-return-after-error"));
@@ -122,11 +134,15 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply): FindingCase {
     advice,
     steps: listWitnessSteps(run, { messages: [request, first], symptom: secondReplyStep(node, second) }),
     details: [quoteReply(first), ...quoteSecondReply(second)],
-    // The history then says that an operation failed which took effect, or the reverse.
-    traits: isContradictory(duplicate) ? { reach: "anything" } : undefined,
+    traits: isMuted ? { reach: "delays", explainsWait: true } : findReach(duplicate),
     at: first.at,
     node,
   });
+}
+
+/** After a contradiction, the history says that an operation failed which took effect, or the reverse. */
+function findReach(duplicate: DuplicateReply): OwnTraits | undefined {
+  return isContradictory(duplicate) ? { reach: "anything" } : undefined;
 }
 
 function secondReplyStep(node: string, second: DuplicateReply["second"]): Step {

@@ -2,7 +2,7 @@
  * Finds out what a node did instead of replying to a request, from its stderr and its other messages.
  *
  * Everything here holds always or never within an interval that the trace itself delimits, such as the time
- * for which a client waited. So no result depends on how fast the node or the machine is.
+ * for which a client waited. So no node is blamed for being slow, or for a slow machine.
  *
  * Each `find…` function returns null without its evidence. The two `describe…` functions are the fallbacks:
  * they state what the trace shows, whatever the bug is. no-reply.ts decides their order.
@@ -34,6 +34,8 @@ export interface Evidence extends Pick<CaseDraft, "advice" | "lines" | "signatur
   readonly facts: readonly Phrase[];
   /** Set if the evidence says more than that a reply is missing. That then becomes the first fact. */
   readonly headline?: Phrase;
+  /** Set if it would be unjust to say that the reply never came. */
+  readonly replacesPattern?: Phrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
   /** The messages that show it. */
@@ -42,6 +44,9 @@ export interface Evidence extends Pick<CaseDraft, "advice" | "lines" | "signatur
 
 /** Quotations are short, because the node's whole log is stored with the run. */
 const MAX_QUOTED_LINES = 5;
+
+/** A node that calls a service less often is not working without a pause, even on a busy machine. */
+const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
 
 /** Two replies cover the usual read and cas before an error. */
 const MAX_SHOWN_SERVICE_REPLIES = 2;
@@ -135,6 +140,33 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
     };
   }
   return null;
+}
+
+/**
+ * Recognises a request that is slow, and not dropped: it came after the recovery, when a node has little else to
+ * do, and the node called services from then until the run ended. A poll that fetches each message does that.
+ */
+export function findWorkUntilEnd(run: Run, { node, request, at }: ClientRequest): Evidence | null {
+  const finalStart = run.history.find(({ final, seekToBeginning }) => final || seekToBeginning)?.time;
+  if (finalStart === undefined || at < finalStart) return null;
+  const end = run.events.at(-1)?.at ?? at;
+  const calls = Journal.of(run)
+    .sentDuring(node, at, end)
+    .filter(({ dest }) => isService(dest));
+  let lastCallAt = at;
+  for (const callAt of [...calls.map((call) => call.at), end]) {
+    if (callAt - lastCallAt > MAX_WORK_PAUSE_NS) return null;
+    lastCallAt = callAt;
+  }
+  return {
+    replacesPattern: phrase("request-still-in-progress", {
+      node,
+      type: typeOf(request),
+      client: request.src,
+    }),
+    facts: [phrase("kept-calling-services", { count: calls.length, duration: end - at })],
+    traits: { explainsWait: false },
+  };
 }
 
 /**

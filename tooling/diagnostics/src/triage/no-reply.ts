@@ -37,6 +37,7 @@ import {
   findErrorAfterRequest,
   findErrorBeforeSilence,
   findLeakedLock,
+  findWorkUntilEnd,
   quoteLogsAbout,
 } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
@@ -89,6 +90,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     findErrorAfterRequest(run, first) ??
     findErrorBeforeSilence(run, silence) ??
     pattern?.evidence ??
+    findWorkUntilEnd(run, first) ??
     findLeakedLock(run, silence) ??
     describeActivity(run, silence, end);
   const sentence = phrase("step-still-silent", { node });
@@ -128,6 +130,7 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findErrorAfterRequest(run, skipped) ??
     pattern?.evidence ??
+    findWorkUntilEnd(run, skipped) ??
     findUnansweredCall(run, request, until) ??
     describeLogs(run, skipped);
   const sentence = phrase("step-gives-up", { client });
@@ -162,6 +165,6 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): Phrase {
 /** The missing reply is the headline, unless the evidence has a better one. */
 function arrangeFacts(missingReply: Phrase, evidence: Evidence): Pick<CaseDraft, "headline" | "facts"> {
   const { headline, facts } = evidence;
-  if (headline === undefined) return { headline: missingReply, facts };
+  if (headline === undefined) return { headline: evidence.replacesPattern ?? missingReply, facts };
   return { headline, facts: [...facts, missingReply] };
 }

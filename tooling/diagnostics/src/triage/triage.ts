@@ -135,6 +135,8 @@ function sharesEvidence(cause: Finding, { operations, messages }: Finding): bool
 
 /** Whether a finding should come after the anomalies, although its question comes before them. */
 function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
+  // A race need not have caused the anomaly, and must not hide it. Reports name the race beneath.
+  if (finding.kind === "data-race") return anomalies.length > 0;
   if (finding.kind === "late-reply") {
     // An anomaly cannot follow from a reply that was late only afterwards.
     const repliedAt = finding.at ?? 0;

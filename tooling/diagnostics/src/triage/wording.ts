@@ -68,6 +68,10 @@ export const TRIAGE_WORDING = {
   },
   "request-unanswered": (p: { node: string; type: string; client: string }): string =>
     `${p.node} never answered ${withArticle(p.type)} request by ${p.client}.`,
+  "request-still-in-progress": (p: { node: string; type: string; client: string }): string =>
+    `${p.node} was still working when the run ended, and had not yet answered ${withArticle(p.type)} request by ${p.client}.`,
+  "kept-calling-services": (p: { count: number; duration: Nanoseconds }): string =>
+    `In the ${formatRoughDuration(p.duration)} since, it called services ${p.count} times without a pause.`,
   "never-replied": (p: { node: string }): string => `${p.node} never answered a client.`,
   "replied-only-to-init": (p: { node: string; type: string }): string =>
     `${p.node} answered init, but not ${p.type}.`,
@@ -185,6 +189,11 @@ export const TRIAGE_WORDING = {
   "step-prints-too-much": (p: { node: string }): string => `${p.node} prints more than can be read`,
   "step-replies-again": (p: { node: string }): string => `${p.node} answers again`,
   "advice-client-keeps-first-reply": "The client keeps the first answer and drops the second.",
+  "advice-second-reply-may-mute":
+    "On Maelstrom the second answer can find its client gone, and Maelstrom then ignores the node for good.",
+  "advice-second-reply-has-muted":
+    "The second answer found its client gone, so the node was ignored from then on, as on Maelstrom.",
+  "advice-library-answers-init": "Maelstrom's libraries already answer init, so a handler for it must not.",
   "advice-return-after-error": "Does the handler return after it sends an error?",
 
   "advice-forward-only-new-values": "Pass a value on only when it is new.",

@@ -1,6 +1,8 @@
 /** Finds what fails a challenge although the verdict of its run allows it. */
 import type { Run } from "@gossip-glomers/history";
+import type { RunResult } from "../run/outcome.ts";
 import { type Challenge, hasDemand } from "./challenges.ts";
+import { findServiceDependency } from "./own-transactions.ts";
 import { findValueFromService } from "./own-values.ts";
 
 /** A violation of what the challenge's page asks. */
@@ -11,8 +13,27 @@ export interface Breach {
   readonly because: string;
 }
 
-export function findBreach(challenge: Challenge, run: Run): Breach | null {
-  const found = hasDemand(challenge, "own values") ? findValueFromService(run) : null;
+type RecordedRun = Pick<RunResult, "run" | "header">;
+
+export function findBreach(challenge: Challenge, recorded: RecordedRun): Breach | null {
+  if (hasDemand(challenge, "own values")) return checkOwnValues(recorded.run);
+  return hasDemand(challenge, "own transactions") ? checkOwnTransactions(recorded) : null;
+}
+
+function checkOwnTransactions({ run, header }: RecordedRun): Breach | null {
+  const found = findServiceDependency(run, header);
+  if (found === null) return null;
+  return {
+    label: "transactions through a service",
+    headline: `The nodes are not totally available: each of ${found.count} transactions with a write waited for a service, the first for ${found.service}.`,
+    because:
+      "The history is valid only because partitions spare the services. The challenge asks a node to complete a transaction " +
+      "while it is cut off: answer from its own copy, and send the writes from node to node afterwards.",
+  };
+}
+
+function checkOwnValues(run: Run): Breach | null {
+  const found = findValueFromService(run);
   if (found === null) return null;
   const { value, origin, reader, service } = found;
   return {

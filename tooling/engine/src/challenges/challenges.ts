@@ -33,8 +33,9 @@ interface Comparison {
  *
  * - `own values`: a node answers a read from its own values, and does not keep them in a service.
  * - `partition tolerance`: the nodes stay correct under partitions, however slow they become.
+ * - `own transactions`: a node completes a transaction without a service, or it is not totally available.
  */
-type Demand = "own values" | "partition tolerance";
+type Demand = "own values" | "partition tolerance" | "own transactions";
 
 export interface Challenge {
   /** For example `3d`. The suffix `+f` marks our own variant with partitions added. */
@@ -48,6 +49,8 @@ export interface Challenge {
   /** The official limits. Empty if a valid run is enough, and null if the challenge is not an official one. */
   readonly limit: readonly Requirement[] | null;
   readonly demands?: readonly Demand[];
+  /** The id of an earlier challenge, if its page states the demands for this one too. */
+  readonly buildsOn?: string;
   /** This project's targets. */
   readonly targets: readonly Requirement[];
 }
@@ -124,6 +127,7 @@ export const CHALLENGES: readonly Challenge[] = [
     args: EFFICIENT_BROADCAST,
     limit: [below("msgs/op", 20), below("median latency", 1000), below("max latency", 2000)],
     demands: ["own values", "partition tolerance"],
+    buildsOn: "3d",
     targets: [atMost("msgs/op", 0.5), atMostInVirtualTime("max latency", 1600)],
   },
   {
@@ -201,6 +205,7 @@ export const CHALLENGES: readonly Challenge[] = [
     what: "read uncommitted under partitions",
     args: `${TXN} --consistency-models read-uncommitted --node-count 2 --nemesis partition`,
     limit: [],
+    demands: ["own transactions"],
     targets: [],
   },
   {
@@ -209,6 +214,7 @@ export const CHALLENGES: readonly Challenge[] = [
     what: "read committed under partitions",
     args: `${TXN} --consistency-models read-committed --node-count 2 --nemesis partition`,
     limit: [],
+    demands: ["own transactions"],
     targets: [atMost("msgs/op", 0.06), atMost("anomalies vs. causal", 0, "valid for read atomic and causal")],
   },
 ];

@@ -18,14 +18,14 @@ import { type Challenge, hasDemand } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
 export type HardRunName =
-  "smoke" | "stale reads" | "contention" | "slow node" | "healed partition" | "final partition";
+  "smoke" | "stale reads" | "last add" | "contention" | "slow node" | "healed partition" | "final partition";
 
 export interface HardRun {
   readonly name: HardRunName;
   /** One sentence on what this run does that the official run seldom does. Null if it is only shorter. */
   readonly difference: string | null;
-  /** Whether the run has a partition that only the challenge's page asks for, and not its official run. */
-  readonly isAskedByPage: boolean;
+  /** If the run has a partition that the official run lacks, the id of the challenge whose page asks for it. */
+  readonly askedBy: string | null;
   /** The options in which it differs from the official run. */
   readonly changes: Changes;
   /** The whole run as arguments of `glomers test`, without a program, for the playground to show. */
@@ -40,6 +40,12 @@ const BURST_RATE = 300;
 
 /** The extra delay of each message to or from the slow node. It leaves n1 time for two requests, also in real time. */
 const SLOW_NODE_DELAY_MS = 50;
+
+/**
+ * A cas brings a node up to date in seq-kv even if it is refused. So after random adds, nodes that give up on a
+ * refused cas can all be up to date by chance. Of n0's last two adds, the second at least succeeds.
+ */
+const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add 4", "0.4s n0 add 4"];
 
 type Changes = Partial<TestOptions>;
 
@@ -72,6 +78,18 @@ const RECIPES: readonly Recipe[] = [
       "seq-kv answers from the oldest state that Maelstrom's could: a node sees the last 31 writes of others only after it has changed a value itself.",
     appliesTo: ({ workload }) => workload === "g-counter",
     plan: () => ({ rate: CALM_RATE, seconds: 1, changes: { seqKv: "oldest" } }),
+  },
+  {
+    name: "last add",
+    difference:
+      "Only n0 takes the last adds, and seq-kv answers the other nodes from the oldest state that Maelstrom's could.",
+    appliesTo: ({ workload }) => workload === "g-counter",
+    plan: () => ({
+      rate: CALM_RATE,
+      seconds: 1,
+      changes: { seqKv: "oldest", isLatencyFixed: true },
+      script: LAST_ADDS,
+    }),
   },
   {
     name: "contention",
@@ -119,7 +137,8 @@ export function listHardRuns(challenge: Challenge): readonly HardRun[] {
     const changes = listChanges(official, plan);
     const args = ["-w", official.workload, ...toRunArguments({ ...official, ...changes })];
     const isAskedByPage = plan.hasPartition === true && !hasPartitions(official);
-    return { name: recipe.name, difference: recipe.difference, isAskedByPage, changes, args };
+    const askedBy = isAskedByPage ? (challenge.buildsOn ?? challenge.id) : null;
+    return { name: recipe.name, difference: recipe.difference, askedBy, changes, args };
   });
 }
 

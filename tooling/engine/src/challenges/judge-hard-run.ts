@@ -1,11 +1,12 @@
 /**
  * Decides what a hard run proves. Its verdict alone does not tell: a correct node can get an unknown or even
- * an invalid one from a run that is too short.
+ * an invalid one from a run that is too short, or whose messages are slower than the official run's.
  */
-import type { Finding } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
+import { hasFailed } from "../run/status.ts";
 import { lookup } from "./metrics.ts";
 
 /**
@@ -13,20 +14,25 @@ import { lookup } from "./metrics.ts";
  * - `passed`: the run has shown nothing against it.
  * - `too short`: one kind of operation never succeeded, which a node that is still electing a leader may cause.
  * - `waits for seq-kv`: the nodes kept asking a stale seq-kv. Maelstrom's would have caught up by chance.
+ * - `too slow`: no result was wrong, but requests failed at a node that was slowed.
  */
-export type HardRunVerdict = "failed" | "passed" | "too short" | "waits for seq-kv";
+export type HardRunVerdict = "failed" | "passed" | "too short" | "waits for seq-kv" | "too slow";
+
+type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
 
 /** The error codes `not-supported` and `malformed-request`. No later request would fare better. */
 const REJECTION_CODES: readonly unknown[] = [10, 12];
 
 /** @param options - those of the run */
-export function judgeHardRun(outcome: RunOutcome, { seqKv }: Pick<TestOptions, "seqKv">): HardRunVerdict {
-  const isStale = seqKv === "oldest";
+export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunVerdict {
+  const isStale = options.seqKv === "oldest";
   if (outcome.kind === "crashed") {
     return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
   }
   const { judged } = outcome;
-  if (judged.status === "crashed" || hasMalformedReply(judged.findings)) return "failed";
+  if (hasMalformedReply(judged.findings)) return "failed";
+  if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
+  if (judged.status === "crashed") return "failed";
   // A run that the user has not interrupted ends early only if it has a storm.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
@@ -39,6 +45,25 @@ export function judgeHardRun(outcome: RunOutcome, { seqKv }: Pick<TestOptions, "
 /** Maelstrom only counts such an operation as indeterminate, but the reply breaks the challenge's protocol. */
 export function hasMalformedReply(findings: readonly Finding[]): boolean {
   return findings.some(({ kind }) => kind === "malformed-reply");
+}
+
+/**
+ * A node is slowed only to order the steps of handlers. The official run has no such delay, so a node's timeouts
+ * may be shorter, and nothing that it does once they expire proves it wrong, except a wrong result.
+ */
+function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
+  const hasFailedRequest = [...run.operationEvents.values()].some(
+    ({ op, request }) => request !== undefined && (op.type === "fail" || op.type === "info"),
+  );
+  if (!hasFailed(status) || interrupted !== null || !hasFailedRequest) return false;
+  return findings.filter(({ severity }) => severity === "error").every(mayFollowTimeout);
+}
+
+/** A node that has exited or hangs answers nothing, and may keep messages to itself. But no poll may step over one. */
+function mayFollowTimeout(finding: Finding): boolean {
+  const { question, absence, mayBeDueToLoad } = getTraits(finding);
+  if (finding.kind === "lost-write") return false;
+  return question === "crash" || finding.kind === "repeated-error" || absence !== null || mayBeDueToLoad;
 }
 
 /** Whether the run is invalid for no other reason than that a kind of operation never succeeded. */

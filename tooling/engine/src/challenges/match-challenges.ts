@@ -8,8 +8,10 @@ import { getOfficialOptions } from "./official-options.ts";
 
 /** These choose the kind of verdict and an edge case of seq-kv. The challenge remains the same. */
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv"];
-/** Preemption is within the rules, but it distorts the figures that a limit applies to. */
-const PREEMPT_OPTION = "preempt";
+/** These are within the rules, but they distort the figures that a limit applies to. */
+const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
+/** Together, these add to a run, and leave Maelstrom's part of it as it is. */
+const FINAL_PHASE_OPTIONS = ["final-phase", "official-figures"];
 /** Only the transactional workloads and kafka read these. */
 const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
@@ -22,9 +24,9 @@ export function matchChallenges(header: TraceHeader): readonly Challenge[] {
   const isDefaultHop = options.latency === computeDefaultHopMs(Number(options.rate));
   if (header.clock === "virtual" && isDefaultHop) options.latency = 0;
   const runKey = toComparisonKey({ ...header, options });
-  const isPreempted = (header.options[PREEMPT_OPTION] ?? 0) !== 0;
+  const isDistorted = DISTORTING_OPTIONS.some((name) => (header.options[name] ?? 0) !== 0);
   return CHALLENGES.filter(({ args, limit }) => {
-    if (limit === null || (isPreempted && limit.length > 0)) return false;
+    if (limit === null || (isDistorted && limit.length > 0)) return false;
     // Parsing is slow, so first rule out the obvious mismatches.
     if (!args.includes(`-w ${header.workload} `)) return false;
     if (!args.includes(`--node-count ${header.nodes.length}`)) return false;
@@ -48,10 +50,10 @@ function parseHeader(args: string): TraceHeader {
 
 function toComparisonKey({ workload, nodes, options }: TraceHeader): string {
   const usesTransactionOptions = workload === "kafka" || workload.startsWith("txn-");
-  const ignored = usesTransactionOptions ? IGNORED_OPTIONS : [...IGNORED_OPTIONS, ...TRANSACTION_OPTIONS];
-  const relevant = Object.entries(options).filter(
-    ([name]) => name !== PREEMPT_OPTION && !ignored.includes(name),
-  );
+  const ignored = [...IGNORED_OPTIONS, ...DISTORTING_OPTIONS];
+  if (!usesTransactionOptions) ignored.push(...TRANSACTION_OPTIONS);
+  if (options["official-figures"] === true) ignored.push(...FINAL_PHASE_OPTIONS);
+  const relevant = Object.entries(options).filter(([name]) => !ignored.includes(name));
   relevant.sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([workload, nodes, relevant]);
 }

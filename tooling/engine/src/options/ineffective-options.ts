@@ -63,11 +63,13 @@ export function noteUnusedOptions(
   const verbs = [...options.faults, ...(options.script?.faults ?? []).map(({ verb }) => verb)];
   const hasKills = verbs.includes("kill") || verbs.includes("power-loss");
   noteIf("--max-down", !hasKills, "without the faults kill or power-loss");
+  noteIf("--official-figures", !options.finalPhase, "without --final-phase");
+  noteIf("--probe-recovery", workload.probeRecovery === undefined, `on ${workload.name}`);
   noteIf("--latency-dist", !isGiven("--latency"), "without a --latency");
   for (const flag of ["--node", "--nodes", "--nodes-file"])
     noteIf(flag, isGiven("--node-count"), "with --node-count");
-  if (isGiven("--recovery"))
-    noteIf("--recovery", !usesRecovery(options, workload), `on ${workload.name} without --final-phase`);
+  for (const flag of ["--recovery", "--probe-recovery"].filter(isGiven))
+    noteIf(flag, !usesRecovery(options, workload), `on ${workload.name} without --final-phase`);
   return notes;
 }
 

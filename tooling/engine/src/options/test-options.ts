@@ -269,6 +269,17 @@ export const runOptions = {
     description:
       "after the faults and --recovery, ask every node for everything; a node that no longer answers fails",
   }),
+  officialFigures: flag({
+    ...OWN_GROUP,
+    flags: "--official-figures",
+    description:
+      "with --final-phase, keep the latency, and leave the phase out of the figures, so that they are those of Maelstrom's run",
+  }),
+  probeRecovery: flag({
+    ...OWN_GROUP,
+    flags: "--probe-recovery",
+    description: "ask the nodes during --recovery, and end it once all answers are right",
+  }),
   invariantsFile: option({
     ...OWN_GROUP,
     flags: "--invariants <file>",

@@ -3,6 +3,7 @@ import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
   describeExitCause,
   describeRestart,
+  explainDuplicateReplies,
   explainServiceRequests,
   explainUnmatchedReplies,
   explainVerdict,
@@ -27,6 +28,12 @@ const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
 const NO_OUTPUT_ADVICE =
   "It printed nothing to stdout. Either it does not handle init, or its output is still buffered: flush stdout after each line.";
 
+interface CrashWording {
+  readonly isBrief?: boolean;
+  /** Whether the run ignored a node after its first fault, as Maelstrom does. */
+  readonly mutesNodes?: boolean;
+}
+
 /**
  * Returns the error's message, with evidence from the run inserted after its first line. The message alone
  * can mislead: "n0 did not reply to init within 10 s" is also true of a node that replied immediately with
@@ -36,7 +43,7 @@ const NO_OUTPUT_ADVICE =
 export function explainCrash(
   thrown: unknown,
   run: Run,
-  { isBrief = false }: { readonly isBrief?: boolean } = {},
+  { isBrief = false, mutesNodes = false }: CrashWording = {},
 ): string {
   const message = thrown instanceof Error ? thrown.message : String(thrown);
   const [firstLine = "", ...hints] = message.split("\n");
@@ -46,6 +53,9 @@ export function explainCrash(
   if (!(thrown instanceof SetupError)) {
     return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
   }
+
+  const mutingReply = mutesNodes && thrown.isTimeout ? findMutingReply(run, thrown.node) : undefined;
+  if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
 
   const ownUnmatched = explainUnmatchedReplies(run).find(({ node }) => node === thrown.node);
   const lines =
@@ -100,6 +110,16 @@ export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   return (
     !hasFault && !hasDeadlock(run) && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0
   );
+}
+
+/** Finds a second reply after which the node was ignored, so that its silence is not its own. */
+function findMutingReply(run: Run, node: string): Finding | undefined {
+  const hasLateReply = run.nodeFaults.some(
+    (event) => event.node === node && event.fault.fault === "late-reply",
+  );
+  return hasLateReply
+    ? explainDuplicateReplies(run, true).find((finding) => finding.node === node)
+    : undefined;
 }
 
 function wasSilentAtInit({ node, isInitTimeout, hasUnfinishedLine }: SetupError, run: Run): boolean {

@@ -17,6 +17,10 @@ export interface Checks {
   readonly maelstromCompat: boolean;
   /** Whether the run had `--final-phase`. */
   readonly finalPhase?: boolean;
+  /** Whether the run had `--official-figures`. */
+  readonly officialFigures?: boolean;
+  /** The number of clients. The final phase needs it to tell them apart. */
+  readonly concurrency?: number;
   /** The run's `--recovery`. */
   readonly recoverySeconds?: number;
   /** Whether the operations came from a script. */
@@ -64,7 +68,11 @@ function runCheckers(run: Run, workload: Workload, checks: Checks & Circumstance
   const hasScriptedFaults = isScripted && hasFaults(run);
   const isExcused = (completion: Operation): boolean =>
     isScripted && isExcusedInScript(completion, hasScriptedFaults);
-  const finalPhaseRules = { ...workload.finalPhase, patience: computePatience(checks.recoverySeconds ?? 0) };
+  const finalPhaseRules = {
+    ...workload.finalPhase,
+    patience: computePatience(checks.recoverySeconds ?? 0),
+    concurrency: checks.concurrency ?? 1,
+  };
   const verdict = judge(run, workload.createChecker(checks), {
     ...checks,
     isExcused,

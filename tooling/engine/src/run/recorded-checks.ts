@@ -10,13 +10,15 @@ export const DEFAULT_MODELS: readonly string[] = ["strict-serializable"];
 
 /** An older trace lacks the options that were added since, so each has a default. */
 export function readRecordedChecks({ options }: Pick<TraceHeader, "options">): Required<Checks> {
-  const { availability, script, recovery } = options;
+  const { availability, script, recovery, concurrency } = options;
   const models = options["consistency-models"];
   return {
     consistencyModels: Array.isArray(models) ? models.map(String) : DEFAULT_MODELS,
     availability: typeof availability === "number" || availability === "total" ? availability : null,
     maelstromCompat: options["maelstrom-compat"] === true,
     finalPhase: options["final-phase"] === true,
+    officialFigures: options["official-figures"] === true,
+    concurrency: typeof concurrency === "number" ? concurrency : 1,
     recoverySeconds: typeof recovery === "number" ? recovery : 0,
     hasScriptedOperations: Array.isArray(script) && script.map(String).some(isOperationLine),
   };

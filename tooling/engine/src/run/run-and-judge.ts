@@ -94,10 +94,11 @@ export async function streamRun(
     // The abort probably caused this error, so the run counts as interrupted.
     if (limited.signal?.aborted !== true) {
       const run = runOfEvents(listEvents());
+      const mutesNodes = config.options.maelstromCompat;
       return {
         crash: {
-          reason: explainCrash(error, run),
-          briefReason: explainCrash(error, run, { isBrief: true }),
+          reason: explainCrash(error, run, { mutesNodes }),
+          briefReason: explainCrash(error, run, { isBrief: true, mutesNodes }),
           signature: identifyCrash(error, run),
           isNodesFault: !mayBeSlowStart(error, run),
           hasSetupFailed: error instanceof SetupError,

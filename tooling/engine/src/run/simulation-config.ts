@@ -84,9 +84,10 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     network,
     random: random.split("services"),
     lostStates: options.seqKv,
+    discardsMerges: options.maelstromCompat,
     warn: (service, line) => trace.write({ kind: "log", at: clock.now(), node: service, line }),
   });
-  const { createClients, finalPhase } = getWorkload(config);
+  const { createClients, finalPhase, probeRecovery } = getWorkload(config);
   const workload = createClients(options);
   const hasFinalPhase = options.finalPhase && config.endsEarly !== true;
   const { finalGenerator: _, ...withoutFinalPhase } = workload;
@@ -99,6 +100,8 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     ...buildFaultConfig(options),
     maxDown: resolveMaxDown(options),
     ...(hasFinalPhase && { finalPhase: finalPhase.listStages(options) }),
+    keepsLatency: options.officialFigures,
+    ...(options.probeRecovery && probeRecovery !== undefined && { recoveryProbe: probeRecovery }),
     clock,
     network,
     host,

@@ -62,6 +62,8 @@ describe("the options", () => {
       isForeignRun: false,
       hasScriptedOperations: false,
       finalPhase: false,
+      officialFigures: false,
+      concurrency: 1,
       recoverySeconds: 0,
       isStoredVerdictMaelstroms: false,
       assumed: [],

@@ -4,7 +4,7 @@
  *
  * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
  */
-import { type FinalPhaseRules, isAnswered, listFinalCalls } from "@gossip-glomers/checkers";
+import { type FinalPhaseRules, findClient, isAnswered, listFinalCalls } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import {
   type Attempt,
@@ -70,11 +70,6 @@ export function createStage(
 /** Maps the first client of each node. With fewer clients than nodes, some nodes have none. */
 export function mapNodes<T>({ nodes, concurrency }: FinalOptions, transform: (client: number) => T): T[] {
   return Array.from({ length: Math.min(nodes.length, concurrency) }, (_, client) => transform(client));
-}
-
-/** A client's process grows by the concurrency whenever it is retired. */
-export function findClient({ process }: Operation, concurrency: number): number {
-  return Number(process) % concurrency;
 }
 
 /** Creates a final phase in which every client has the same single question. */

@@ -68,7 +68,8 @@ function createRead(keys: readonly Datum[]): OpSpec {
   return { f: "txn", value: keys.map((key) => [keyword("r"), key, null]) };
 }
 
-function listMainKeys(history: readonly Operation[]): readonly Datum[] {
+/** Returns the keys in the order of their first use. */
+export function listMainKeys(history: readonly Operation[]): readonly Datum[] {
   const keys = new Set<Datum>();
   for (const { type, value, final } of history) {
     if (type !== "invoke" || final === true) continue;

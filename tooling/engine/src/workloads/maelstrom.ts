@@ -19,6 +19,14 @@ import { kafkaFinalPhase } from "./kafka/final-phase.ts";
 import { createKafkaWorkload } from "./kafka/kafka.ts";
 import { createLinKvWorkload, isLinKvRefusal, linKvFinalPhase } from "./lin-kv.ts";
 import {
+  probeBroadcast,
+  probeCounter,
+  probeEcho,
+  probeLogs,
+  probeRegisters,
+  probeUniqueIds,
+} from "./recovery-probes.ts";
+import {
   createBroadcastWorkload,
   gCounterWorkload,
   gSetWorkload,
@@ -28,7 +36,7 @@ import { createListAppendWorkload, createRwRegisterWorkload } from "./transactio
 import type { Workload } from "./workload.ts";
 
 interface MaelstromWorkload
-  extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal"> {
+  extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal" | "probeRecovery"> {
   /** The functions that a script may use, each with an example value in EDN. */
   readonly examples: { readonly [f: string]: string };
   /** All functions, if Jepsen's equivalent test has more than `examples`. */
@@ -46,6 +54,7 @@ function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
     createChecker,
     checksLinearizability: name === "lin-kv",
     finalPhase,
+    ...(parts.probeRecovery && { probeRecovery: parts.probeRecovery }),
     ...(parts.isRefusal && { isRefusal: parts.isRefusal }),
     validateOperation: (f, value) => validateByExample(name, examples, f, value),
     listConflictingOperations: () => conflictingOperations,
@@ -61,13 +70,14 @@ function listConflictingTransactions(write: string): readonly string[] {
   ];
 }
 
-const finalReads = askEveryClient({ f: "read", value: null });
+const finalReads = { ...askEveryClient({ f: "read", value: null }), asksMaelstromsReads: true };
 
 export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } = {
   broadcast: toWorkload("broadcast", {
     createClients: createBroadcastWorkload,
     createChecker: () => checkSetFull,
     finalPhase: finalReads,
+    probeRecovery: probeBroadcast,
     examples: { broadcast: "7", read: "nil" },
     conflictingOperations: ["broadcast 1", "broadcast 2", "broadcast 3"],
   }),
@@ -75,6 +85,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => echoWorkload,
     createChecker: () => checkEcho,
     finalPhase: askEveryClient({ f: "echo", value: "Please echo once more" }),
+    probeRecovery: probeEcho,
     examples: { echo: '"hello"' },
     conflictingOperations: ['echo "a"', 'echo "b"'],
   }),
@@ -82,6 +93,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => gCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: finalReads,
+    probeRecovery: probeCounter,
     examples: { add: "3", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
   }),
@@ -96,6 +108,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: createKafkaWorkload,
     createChecker: () => checkKafka,
     finalPhase: kafkaFinalPhase,
+    probeRecovery: probeLogs,
     examples: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
     functions: [
       "send",
@@ -128,6 +141,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => pnCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: finalReads,
+    probeRecovery: probeCounter,
     examples: { add: "-3", read: "nil" },
     conflictingOperations: ["add 1", "add -2", "add 3"],
   }),
@@ -148,6 +162,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
       (run, options) =>
         checkRwRegister(run, { ...options, consistencyModels }),
     finalPhase: createTransactionFinalPhase("w"),
+    probeRecovery: probeRegisters,
     examples: { txn: "[[:r 1 nil] [:w 1 5]]" },
     conflictingOperations: listConflictingTransactions("w"),
   }),
@@ -155,6 +170,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => uniqueIdsWorkload,
     createChecker: () => checkUniqueIds,
     finalPhase: askEveryClient({ f: "generate", value: null }),
+    probeRecovery: probeUniqueIds,
     examples: { generate: "nil" },
     conflictingOperations: ["generate", "generate"],
   }),

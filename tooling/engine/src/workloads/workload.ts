@@ -4,7 +4,7 @@
  */
 import type { Checker } from "@gossip-glomers/checkers";
 import type { Datum, Operation, ReplyContract } from "@gossip-glomers/history";
-import type { Workload as Clients } from "@gossip-glomers/simulator/workloads";
+import type { Workload as Clients, RecoveryProbe } from "@gossip-glomers/simulator/workloads";
 import type { FinalPhase } from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
 
@@ -21,6 +21,8 @@ export interface Workload {
   readonly checksLinearizability: boolean;
   /** With `--final-phase`, this replaces the final operations of `createClients`. */
   readonly finalPhase: FinalPhase;
+  /** For `--probe-recovery`. A workload without one always gets the full recovery. */
+  readonly probeRecovery?: RecoveryProbe;
   /**
    * Validates an operation of a script.
    * @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape

@@ -16,6 +16,7 @@ import type { LimitResult } from "./messages.ts";
 interface RuleContext {
   readonly stepId: string | null;
   readonly run: Run;
+  readonly header: RunResult["header"];
   readonly nodes: readonly string[];
   /** In a valid run, these are warnings. */
   readonly findings: readonly Finding[];
@@ -28,9 +29,9 @@ type Wording = Parameters<typeof renderFinding>[1];
 type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applicable";
 
 const CHECKS: { readonly [Id in RuleId]: RuleCheck } = {
-  "own-values": ({ run, stepId }) => {
+  "own-values": ({ run, header, stepId }) => {
     const challenge = CHALLENGES.find(({ id }) => id === stepId);
-    return challenge === undefined ? "not-applicable" : findBreach(challenge, run);
+    return challenge === undefined ? "not-applicable" : findBreach(challenge, { run, header });
   },
   "no-resends": findResend,
   "stored-before-ack": findUnstoredAdds,
@@ -44,7 +45,7 @@ export function evaluateRules(
   wording: Wording,
 ): readonly LimitResult[] {
   const { run, header, valid, findings } = result;
-  const context = { stepId, run, nodes: header.nodes, findings, wording };
+  const context = { stepId, run, header, nodes: header.nodes, findings, wording };
   return listRules(stepId).map((id) => {
     const unchecked = createUncheckedRule(id);
     const violation = valid === true ? CHECKS[id](context) : "not-applicable";

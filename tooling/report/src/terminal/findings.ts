@@ -44,7 +44,7 @@ export function renderVerdict(
   ].join("\n");
 }
 
-/** Renders a status word, and beside it the headline and the cause of a failure. */
+/** Renders a status word, and beside it the headline and the cause of a failure. A data race stands beneath. */
 export function renderLead(
   status: string,
   story: Headline,
@@ -52,6 +52,10 @@ export function renderLead(
   style: Style,
 ): string {
   const lines = [renderHeadline(story, style.palette)];
+  const race = findings.find(({ kind }) => kind === "data-race");
+  if (race !== undefined && race.story.headline !== story.headline) {
+    lines.push(quoteSentence(`Also found: ${race.story.headline}`));
+  }
   const disagreement = findDisagreement(findings);
   if (disagreement !== undefined) lines.push(quoteSentence(disagreement.summary));
   return renderStatusLine(status, lines.join("\n"), style);

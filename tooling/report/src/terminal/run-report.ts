@@ -133,6 +133,13 @@ export function renderBusyNote(judged: RunResult, style: Style): readonly string
   return renderOverload(explainOverload(judged, summarizeLatencies(judged.run)), style);
 }
 
+/** Whether the report of a run says that load may have caused its failure. */
+export function mayBeOverloaded(outcome: RunOutcome, machineLoad: MachineLoad | null): boolean {
+  if (outcome.kind === "crashed")
+    return outcome.isNodesFault !== true && explainSlowStart(machineLoad).length > 0;
+  return explainOverload(outcome.judged, summarizeLatencies(outcome.judged.run)).length > 0;
+}
+
 interface CrashOptions extends Pick<RunReportOptions, "columns" | "code"> {
   readonly machineLoad: MachineLoad | null;
   /** Shows only as much of the node's stderr and code as fits on one screen. */

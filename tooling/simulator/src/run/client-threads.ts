@@ -24,6 +24,7 @@ export interface ClientContext {
 export interface OpenClient {
   readonly node: string;
   readonly network: NetworkClient;
+  readonly connection: Connection;
   readonly workload: WorkloadClient;
 }
 
@@ -36,7 +37,7 @@ export function openClient(context: ClientContext, node: string): OpenClient {
     nodes: context.nodes,
     call: (definition, payload) => call(network, node, definition, payload, timeout, typeFirst),
   };
-  return { node, network, workload: context.workload.client(connection) };
+  return { node, network, connection, workload: context.workload.client(connection) };
 }
 
 export class ClientThreads {

@@ -7,7 +7,7 @@ import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Random } from "../random/random.ts";
 import type { FaultKind } from "../vocabulary.ts";
 import type { Script } from "./script.ts";
-import type { FinalStage, Workload } from "./workload.ts";
+import type { FinalStage, RecoveryProbe, Workload } from "./workload.ts";
 
 /**
  * The parameters and the live components of one run. The clock and the host decide whether it runs in real or
@@ -42,11 +42,14 @@ export interface SimulationConfig {
   readonly script?: Script;
   /** The quiet period before the final operations. Defaults to Maelstrom's 10 s. */
   readonly recovery?: Nanoseconds;
+  /** Ends the recovery early, once it returns true. */
+  readonly recoveryProbe?: RecoveryProbe;
   /**
    * Replaces the workload's own final operations. Each stage starts when the one before it has ended, and the
-   * network is calm from the recovery on.
+   * network is calm from the recovery on, unless `keepsLatency` is set.
    */
   readonly finalPhase?: readonly FinalStage[];
+  readonly keepsLatency?: boolean;
   readonly clock: Clock;
   readonly network: SimulatedNetwork;
   readonly host: Host;

@@ -15,7 +15,8 @@ import { HistoryRecorder } from "./history-recorder.ts";
 import { Interpreter } from "./interpreter.ts";
 import { Nemesis } from "./nemesis.ts";
 import { NodeRecorder } from "./node-recorder.ts";
-import { createMainPhase, createRecoveryPhase, listFinalStages } from "./phases.ts";
+import { createMainPhase, createRecoveryPhase, DEFAULT_RECOVERY_NS, listFinalStages } from "./phases.ts";
+import { RecoveryProber } from "./probe-recovery.ts";
 import { startTriggeredFaults } from "./triggered-faults.ts";
 
 /**
@@ -25,9 +26,19 @@ import { startTriggeredFaults } from "./triggered-faults.ts";
  */
 export async function runSimulation(config: SimulationConfig): Promise<SimulationResult> {
   const { clock, network, signal } = config;
-  const { cluster, interpreter, recorder, nodeRecorder, startProgressReports, shutDown } =
+  const { cluster, interpreter, prober, recorder, nodeRecorder, startProgressReports, shutDown } =
     createComponents(config);
   let stopTriggeredFaults = (): void => {};
+  const recover = async (): Promise<void> => {
+    const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
+    if (recoveryProbe === undefined) {
+      return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
+    }
+    await unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
+    await unlessAborted(signal, () =>
+      prober.wait((askAll) => recoveryProbe(askAll, recorder.history), recovery),
+    );
+  };
   const runPhases = async (): Promise<void> => {
     await unlessAborted(signal, () => cluster.start());
     await unlessAborted(signal, () => cluster.initialise());
@@ -43,8 +54,8 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     stopTriggeredFaults();
     const finalStages = listFinalStages(config);
     if (finalStages.length === 0) return;
-    if (config.finalPhase !== undefined) network.calm();
-    await unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
+    if (config.finalPhase !== undefined && config.keepsLatency !== true) network.calm();
+    await recover();
     for (const stage of finalStages) {
       await unlessAborted(signal, () => interpreter.run(stage(recorder.history)));
     }
@@ -72,6 +83,7 @@ function createComponents(config: SimulationConfig) {
   const connect = (): NetworkClient => new NetworkClient(`c${clientCount++}`, network, clock);
   const cluster = new Cluster({ ...config, connect }, config.host, nodeRecorder, config.maxDown);
   const threads = new ClientThreads({ ...config, connect });
+  const prober = new RecoveryProber({ ...config, connect }, clock);
   const nemesis = new Nemesis(config, cluster);
   const interpreter = new Interpreter({
     clock,
@@ -103,12 +115,13 @@ function createComponents(config: SimulationConfig) {
     } finally {
       nodeRecorder.close();
       threads.close();
+      prober.close();
       // Services outlive the nodes, so their queued requests must be discarded explicitly.
       network.close();
       for (const line of await cluster.shutDown()) observer.log?.(line);
     }
   };
-  return { cluster, interpreter, recorder, nodeRecorder, startProgressReports, shutDown };
+  return { cluster, interpreter, prober, recorder, nodeRecorder, startProgressReports, shutDown };
 }
 
 class Interrupted extends Error {}

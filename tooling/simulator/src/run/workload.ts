@@ -76,6 +76,14 @@ export interface GeneratorOptions {
 /** Generates some of the operations after recovery, from the history up to then. */
 export type FinalStage = (history: readonly Operation[]) => Generator;
 
+/** Asks all nodes at once. Returns their answers, or null if one gave none. */
+export type AskAll = <Answer>(
+  ask: (connection: Connection) => Promise<Answer>,
+) => Promise<readonly Answer[] | null>;
+
+/** Finds out whether the nodes have recovered from the main phase, whose history it gets. */
+export type RecoveryProbe = (askAll: AskAll, history: readonly Operation[]) => Promise<boolean>;
+
 export interface Workload {
   /** Maelstrom's name, for instance `unique-ids`. */
   readonly name: string;

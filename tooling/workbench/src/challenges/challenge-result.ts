@@ -34,6 +34,8 @@ export interface ChallengeResult extends Result {
   readonly machineLoad: MachineLoad | null;
   /** Whether the run proves a bug that no load on the machine can explain, such as a crash. */
   readonly isNodesFault: boolean;
+  /** Whether the report of the failed run says that load may have caused the failure. */
+  readonly isOverloaded: boolean;
   /** Set if the program was our guess, and has not run as a node. */
   readonly falseStart: FalseStart | null;
   /** The explanation of a failure. Empty if the challenge passed. */
@@ -66,6 +68,7 @@ export const EMPTY_RESULT: ChallengeResult = {
   metrics: [],
   machineLoad: null,
   isNodesFault: false,
+  isOverloaded: false,
   falseStart: null,
   text: "",
   conclusion: null,

@@ -27,16 +27,18 @@ interface Shortcomings {
   readonly grade: Grade;
   readonly breach: Breach | null;
   readonly metrics: Metrics;
+  /** An earlier run of the row that had a data race. */
+  readonly racingRun: CompletedRun | null;
 }
 
 /** Describes a run that failed its challenge. If it is valid, its breach or the limits that it missed come first. */
 export function describeFailedRun(
   run: CompletedRun,
-  { grade, breach, metrics }: Shortcomings,
+  { grade, breach, metrics, racingRun }: Shortcomings,
   folder: string,
   directory: string,
 ): Result {
-  const result = describeRun(run, folder, directory);
+  const result = withRace(describeRun(run, folder, directory), racingRun, directory);
   if (breach !== null) {
     const finding = { ...describeMessage("disqualified", breach.headline), cause: breach.because };
     return { ...result, findings: [finding, ...result.findings] };
@@ -48,6 +50,12 @@ export function describeFailedRun(
   const finding =
     limits.length === 0 ? describeShortfalls(grade) : describeMessage("missed-limit", limits.join(" "));
   return { ...result, findings: [{ ...finding, cause }, ...result.findings] };
+}
+
+function withRace(result: Result, racingRun: CompletedRun | null, directory: string): Result {
+  if (racingRun === null || result.findings.some(({ kind }) => kind === "data-race")) return result;
+  const races = describeRun(racingRun, null, directory).findings.filter(({ kind }) => kind === "data-race");
+  return { ...result, findings: [...result.findings, ...races] };
 }
 
 /** Describes the official run of a challenge that passed, with the warnings of its hard runs too. */

@@ -1,6 +1,14 @@
 /** Words the failure of a challenge, and the warnings of one that passed. */
-import type { Finding } from "@gossip-glomers/diagnostics";
-import type { Breach, Grade, HardRun, Metrics, RunResult } from "@gossip-glomers/engine";
+import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
+import {
+  type Breach,
+  type Challenge,
+  describeLoad,
+  type Grade,
+  type HardRun,
+  type Metrics,
+  type RunResult,
+} from "@gossip-glomers/engine";
 import {
   countRows,
   createStyle,
@@ -27,6 +35,7 @@ import { writePage } from "../page/write-page.ts";
 import { buildCheckCommand } from "../run/print-run.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import type { ChallengeResult, Conclusion } from "./challenge-result.ts";
+import { findLeadingRace } from "./nodes-fault.ts";
 import type { CompletedHardRun } from "./run-hard-runs.ts";
 
 const WAITS_FOR_SEQ_KV =
@@ -49,6 +58,8 @@ interface Failure {
   /** Null for the official run. */
   readonly hardRun: HardRun | null;
   readonly breach: Breach | null;
+  /** An earlier run of the row that had a data race, and no wrong result. */
+  readonly racingRun: CompletedRun | null;
   readonly folder: string;
   /** The run's folder, for display. */
   readonly store: string;
@@ -69,7 +80,7 @@ export function explainFailure(run: CompletedRun, failure: Failure, presentation
   const { outcome, again, machineLoad } = run;
   const { hardRun, breach, folder, store, resolveLocation } = failure;
   const { columns, isVerbose, isOwnProgram } = presentation;
-  const basis = breach === null ? describeBasis(hardRun, isVerbose) : "";
+  const basis = breach === null ? describeBasis(failure.id, hardRun, isVerbose) : "";
   const common = { hardRunName: hardRun?.name ?? null, basis };
   // The user's own program gets these lines in the conclusion.
   const preface = isOwnProgram || basis === "" ? [] : [wrap(basis, presentation)];
@@ -79,6 +90,7 @@ export function explainFailure(run: CompletedRun, failure: Failure, presentation
     const paragraphs = [
       ...preface,
       renderCrash(outcome, { machineLoad, code, columns, isBrief: !isVerbose }),
+      ...nameEarlierRace(failure, presentation),
     ];
     if (isVerbose || !isOwnProgram) {
       const label = getAgainLabel(presentation);
@@ -100,10 +112,14 @@ export function explainFailure(run: CompletedRun, failure: Failure, presentation
   return { text, conclusion: { ...common, headline: reason.headline, line, page } };
 }
 
-function describeBasis(hardRun: HardRun | null, isVerbose: boolean): string {
+function describeBasis(id: string, hardRun: HardRun | null, isVerbose: boolean): string {
   if (hardRun === null || hardRun.difference === null) return "";
-  if (hardRun.isAskedByPage) {
-    return `The challenge's page asks that the nodes also stay correct under partitions. ${hardRun.difference}`;
+  if (hardRun.askedBy !== null) {
+    const page =
+      hardRun.askedBy === id
+        ? "The challenge's page"
+        : `This challenge builds on ${hardRun.askedBy}, whose page`;
+    return `${page} asks that the nodes also stay correct under partitions. ${hardRun.difference}`;
   }
   if (isVerbose)
     return `This short run does what the official run may do, but seldom does. ${hardRun.difference}`;
@@ -132,13 +148,21 @@ type StoredFailure = Failure & Pick<Conclusion, "page" | "basis">;
 function renderBriefly(
   judged: RunResult,
   reason: Reason,
-  { id, folder, store, page, basis }: StoredFailure,
+  failure: StoredFailure,
   presentation: Presentation,
 ): string {
+  const { id, folder, store, page, basis } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
   const { finding } = reason;
-  const headline = renderLead(style.palette.red(`✗ ${id}`), reason, judged.findings, style);
-  const lead = [...renderBusyNote(judged, style), headline].join("\n");
+  const headline = renderLead(
+    style.palette.red(`✗ ${id}`),
+    reason,
+    [...judged.findings, ...listEarlierRace(failure)],
+    style,
+  );
+  // No load causes a breach.
+  const busyNote = failure.breach === null ? renderBusyNote(judged, style) : [];
+  const lead = [...busyNote, headline].join("\n");
   // Only the first finding has its code recorded.
   const code = finding === judged.findings[0] ? readCodeFile(folder) : null;
   const reservedRows = SURROUNDING_ROWS + (basis === "" ? 0 : countRows(wrap(basis, presentation)));
@@ -155,9 +179,10 @@ function renderBriefly(
 function renderInFull(
   judged: RunResult,
   { headline, because, finding }: Reason,
-  { folder, store, page }: StoredFailure,
+  failure: StoredFailure,
   presentation: Presentation,
 ): string {
+  const { folder, store, page } = failure;
   const details = renderRunDetails(judged, {
     store,
     page,
@@ -168,7 +193,19 @@ function renderInFull(
     againLabel: getAgainLabel(presentation),
     code: readCodeFile(folder),
   });
-  return finding === null ? `${wrap(`${headline} ${because}`.trim(), presentation)}\n\n${details}` : details;
+  const reason = finding === null ? [wrap(`${headline} ${because}`.trim(), presentation)] : [];
+  return [...reason, details, ...nameEarlierRace(failure, presentation)].join("\n\n");
+}
+
+function listEarlierRace({ racingRun }: Failure): readonly Finding[] {
+  const race = racingRun === null ? null : findLeadingRace(racingRun.outcome);
+  return race === null ? [] : [race];
+}
+
+function nameEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {
+  return listEarlierRace(failure).map(({ story }) =>
+    wrap(`Also found, in an earlier run: ${escapeControls(story.headline)}`, presentation),
+  );
 }
 
 function getAgainLabel({ isOwnProgram }: Presentation): string {
@@ -181,6 +218,7 @@ function wrap(text: string, { columns }: Presentation): string {
 
 /** Returns one line for each kind of warning in the runs of a challenge that passed. */
 export function listWarnings(
+  row: Challenge,
   official: CompletedRun,
   hardRuns: readonly CompletedHardRun[],
 ): readonly string[] {
@@ -193,6 +231,10 @@ export function listWarnings(
     const label = `warning in the ${hardRun.name} run`;
     if (verdict === "waits for seq-kv") add(verdict, label, WAITS_FOR_SEQ_KV);
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));
+  }
+  const load = describeLoad(official.machineLoad, row);
+  if (load !== null && listFindings(official).some((finding) => getTraits(finding).mayBeDueToLoad)) {
+    add("load", "machine", `it was busy, which slows the nodes: ${load}`);
   }
   return [...linesByKind.values()];
 }

@@ -84,7 +84,19 @@ describe("a challenge that misses a requirement", () => {
 
   it.each<[what: string, changes: Partial<ChallengeResult>]>([
     ["is invalid", { status: "invalid" }],
+    ["is invalid in a hard run", { status: "invalid", disqualification: "invalid in the smoke run" }],
     ["has no verdict", { status: "unknown" }],
+    ["did not start in time", { status: "crashed" }],
+  ])("is not judged if it %s, and its report blames the load", (_, changes) => {
+    expect(result(attempt(0.1, late, { ...changes, isOverloaded: true })).outcome).toBe("not judged");
+    expect(result(attempt(0.1, quiet, { ...changes, isOverloaded: true })).outcome).toBe("failed");
+  });
+
+  it.each<[what: string, changes: Partial<ChallengeResult>]>([
+    ["is invalid for another reason than the load", { status: "invalid" }],
+    ["has no verdict for another reason than the load", { status: "unknown" }],
+    ["has a wrong result", { status: "invalid", isNodesFault: true, isOverloaded: true }],
+    ["has a malformed reply", { disqualification: "malformed reply", isOverloaded: true }],
     ["sends far more messages than allowed", { metrics: [["msgs/op", 3]] }],
     ["lacks a required metric", { metrics: [["msgs/op", 0.05]] }],
   ])("fails even on a busy machine if it %s", (_, changes) => {

@@ -38,8 +38,7 @@ function gradeSolution(
   const metrics = new Map(result.metrics);
   const grade = gradeResult(row, result, lookUpMetrics);
   const load = findRetryReason(result, row);
-  const isInconclusive = grade.isExcusable && load !== null;
-  const outcomeOfMiss = isInconclusive ? "not judged" : "failed";
+  const outcomeOfMiss = isInconclusive(result, row) ? "not judged" : "failed";
   const outcome = grade.passed ? "passed" : outcomeOfMiss;
 
   const notes = [...grade.comparisons];
@@ -73,15 +72,22 @@ function createMetricsLookup(
   };
 }
 
+/** Whether a challenge has not passed, but a busy machine accounts for all that went wrong. */
+export function isInconclusive(result: ChallengeResult, row: Challenge): boolean {
+  if (findRetryReason(result, row) === null) return false;
+  // A valid run has missed a limit, or has a mistake that disqualifies it.
+  return result.status === "valid" ? gradeResult(row, result).isExcusable : result.isOverloaded;
+}
+
 /** Describes the machine's load if it may have caused the challenge to fail. Returns null otherwise. */
 export function findRetryReason(result: ChallengeResult | undefined, row: Challenge): string | null {
   if (result === undefined) return null;
-  const { status, interrupted, machineLoad, isNodesFault } = result;
+  const { status, interrupted, machineLoad, isNodesFault, isOverloaded } = result;
   if (interrupted !== null || isNodesFault) return null;
   const metrics = new Map(result.metrics);
-  // If no operation timed out, delays cannot explain an invalid history. A retry that happens to be valid
-  // would hide a real bug.
-  if (status === "invalid" && metrics.get("availability") === 1) return null;
+  // If no operation timed out or was slow, delays cannot explain an invalid history. A retry that happens to be
+  // valid would hide a real bug.
+  if (status === "invalid" && metrics.get("availability") === 1 && !isOverloaded) return null;
   // Load only makes the metrics worse, so a pass under load counts.
   if (gradeResult(row, result).passed) return null;
   return describeLoad(machineLoad, row);

@@ -1,4 +1,4 @@
-/** Tells the failures that a busy machine can cause from those that it cannot. */
+/** Classifies the failure of a run: whether a busy machine can cause it, and whether it is only a data race. */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
 
@@ -12,4 +12,11 @@ export function isNodesFault(outcome: RunOutcome): boolean {
 export function provesBug(finding: Finding): boolean {
   if (finding.severity !== "error") return false;
   return !getTraits(finding).mayBeDueToLoad;
+}
+
+/** Returns the data race for which a run has failed, unless it also has a wrong result, which then comes first. */
+export function findLeadingRace(outcome: RunOutcome): Finding | null {
+  if (outcome.kind === "crashed" || outcome.judged.status !== "invalid") return null;
+  const [first] = outcome.judged.findings;
+  return first?.kind === "data-race" ? first : null;
 }

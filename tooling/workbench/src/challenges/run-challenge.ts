@@ -1,4 +1,4 @@
-/** Runs one challenge in this process: its hard runs, and then the official run. */
+/** Runs one challenge in this process: its hard runs, and the official run after or beside them. */
 
 import { resolve } from "node:path";
 import {
@@ -15,6 +15,7 @@ import {
   type Status,
   toTestArguments,
 } from "@gossip-glomers/engine";
+import { mayBeOverloaded } from "@gossip-glomers/report/terminal";
 import { type Progress, seconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -23,19 +24,21 @@ import { displayPath } from "../files.ts";
 import { writePage } from "../page/write-page.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { withExperiments } from "../run/experiments.ts";
+import { hasIdleCore } from "../run/machine-load.ts";
 import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runTest, runTrial, withSourceLines } from "../run/run-test.ts";
 import { createBuiltInTest, type ResolvedSubject, type Test, vary } from "../run/test.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { detectFalseStart } from "../subject/wrong-guess.ts";
-import { getTestArguments } from "./challenge-options.ts";
 import { type ChallengeResult, collectMetrics, EMPTY_RESULT, gradeResult } from "./challenge-result.ts";
 import { describeFailedRun, describePassedRuns } from "./describe-challenge.ts";
 import { explainFailure, listWarnings, type Presentation } from "./explain-challenge.ts";
-import { isNodesFault } from "./nodes-fault.ts";
+import { findLeadingRace, isNodesFault } from "./nodes-fault.ts";
+import { listOfficialArguments, mayHurry } from "./official-run.ts";
 import type { ProgressListener, RowProgress } from "./row-progress.ts";
-import { type CompletedHardRun, runHardRuns } from "./run-hard-runs.ts";
+import { type BackgroundControls, runBeside } from "./run-beside.ts";
+import { type CompletedHardRun, hasOnlyRace, runHardRuns } from "./run-hard-runs.ts";
 import { describeUntested } from "./untested.ts";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
@@ -46,11 +49,14 @@ export interface ChallengeTask {
   /** The arguments after `--`. */
   readonly programArgs: readonly string[];
   readonly seed: number;
+  readonly isRealTime: boolean;
   readonly presentation: Presentation;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
   readonly storesPasses: boolean;
-  /** Skips the hard runs. */
+  /** Makes only Maelstrom's own run: no hard runs, and no final phase. */
   readonly isOfficialOnly: boolean;
+  /** Whether the official run may start beside the hard runs. */
+  readonly mayOverlap: boolean;
   /** Whether we chose the program, and not the user. */
   readonly isGuess: boolean;
 }
@@ -80,15 +86,13 @@ export async function runChallenge(
   onProgress: ProgressListener,
   built: ResolvedSubject | null = null,
 ): Promise<ChallengeResult> {
-  const { row, sharedArguments, programArgs, seed } = task;
+  const { row, sharedArguments, programArgs, seed, isRealTime } = task;
   const { signal } = interruption;
-  // A solution must cope with the behaviour of Maelstrom's own seq-kv.
-  const officialArgs = [...getTestArguments(row), "--seq-kv", "wrapping", ...sharedArguments];
+  const officialArgs = [...listOfficialArguments(row, task), ...sharedArguments];
   const options = parseTestArguments(officialArgs, programArgs);
   const subject = built ?? (await resolveSubject(options.subject, directory, watch));
   const official = createBuiltInTest(subject, options, seed);
   const storeConfig = { root: resolve(directory, options.store), version, onCreated: watch?.claimRun };
-  const isRealTime = subject.kind === "bin";
 
   /** Nobody reads the verdict of a watch's round that was cancelled, and judging a long run takes seconds. */
   async function skipIfCancelled() {
@@ -142,45 +146,104 @@ export async function runChallenge(
     summary: ChallengeResult,
     folder: string,
     { hardRun, breach }: { readonly hardRun: HardRun | null; readonly breach: Breach | null },
+    racingRun: CompletedRun | null = null,
   ): Promise<ChallengeResult> {
     await saveCode(run, folder, signal);
     const store = displayPath(folder, directory);
     const grade = gradeResult(row, summary);
     const metrics = new Map(summary.metrics);
     const resolveLocation = createLocationResolver(run.options.subject.file, directory);
-    const failure = { id: row.id, grade, metrics, hardRun, breach, folder, store, resolveLocation };
+    const failure = {
+      id: row.id,
+      grade,
+      metrics,
+      hardRun,
+      breach,
+      racingRun,
+      folder,
+      store,
+      resolveLocation,
+    };
     const { text, conclusion } = explainFailure(run, failure, task.presentation);
     const result = describeFailedRun(run, failure, folder, directory);
     const isProven = breach !== null || isNodesFault(run.outcome);
     const falseStart = task.isGuess ? detectFalseStart(run.outcome) : null;
-    return { ...summary, ...result, text, conclusion, isNodesFault: isProven, falseStart };
+    const isOverloaded = mayBeOverloaded(run.outcome, run.machineLoad);
+    return { ...summary, ...result, text, conclusion, isNodesFault: isProven, isOverloaded, falseStart };
   }
 
-  const completed = task.isOfficialOnly ? [] : await runHardRuns(row, { isRealTime, signal, execute });
-  const last = completed.at(-1);
-  if (last !== undefined && (last.verdict === "failed" || signal.aborted)) {
-    showHeadline(last.run);
-    const failed = await withExperiments(await withSourceLines(last.run, { signal }), signal);
+  async function reportHardRun(
+    hard: CompletedHardRun,
+    racingRun: CompletedRun | null,
+  ): Promise<ChallengeResult> {
+    showHeadline(hard.run);
+    const failed = await withExperiments(await withSourceLines(hard.run, { signal }), signal);
     const folder = storeRun(failed, storeConfig);
-    return reportFailure(failed, summarizeHardRun(last, signal), folder, last);
+    return reportFailure(failed, summarizeHardRun(hard, signal), folder, hard, racingRun);
+  }
+
+  /** What the hard runs have shown. Undefined while they last, because the progress is theirs until then. */
+  let known: string | null | undefined;
+
+  function createOfficialControls() {
+    return createControls(official, officialArgs, (progress) => {
+      if (known !== undefined) onProgress({ ...progress, stage: "official run", known });
+    });
+  }
+
+  function startOfficialRun(background: BackgroundControls): Promise<CompletedRun> {
+    const controls = createOfficialControls();
+    return runTrial(official, {
+      ...controls,
+      signal: AbortSignal.any([signal, background.signal]),
+      async beforeJudging() {
+        await background.beforeJudging();
+        return controls.beforeJudging?.() ?? {};
+      },
+    });
+  }
+
+  async function finishOfficialRun(
+    isStored: boolean,
+  ): Promise<CompletedRun & { readonly folder: string | null }> {
+    const started = (await beside?.claim()) ?? null;
+    if (started !== null) return { ...started, folder: storeRun(started, storeConfig) };
+    const config = createOfficialControls();
+    if (isStored) return runAndStore(official, { ...config, onJudged: showHeadline }, storeConfig);
+    return { ...(await withExperiments(await runTest(official, config), signal)), folder: null };
+  }
+
+  const beside = task.mayOverlap && mayHurry(row, task) ? runBeside(startOfficialRun, hasIdleCore) : null;
+  let completed: readonly CompletedHardRun[] = [];
+  try {
+    if (!task.isOfficialOnly) completed = await runHardRuns(row, { isRealTime, signal, execute });
+  } catch (error) {
+    await beside?.cancel();
+    throw error;
+  }
+  const racing = completed.find(hasOnlyRace);
+  const racingRun = racing?.run ?? null;
+  const last = completed.at(-1);
+  if (last !== undefined && (signal.aborted || (last.verdict === "failed" && !hasOnlyRace(last)))) {
+    await beside?.cancel();
+    return reportHardRun(last, racingRun);
   }
 
   const havePassed = last !== undefined && last.verdict !== "too short";
   const cancellation = watch === undefined ? "" : " Saving a file cancels it.";
-  const known = havePassed ? `${HARD_RUNS_PASSED}${cancellation}` : null;
-  const config = createControls(official, officialArgs, (progress) =>
-    onProgress({ ...progress, stage: "official run", known }),
-  );
-  const run = task.storesPasses
-    ? await runAndStore(official, { ...config, onJudged: showHeadline }, storeConfig)
-    : { ...(await withExperiments(await runTest(official, config), signal)), folder: null };
+  known = havePassed ? `${HARD_RUNS_PASSED}${cancellation}` : null;
+  if (racing !== undefined) known = renderEarlyHeadline(racing.run.outcome);
+  const run = await finishOfficialRun(task.storesPasses && racing === undefined);
   const measured = summarizeOfficialRun(row, run, signal);
   const { outcome } = run;
   const breach =
-    outcome.kind === "judged" && measured.status === "valid" ? findBreach(row, outcome.judged.run) : null;
+    outcome.kind === "judged" && measured.status === "valid" ? findBreach(row, outcome.judged) : null;
+  const hasWrongResult = breach !== null || (hasFailed(measured.status) && findLeadingRace(outcome) === null);
+  if (racing !== undefined && !hasWrongResult) return reportHardRun(racing, null);
   const summary = breach === null ? measured : { ...measured, disqualification: breach.label };
   if (!gradeResult(row, summary).passed) {
-    return reportFailure(run, summary, run.folder ?? storeRun(run, storeConfig), { hardRun: null, breach });
+    const folder = run.folder ?? storeRun(run, storeConfig);
+    return reportFailure(run, summary, folder, { hardRun: null, breach }, racingRun);
   }
   const pageUrl =
     run.folder !== null && run.outcome.kind === "judged" ? writePage(run.folder, run.outcome.judged) : null;
@@ -195,7 +258,7 @@ export async function runChallenge(
     ...summary,
     ...result,
     pageUrl,
-    notes: [...listWarnings(run, completed), ...(untested === null ? [] : [untested])],
+    notes: [...listWarnings(row, run, completed), ...(untested === null ? [] : [untested])],
   };
 }
 

@@ -81,3 +81,11 @@ it("the error is printed for a challenge without a report", async () => {
     /✗ 1 +0\.0 s {3}it was killed\n/,
   );
 });
+
+it("a challenge that a busy machine may have failed is not marked as failed", async () => {
+  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
+  const late: ChallengeResult = { ...passing, status: "invalid", machineLoad, isOverloaded: true };
+  const { out } = await run(["1"], () => late);
+  expect(out).toMatch(/\? 1 +0\.0 s {3}invalid, on a busy machine\n/);
+  expect(out).not.toContain("✗");
+});

@@ -10,7 +10,7 @@ import type { Context } from "../cli/context.ts";
 import { forEachConcurrently } from "../run/concurrency-limit.ts";
 import { listNodes } from "./challenge-options.ts";
 import { type ChallengeResult, type ChallengeResults, gradeResult } from "./challenge-result.ts";
-import { findRetryReason } from "./grade-rows.ts";
+import { findRetryReason, isInconclusive } from "./grade-rows.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
@@ -41,7 +41,7 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
   tasks: readonly Task[],
   { jobs, isRealTime, isSlow = isRealTime, defersFailures = false, hasOtherRows = false }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
-  run: (task: Task, onProgress: ProgressListener) => Promise<ChallengeResult>,
+  run: (task: Task, onProgress: ProgressListener, isRetry: boolean) => Promise<ChallengeResult>,
 ): Promise<ChallengeResults> {
   const results = new Map<string, ChallengeResult>();
   const progressById = new Map<string, RowProgress>();
@@ -69,7 +69,7 @@ export async function runChallenges<Task extends { readonly row: Challenge }>(
     // A pipe shows no status, and half a minute without output would look like a hang.
     if (!output.interactive && isSlow) output.print(`▶ ${row.id.padEnd(ID_COLUMN_WIDTH)}${row.what}`);
     const start = performance.now();
-    const completed = await run(task, onProgress);
+    const completed = await run(task, onProgress, retryReason !== null);
     const result = { ...completed, tookMs: performance.now() - start, retryReason };
     progressById.delete(row.id);
     results.set(row.id, result);
@@ -111,6 +111,8 @@ function renderResult(row: Challenge, result: ChallengeResult, colours: boolean)
   if (result.interrupted !== null) return `${yellow("–")} ${idAndTime}   interrupted${store}`;
   const metrics = new Map(result.metrics);
   const { passed, shortfalls } = gradeResult(row, result);
+  if (isInconclusive(result, row))
+    return `${yellow("?")} ${idAndTime}   ${shortfalls.join("; ")}, on a busy machine`;
   if (!passed) return `${red("✗")} ${idAndTime}   ${shortfalls.join("; ")}`;
   const line = `${green("✓")} ${idAndTime}   ${formatMeasures(row, metrics).join(", ")}${store}`;
   // The notes stand in the table of results.

@@ -1,5 +1,6 @@
 /**
- * Makes the hard runs of a challenge, and stops at the first that fails.
+ * Makes the hard runs of a challenge, and stops at the first that fails. A data race does not stop them, or it
+ * would hide the wrong result that the challenge is about.
  *
  * Ten seconds of recovery, or more after a burst, cost nothing in virtual time. In real time they would make a
  * minute of the hard runs, so those wait for one second. That is too short to accuse a node that gossips slowly:
@@ -16,7 +17,7 @@ import {
   listHardRuns,
 } from "@gossip-glomers/engine";
 import type { CompletedRun } from "../run/run-test.ts";
-import { isNodesFault } from "./nodes-fault.ts";
+import { findLeadingRace, isNodesFault } from "./nodes-fault.ts";
 
 const SHORT_RECOVERY_SECONDS = 1;
 
@@ -35,7 +36,7 @@ export interface HardRunSetup {
   execute(hardRun: HardRun, signal: AbortSignal): Promise<CompletedRun>;
 }
 
-/** Returns the runs that count. If one has failed, it is the last. */
+/** Returns the runs that count. If one has failed for more than a data race, it is the last. */
 export async function runHardRuns(
   challenge: Challenge,
   setup: HardRunSetup,
@@ -89,7 +90,7 @@ async function completeRun(
   const { outcome } = run;
   const verdict = judgeHardRun(outcome, run.options);
   if (verdict === "failed" || outcome.kind === "crashed") return { hardRun, run, verdict, breach: null };
-  const breach = findBreach(challenge, outcome.judged.run);
+  const breach = findBreach(challenge, outcome.judged);
   return { hardRun, run, verdict: breach === null ? verdict : "failed", breach };
 }
 
@@ -100,6 +101,11 @@ function mayTimeCure({ run, verdict, breach }: CompletedHardRun): boolean {
 }
 
 /** After a run that was too short, only the official one can tell whether the node ever answers. */
-function endsHardRuns({ verdict }: CompletedHardRun): boolean {
-  return verdict === "failed" || verdict === "too short";
+function endsHardRuns(completed: CompletedHardRun): boolean {
+  const { verdict } = completed;
+  return verdict === "too short" || (verdict === "failed" && !hasOnlyRace(completed));
+}
+
+export function hasOnlyRace({ run }: CompletedHardRun): boolean {
+  return findLeadingRace(run.outcome) !== null;
 }

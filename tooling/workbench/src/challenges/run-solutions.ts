@@ -48,7 +48,8 @@ export function runSolutions(
     tasks,
     { jobs, isRealTime, isSlow: storesPasses, defersFailures, hasOtherRows: options.hasOtherRows === true },
     context,
-    async (task, onProgress) => {
+    async (planned, onProgress, isRetry) => {
+      const task = isRetry ? { ...planned, mayOverlap: false } : planned;
       if (isParallel) {
         const result = await runChallengeInChild(task, context, onProgress);
         if (result.store !== null) context.watch?.claimRun(resolve(context.directory, result.store));
@@ -67,7 +68,7 @@ export function runSolutions(
 
 function createTask(
   { row, file, args, own }: RowProgram,
-  { kind, seed, store, official, testArguments, verbose }: RunOptions,
+  { kind, seed, jobs, store, official, testArguments, verbose }: RunOptions,
   storesPasses: boolean,
   { directory, output }: Context,
 ): ChallengeTask {
@@ -85,7 +86,9 @@ function createTask(
     seed,
     presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: subject !== null },
     storesPasses,
+    isRealTime: kind === "bin",
     isOfficialOnly: official,
+    mayOverlap: jobs !== 1,
     isGuess: own?.origin === "guessed",
   };
 }

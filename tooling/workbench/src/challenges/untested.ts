@@ -17,7 +17,12 @@ export function describeUntested(
   official: CompletedRun,
   hardRuns: readonly CompletedHardRun[],
 ): string | null {
-  const gaps = [describeMissingLoad(official), describeMissingHardRuns(hardRuns), describeRaces(official)];
+  const gaps = [
+    describeMissingLoad(official),
+    describeMissingHardRuns(hardRuns),
+    describeSlowRun(hardRuns),
+    describeRaces(official),
+  ];
   const known = gaps.filter((gap) => gap !== null);
   return known.length === 0 ? null : `not tested: ${known.join("; ")}`;
 }
@@ -38,9 +43,15 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
 
 function describeMissingHardRuns(hardRuns: readonly CompletedHardRun[]): string | null {
   const last = hardRuns.at(-1);
-  if (last === undefined) return "the hard runs, which --official skips";
+  if (last === undefined) return "the hard runs and the final phase, which --official skips";
   if (last.verdict !== "too short") return null;
   return `the hard runs from ${last.hardRun.name} on, as one kind of operation never succeeded in so short a run`;
+}
+
+function describeSlowRun(hardRuns: readonly CompletedHardRun[]): string | null {
+  const slow = hardRuns.find(({ verdict }) => verdict === "too slow");
+  if (slow === undefined) return null;
+  return `much of the ${slow.hardRun.name} run, as the nodes broke down under a delay that the official run lacks`;
 }
 
 function describeRaces({ options: { subject } }: CompletedRun): string | null {

@@ -71,12 +71,13 @@ export const challenges = defineCommand({
     virtual: flag({ flags: "--virtual", description: "run each solution in virtual time" }),
     official: flag({
       flags: "--official",
-      description: "make only the official run, without the hard runs before it",
+      description: "make only Maelstrom's own run, without the hard runs and the final phase",
     }),
     jobs: option({
       flags: "--jobs <n>",
       parse: integerFrom(1),
-      description: "maximum number of rows in parallel; by default 1.5 per core, or 1 in virtual time",
+      description:
+        "maximum number of rows in parallel; by default 1.5 per core, or 1 in virtual time. With 1, a row's official run also waits for its hard runs",
     }),
     seed: option({
       flags: "--seed <n>",

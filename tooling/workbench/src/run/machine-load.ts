@@ -4,7 +4,8 @@
  * There are two signals. Event loop lag is how late this process's timers fire, and so how late it
  * delivers messages. Idle CPU time shows whether the nodes' processes had to wait for a core.
  */
-import { cpus } from "node:os";
+import { availableParallelism, cpus } from "node:os";
+import { setTimeout } from "node:timers/promises";
 import type { MachineLoad } from "@gossip-glomers/engine/data";
 import type { Observer, Progress } from "@gossip-glomers/simulator";
 
@@ -13,6 +14,18 @@ const MIN_IDLE_FRACTION = 0.05;
 
 /** The period of the timer that measures the lag. A shorter stall may go unnoticed. */
 const PROBE_INTERVAL_MS = 5;
+
+/** The system counts idle time in ticks of 10 ms, so a shorter sample would be noise. */
+const IDLE_SAMPLE_MS = 200;
+
+/** Takes a short sample, and tells whether a whole core was idle that this process may use. */
+export async function hasIdleCore(): Promise<boolean> {
+  const start = performance.now();
+  const idleMsAtStart = readTotalIdleMs();
+  await setTimeout(IDLE_SAMPLE_MS);
+  const idleMs = readTotalIdleMs() - idleMsAtStart;
+  return availableParallelism() > 1 && idleMs >= performance.now() - start;
+}
 
 /** Starts measuring when it is created. A sample ends with each progress report, about once a second. */
 export class LoadMonitor {

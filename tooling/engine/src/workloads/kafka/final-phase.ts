@@ -1,24 +1,28 @@
 /**
- * The final phase of kafka. Each node answers a poll, and lists the commits that it has acknowledged. Then come
- * Maelstrom's final polls, which read and commit every log, and each node lists its commits again.
+ * The final phase of kafka. Each node lists the commits that it has acknowledged, answers a poll, and is asked for
+ * some commits of other nodes. Then come Maelstrom's final polls, which read and commit every log, and each node
+ * lists its commits again.
  *
  * Those polls do not test whether a node still answers: one for all logs may take a correct node too long.
  */
-import { type FinalPhaseRules, findUnlistedCommit, LIST_OFFSETS } from "@gossip-glomers/checkers";
+import { type FinalPhaseRules, findClient, findUnlistedCommit, LIST_OFFSETS } from "@gossip-glomers/checkers";
 import { NEMESIS_OPERATIONS, type Operation } from "@gossip-glomers/history";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
 import {
   createStage,
   type FinalOptions,
   type FinalPhase,
-  findClient,
   mapNodes,
   splitIntoChunks,
 } from "../final-phase.ts";
 import { getPolledOffsets } from "./offsets.ts";
 import { generateFinalPhase, poll } from "./operations.ts";
 
-const RULES: FinalPhaseRules = { inspectAnswers: () => findUnlistedCommit };
+const RULES: FinalPhaseRules = {
+  inspectAnswers: () => findUnlistedCommit,
+  // An assign asks for the commits of other nodes, which the challenge's page lets a node omit.
+  isRegularFailure: ({ f }) => f === "assign",
+};
 
 /** A node may ask a service for each key in turn, and must still reply before the client's timeout. */
 const KEYS_PER_LISTING = 10;
@@ -29,7 +33,11 @@ export const kafkaFinalPhase: FinalPhase = {
   ...RULES,
   listStages: (options) => [
     createStage(RULES, options, (history) =>
-      mapNodes(options, (node) => [...listCommitListings(history, options, node), poll]),
+      mapNodes(options, (node) => [
+        ...listCommitListings(history, options, node),
+        poll,
+        ...askForForeignCommits(history, options, node),
+      ]),
     ),
     generateFinalPhase,
     createStage(RULES, options, (history) =>
@@ -38,24 +46,48 @@ export const kafkaFinalPhase: FinalPhase = {
   ],
 };
 
-/**
- * Asks for the keys whose commit a node has acknowledged: a poll succeeds only if its commit does. Any node may
- * keep the commits in its memory, so only those count that were made after the last crash of one.
- */
 function listCommitListings(
   history: readonly Operation[],
-  { nodes, concurrency }: FinalOptions,
+  options: FinalOptions,
   node: number,
 ): readonly OpSpec[] {
+  const keys = listCommittedKeys(history, options, (committer) => committer === node);
+  return splitIntoChunks([...keys], KEYS_PER_LISTING).map((value) => ({ f: LIST_OFFSETS, value }));
+}
+
+/**
+ * An assign lists the committed offsets of its keys, and no checker reads the answer. The oldest commits are chosen,
+ * because they have had the most time to arrive.
+ */
+function askForForeignCommits(
+  history: readonly Operation[],
+  options: FinalOptions,
+  node: number,
+): readonly OpSpec[] {
+  const own = listCommittedKeys(history, options, (committer) => committer === node);
+  const others = listCommittedKeys(history, options, (committer) => committer !== node);
+  const keys = [...others].filter((key) => !own.has(key));
+  return keys.length === 0 ? [] : [{ f: "assign", value: keys.slice(0, KEYS_PER_LISTING) }];
+}
+
+/**
+ * Returns the keys whose commit some nodes have acknowledged: a poll succeeds only if its commit does. Any node may
+ * keep the commits in its memory, so only those count that were made after the last crash of one.
+ */
+function listCommittedKeys(
+  history: readonly Operation[],
+  { nodes, concurrency }: FinalOptions,
+  includesNode: (node: number) => boolean,
+): ReadonlySet<string> {
   const hasCrash = history.some(({ process, f }) => process === "nemesis" && CRASHES.includes(f));
   const recoveredAt = hasCrash ? history.findLastIndex(({ process }) => process === "nemesis") : -1;
   const keys = new Set<string>();
   for (const operation of history.slice(recoveredAt + 1)) {
-    if (findClient(operation, concurrency) % nodes.length !== node) continue;
+    if (!includesNode(findClient(operation, concurrency) % nodes.length)) continue;
     for (const [key, offset] of getPolledOffsets(operation)) {
       // Many nodes take 0 for "no commit". A consumer starts at 0 either way.
       if (offset > 0) keys.add(key);
     }
   }
-  return splitIntoChunks([...keys], KEYS_PER_LISTING).map((value) => ({ f: LIST_OFFSETS, value }));
+  return keys;
 }

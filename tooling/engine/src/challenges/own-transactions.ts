@@ -1,0 +1,65 @@
+/**
+ * Detects nodes that need a service for their transactions. No partition cuts a service off, so such nodes reach
+ * the official availability without being totally available (Bailis et al., "Highly Available Transactions", 2013).
+ *
+ *     c1 → n0       txn
+ *     n0 → seq-kv   cas
+ *     seq-kv → n0   cas_ok
+ *     n0 → c1       txn_ok
+ *
+ * One such sequence may be chance: a node that saves its state in the background overlaps some transactions with
+ * a call. It does not overlap them all.
+ */
+import {
+  bodyField,
+  clientRequests,
+  isExactList,
+  isService,
+  Journal,
+  type Run,
+  type SendEvent,
+  type TraceHeader,
+  typeOf,
+} from "@gossip-glomers/history";
+
+/** Fewer transactions could all overlap with calls by chance. */
+const MIN_TRANSACTION_COUNT = 10;
+
+export interface ServiceDependency {
+  /** The service for which the first transaction waited. */
+  readonly service: string;
+  /** The number of acknowledged transactions with a write. */
+  readonly count: number;
+}
+
+/** Returns null unless every acknowledged transaction with a write has waited for a service. */
+export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
+  // A process prints a call and then its reply. Without latency, the service may answer between the two lines.
+  if (clock !== "virtual" && options.latency === 0) return null;
+  const services: string[] = [];
+  for (const { request, reply } of clientRequests(run)) {
+    if (reply === undefined || typeOf(reply) !== "txn_ok" || !hasWrite(request)) continue;
+    const service = findAwaitedService(run, request, reply);
+    if (service === undefined) return null;
+    services.push(service);
+  }
+  const [service] = services;
+  if (service === undefined || services.length < MIN_TRANSACTION_COUNT) return null;
+  return { service, count: services.length };
+}
+
+function hasWrite(request: SendEvent): boolean {
+  const steps = bodyField(request, "txn");
+  return isExactList(steps) && steps.some((step) => isExactList(step) && step[0] === "w");
+}
+
+/** Finds a call that the node began after the request had arrived, and that returned before its reply. */
+function findAwaitedService(run: Run, request: SendEvent, reply: SendEvent): string | undefined {
+  const journal = Journal.of(run);
+  const start = journal.arrivalPosition(request);
+  for (const { message } of journal.deliveriesBetween(request.dest, start, journal.sendPosition(reply))) {
+    const call = isService(message.src) ? journal.requestOf(message) : undefined;
+    if (call !== undefined && journal.sendPosition(call) > start) return message.src;
+  }
+  return undefined;
+}
