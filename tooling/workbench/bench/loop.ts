@@ -1,7 +1,8 @@
 /**
- * Measures how long a learner waits for `glomers challenges`, beside an older build, on the Go nodes in `nodes/`.
+ * Measures how long a learner waits for `glomers challenges`, beside an older build, on the nodes in `nodes/`.
+ * Those in Go run in virtual time, and those in Python in real time.
  *
- *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,3d,5b,6c] [--rounds 3]
+ *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,3d,5b,6c,3c.py,4.py,6c.py] [--rounds 3]
  *
  * Without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must be idle.
  * Every program has been built before it is measured, so no time includes Go's compiler.
@@ -16,13 +17,13 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildCommit } from "./build-commit.ts";
 
-const BASELINE = "d1eee54";
+const BASELINE = "97e378c";
 
 const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 const NODES = fileURLToPath(new URL("nodes", import.meta.url));
-const TEMPLATE = fileURLToPath(new URL("../templates/go", import.meta.url));
+const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
 
-const COLUMN_WIDTH = 28;
+const COLUMN_WIDTH = 30;
 
 interface Row {
   readonly challenge: string;
@@ -30,7 +31,7 @@ interface Row {
   /** A file in `nodes/`. */
   readonly node: string;
   /** Returns seconds. */
-  measure(bin: string, challenge: string, project: string): number | Promise<number>;
+  measure(bin: string, row: Row, project: string): number | Promise<number>;
 }
 
 const ROWS: readonly Row[] = [
@@ -38,41 +39,60 @@ const ROWS: readonly Row[] = [
   { challenge: "3d", name: "a pass of 3d", node: "star.go", measure: measurePass },
   { challenge: "5b", name: "a pass of 5b", node: "shared-log.go", measure: measurePass },
   { challenge: "6c", name: "a pass of 6c", node: "last-write-wins.go", measure: measurePass },
+  { challenge: "3c", name: "a pass of 3c, in real time", node: "resend.py", measure: measurePass },
+  { challenge: "4", name: "a pass of 4, in real time", node: "cas_counter.py", measure: measurePass },
+  { challenge: "6c", name: "a pass of 6c, in real time", node: "last_write_wins.py", measure: measurePass },
 ];
+
+function isPython({ node }: Row): boolean {
+  return node.endsWith(".py");
+}
+
+/** Returns the name by which `--rows` selects a row. */
+function getId(row: Row): string {
+  return isPython(row) ? `${row.challenge}.py` : row.challenge;
+}
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 /** Lays out a project as `glomers new` does. */
-function createProject(node: string): string {
+function createProject(row: Row): string {
   const project = mkdtempSync(join(scratch, "project-"));
-  cpSync(join(TEMPLATE, "maelstrom"), join(project, "maelstrom"), { recursive: true });
-  copyFileSync(join(TEMPLATE, "go.mod"), join(project, "go.mod"));
-  for (const file of ["main.go", node]) copyFileSync(join(NODES, file), join(project, file));
+  copyFileSync(join(NODES, row.node), join(project, row.node));
+  if (isPython(row)) {
+    copyFileSync(join(TEMPLATES, "python/maelstrom.py"), join(project, "maelstrom.py"));
+    return project;
+  }
+  cpSync(join(TEMPLATES, "go/maelstrom"), join(project, "maelstrom"), { recursive: true });
+  copyFileSync(join(TEMPLATES, "go/go.mod"), join(project, "go.mod"));
+  copyFileSync(join(NODES, "main.go"), join(project, "main.go"));
   return project;
 }
 
-function listArguments(bin: string, challenge: string): string[] {
-  return [bin, "challenges", challenge, "--module", ".", "--seed", "1"];
+function listArguments(bin: string, row: Row): string[] {
+  const program = isPython(row) ? ["--bin", row.node] : ["--module", "."];
+  return [bin, "challenges", row.challenge, ...program, "--seed", "1"];
 }
 
-function measurePass(bin: string, challenge: string, project: string): number {
+function measurePass(bin: string, row: Row, project: string): number {
   // Any short run fills the build cache, whatever its verdict.
   const shortRun = [bin, "test", "-w", "echo", "--module", ".", "--time-limit", "0.1"];
-  spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
+  if (!isPython(row)) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
 
   const start = performance.now();
-  const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, challenge), {
+  const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, row), {
     cwd: project,
     encoding: "utf8",
   });
-  if (status !== 0) throw new Error(`${bin} did not pass ${challenge}:\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`${bin} did not pass ${getId(row)}:\n${stdout}${stderr}`);
   return (performance.now() - start) / 1_000;
 }
 
 /** Measures from undoing an edit under `--watch` to the end of the report. */
-async function measureSave(bin: string, challenge: string, project: string): Promise<number> {
-  const watch = spawn(process.execPath, [...listArguments(bin, challenge), "--watch"], {
+async function measureSave(bin: string, row: Row, project: string): Promise<number> {
+  const { challenge } = row;
+  const watch = spawn(process.execPath, [...listArguments(bin, row), "--watch"], {
     cwd: project,
     stdio: ["ignore", "pipe", "ignore"],
   });
@@ -115,7 +135,7 @@ function printRow(cells: readonly string[]): void {
 const { values } = parseArgs({
   options: {
     against: { type: "string" },
-    rows: { type: "string", default: ROWS.map(({ challenge }) => challenge).join(",") },
+    rows: { type: "string", default: ROWS.map(getId).join(",") },
     rounds: { type: "string", default: "3" },
   },
 });
@@ -123,7 +143,7 @@ const rounds = Number(values.rounds);
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
 const rows = values.rows.split(",").map((id) => {
-  const row = ROWS.find(({ challenge }) => challenge === id);
+  const row = ROWS.find((candidate) => getId(candidate) === id);
   if (row === undefined) throw new Error(`--rows: the benchmark has no row ${id}`);
   return row;
 });
@@ -131,14 +151,15 @@ const otherBin =
   values.against === undefined ? buildCommit(BASELINE, join(scratch, BASELINE)) : resolve(values.against);
 
 printRow([`best of ${rounds}`, values.against === undefined ? BASELINE : "other", "this build", "ratio"]);
-for (const { challenge, name, node, measure } of rows) {
-  const project = createProject(node);
+for (const row of rows) {
+  const { name, measure } = row;
+  const project = createProject(row);
   let otherSeconds = Number.POSITIVE_INFINITY;
   let ownSeconds = Number.POSITIVE_INFINITY;
   // The builds take turns, so that other load slows them equally.
   for (let round = 0; round < rounds; round++) {
-    otherSeconds = Math.min(otherSeconds, await measure(otherBin, challenge, project));
-    ownSeconds = Math.min(ownSeconds, await measure(OWN_BIN, challenge, project));
+    otherSeconds = Math.min(otherSeconds, await measure(otherBin, row, project));
+    ownSeconds = Math.min(ownSeconds, await measure(OWN_BIN, row, project));
   }
   const ratio = (ownSeconds / otherSeconds).toFixed(2);
   printRow([name, `${otherSeconds.toFixed(1)} s`, `${ownSeconds.toFixed(1)} s`, ratio]);
