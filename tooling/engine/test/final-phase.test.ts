@@ -416,7 +416,8 @@ describe("a final poll that outlasts its client", () => {
       }
       // The library would drop a reply that is so late.
       const { src, msgId } = Object(context);
-      node.runtime.send({ src: node.id, dest: src, body: { type: "poll_ok", msgs: {}, in_reply_to: msgId } });
+      const body = { type: "poll_ok", msgs: {}, in_reply_to: msgId };
+      node.runtime.send({ src: node.id, dest: src, body });
       return reply;
     });
     const script = ['0s n0 send [[:send "1" 1]]', '0s n0 send [[:send "1" 2]]'];
