@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, readSync } from "node:fs";
+import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { relative, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
 
@@ -10,6 +10,15 @@ export function readHead(path: string, maxBytes: number): string {
     return buffer.toString("utf8", 0, readSync(file, buffer));
   } finally {
     closeSync(file);
+  }
+}
+
+/** A folder that cannot be examined counts as missing. */
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
   }
 }
 

@@ -149,11 +149,19 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   });
 
   test.each([
-    ["dial", 'opened a socket to "peer.invalid:7000"'],
-    ["child", 'started the program "./child"'],
-    ["recursion", "overflowed the stack"],
-  ])("ends the run at the author's line for a %s", async (name, problem) => {
-    const reason = expect.stringContaining(`n0 ${problem} at main.go:${findLine(name)}.`);
-    expect(await run([name])).toMatchObject({ kind: "crashed", reason });
+    ["dial", 'opens a socket to "peer.invalid:7000"', "virtual time has no sockets"],
+    ["child", 'starts the program "./child"', "virtual time has no child processes"],
+  ])("gets an error for a %s, and needs real time only if it cannot go on", async (name, action, refusal) => {
+    const survived = await run([name, "optional"]);
+    expect(survived).toMatchObject({ judged: { valid: true, findings: [{ kind: "unsupported" }] } });
+    expect(readReports(survived)).toEqual({ refusal });
+
+    const reason = expect.stringContaining(`n0 ${action} at main.go:${findLine(name)},`);
+    expect(await run([name, "fatal"])).toMatchObject({ kind: "crashed", reason, needsRealTime: true });
+  });
+
+  test("ends the run at the author's line for an endless recursion", async () => {
+    const reason = expect.stringContaining(`n0 overflowed the stack at main.go:${findLine("recursion")}.`);
+    expect(await run(["recursion"])).toMatchObject({ kind: "crashed", reason });
   });
 });

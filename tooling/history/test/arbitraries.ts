@@ -136,6 +136,12 @@ const fault: fc.Arbitrary<NodeFault> = fc.oneof(
     reason: text,
   }),
   fc.record({
+    fault: fc.constant<"unsupported">("unsupported"),
+    action: text,
+    advice: text,
+    isProbe: fc.boolean(),
+  }),
+  fc.record({
     fault: fc.constant<"data-race">("data-race"),
     isMap: fc.boolean(),
     first: access,

@@ -1,5 +1,5 @@
 /** Plain JavaScript and TypeScript programs with `--module`. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
@@ -323,13 +323,41 @@ describe("Node's API", () => {
     expect(err).toContain("n0 exited with code 3 before it replied to init");
   });
 
-  it("an API that cannot work ends the run, even if the program catches the error", async () => {
-    const program = echoNode("", 'try { require("child_process").spawn("true"); } catch {}');
-    const { code, err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
+  const SPAWN = 'require("child_process").spawn("true");';
+
+  it.each<[fate: string, setup: string, onEcho: string]>([
+    ["is not caught", "", SPAWN],
+    ["is caught, and the node then fails", "", `try { ${SPAWN} } catch { console.log("oops"); }`],
+    ["is caught, and the node exits before init", `try { ${SPAWN} } catch { process.exit(1); }`, ""],
+  ])("the error of an API that cannot work asks for real time if it %s", async (_, setup, onEcho) => {
+    const directory = writeFiles({ "main.cjs": echoNode(setup, onEcho) });
+    const { code, err } = await runEcho(directory, "main.cjs");
     expect([code, err]).toEqual([
       255,
-      expect.stringMatching(/uses child_process\.spawn at main\.cjs:2.*--bin/s),
+      expect.stringMatching(/uses child_process\.spawn at main\.cjs:[12].*--bin/s),
     ]);
+  });
+
+  it("a dependency may catch that error, and the warning names its line", async () => {
+    const directory = writeFiles({
+      "main.cjs": echoNode('require("probe"); fetch("x").catch(({ code }) => console.error(code));'),
+      "node_modules/probe/index.js": `\ntry { ${SPAWN} } catch (error) { console.error(error instanceof Error); }`,
+    });
+    const { code, out, logs } = await runEcho(directory, "main.cjs");
+    expect([code, logs]).toEqual([0, ["true", "ENOSYS"]]);
+    expect(out.replace(/\s+/g, " ")).toContain(
+      "child_process.spawn at node_modules/probe/index.js:2, from main.cjs:1",
+    );
+  });
+
+  it("a folder of the machine can be written to, in memory, and has none of its files", async () => {
+    const setup = `const fs = require("fs"), folder = process.argv[2];
+      fs.appendFileSync(folder + "/notes", "x");
+      console.error(fs.readFileSync(folder + "/notes", "utf8"), fs.existsSync(folder + "/main.cjs"));
+      fs.appendFile(folder + "/missing/notes", "x", ({ code }) => console.error(code));`;
+    const directory = writeFiles({ "main.cjs": echoNode(setup) });
+    expect((await runEcho(directory, "main.cjs", "--", directory.path)).logs).toEqual(["x false", "ENOENT"]);
+    expect(existsSync(join(directory.path, "notes"))).toBe(false);
   });
 });
 

@@ -111,6 +111,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "unheard-answer": { ...BAD_OUTPUT, explainsWait: true },
   "unreadable-error": BAD_OUTPUT,
   "logged-data-race": PLAIN,
+  unsupported: PLAIN,
   "repeated-error": { ...PLAIN, explainsWait: true },
 
   // Missing replies and failed operations.

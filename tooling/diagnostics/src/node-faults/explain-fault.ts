@@ -75,6 +75,12 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
       return explainUnterminatedReply(run, event, fault);
     case "flood":
       return explainExcessiveOutput(run, node, fault, at);
+    case "unsupported":
+      return {
+        headline: phrase("call-unsupported", { node, action: fault.action }),
+        advice: phrase("advice-bin-if-call-is-needed"),
+        steps: [],
+      };
     case "data-race":
     case "deadlock":
     case "blocked-handler":

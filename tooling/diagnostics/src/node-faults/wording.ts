@@ -82,6 +82,12 @@ export const FAULT_WORDING = {
     "Maelstrom reads the first and silently drops the rest. End each message with a newline.",
   "advice-terminate-line": "End each message with a newline.",
 
+  // A call that only a real process can make
+  /** `action` is a phrase such as "uses fetch at main.js:3". */
+  "call-unsupported": (p: { node: string; action: string }): string =>
+    `${p.node} ${p.action}, which fails in virtual time.`,
+  "advice-bin-if-call-is-needed": "If the node needs that call, test it with --bin.",
+
   // Output that is not a message, or too much of it
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",

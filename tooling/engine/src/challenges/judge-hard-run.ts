@@ -7,6 +7,7 @@ import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@go
 import type { TestOptions } from "../options/read-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { hasFailed } from "../run/status.ts";
+import { isNodesFault } from "../run/unsupported-calls.ts";
 import { lookup } from "./metrics.ts";
 
 /**
@@ -70,7 +71,7 @@ function mayFollowTimeout(finding: Finding): boolean {
 function lacksOnlySuccess({ results, run }: RunResult): boolean {
   const isInvalid = (checker: string): boolean => lookup(results, [checker, "valid?"]) === false;
   const isOnlyStats = Object.keys(results).every((checker) => isInvalid(checker) === (checker === "stats"));
-  return isOnlyStats && run.nodeFaults.length === 0 && !rejectsRequests(run);
+  return isOnlyStats && !run.nodeFaults.some(isNodesFault) && !rejectsRequests(run);
 }
 
 /** Whether any request succeeded. The final phase repeats its own for ten seconds, and no election takes that long. */
@@ -110,5 +111,5 @@ function pollsSeqKvInSetup(events: readonly TraceEvent[]): boolean {
     if (bodyField(message, "type") === "init_ok") readyNodes.add(src);
   }
   const isPolling = [...requestCounts].some(([node, count]) => count > 1 && !readyNodes.has(node));
-  return isPolling && nodeFaults.length === 0;
+  return isPolling && !nodeFaults.some(isNodesFault);
 }

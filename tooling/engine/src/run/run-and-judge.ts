@@ -21,8 +21,9 @@ import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
 import { detectSharedState } from "./shared-state.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
-import { decideStatus } from "./status.ts";
+import { decideStatus, hasFailed } from "./status.ts";
 import { StormLimit } from "./storm-limit.ts";
+import { explainUnsupportedCall } from "./unsupported-calls.ts";
 
 interface Crash {
   readonly reason: string;
@@ -41,6 +42,8 @@ export interface Recording {
   /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
   readonly stopReason: string | null;
 }
+
+const NEEDS_REAL_TIME: Omit<Crash, "reason"> = { isNodesFault: false, needsRealTime: true };
 
 type JudgeConfig = Omit<RunConfig, "environment">;
 
@@ -116,13 +119,21 @@ export async function judgeRecording(
   { events: recorded, crash, stopReason }: Recording,
 ): Promise<RunOutcome> {
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
-  if (crash !== null) return createCrashedOutcome(recorded, crash.reason, crash);
+  if (crash !== null) {
+    const lack =
+      crash.hasSetupFailed === true ? explainUnsupportedCall(runOfEvents(recorded), "setup") : null;
+    if (lack === null) return createCrashedOutcome(recorded, crash.reason, crash);
+    return createCrashedOutcome(recorded, `${lack}\n${crash.briefReason ?? crash.reason}`, NEEDS_REAL_TIME);
+  }
   const closingEvents = listClosingEvents(config, recorded);
   for (const event of closingEvents) config.trace?.write(event);
   const events = closingEvents.length === 0 ? recorded : [...recorded, ...closingEvents];
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
   const judged = judgeEvents(config, events, monitor);
+  const isFailure = hasFailed(judged.status) || stopReason !== null;
+  const lack = isFailure ? explainUnsupportedCall(judged.run, "run") : null;
+  if (lack !== null) return createCrashedOutcome(events, lack, NEEDS_REAL_TIME);
   return { kind: "judged", events, results: judged.results, judged };
 }
 

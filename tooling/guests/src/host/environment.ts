@@ -2,6 +2,7 @@ import type { CreateEnvironment } from "@gossip-glomers/engine";
 import { VirtualClock } from "@gossip-glomers/simulator";
 import type { CreateGuest } from "./guest.ts";
 import { GuestHost } from "./guest-host.ts";
+import type { IsMachineFolder } from "./memory-disk.ts";
 
 /**
  * Runs each node as a whole program, in this thread and in virtual time.
@@ -10,9 +11,13 @@ import { GuestHost } from "./guest-host.ts";
 export function asGuests(
   createGuest: CreateGuest,
   onStep: (node: string) => void = () => {},
+  isMachineFolder?: IsMachineFolder,
 ): (...args: Parameters<CreateEnvironment>) => { readonly clock: VirtualClock; readonly host: GuestHost } {
   return ({ random, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
-    return { clock, host: new GuestHost({ clock, random, muteOnFault, createGuest, onStep }) };
+    return {
+      clock,
+      host: new GuestHost({ clock, random, muteOnFault, createGuest, onStep, isMachineFolder }),
+    };
   };
 }

@@ -31,7 +31,7 @@ import {
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
 import { GuestLog } from "./guest-log.ts";
 import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
-import { MemoryDisk } from "./memory-disk.ts";
+import { type IsMachineFolder, MemoryDisk } from "./memory-disk.ts";
 import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
 import { StdinPipe } from "./stdin-pipe.ts";
 
@@ -50,6 +50,7 @@ export interface GuestHostOptions {
   readonly createGuest: CreateGuest;
   /** Called before each step, in which a node runs until it waits. A watchdog can tell from it who is stuck. */
   readonly onStep?: (node: string) => void;
+  readonly isMachineFolder?: IsMachineFolder | undefined;
 }
 
 /** The state that all nodes of a run share. */
@@ -125,7 +126,9 @@ export class GuestHost implements Host {
 
   #getDisk(node: string): MemoryDisk {
     const { clock, wallClocks } = this.#machine;
-    const disk = this.#disks.get(node) ?? new MemoryDisk(() => toUnixMs(wallClocks.read(node, clock.now())));
+    const readClockMs = (): number => toUnixMs(wallClocks.read(node, clock.now()));
+    const disk =
+      this.#disks.get(node) ?? new MemoryDisk(readClockMs, undefined, this.#options.isMachineFolder);
     this.#disks.set(node, disk);
     return disk;
   }
@@ -167,6 +170,8 @@ class GuestNode implements HostedNode, GuestSystem {
   #writeSource: SourceLocation | undefined;
   #lineSource: SourceLocation | undefined;
   #abort: RunAborted | null = null;
+  #hasPrinted = false;
+  readonly #reportedActions = new Set<string>();
 
   constructor(context: NodeContext, createGuest: CreateGuest) {
     const { name, machine, events, faults } = context;
@@ -269,6 +274,7 @@ class GuestNode implements HostedNode, GuestSystem {
   writeStdout(text: string, source?: SourceLocation): void {
     if (this.#abort !== null) throw this.#abort;
     if (this.#state !== "running") return;
+    this.#hasPrinted = true;
     this.#writeSource = source;
     if (this.#stdout.unfinished === "") this.#lineSource = source;
     else this.#lineSource ??= source;
@@ -298,6 +304,15 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportFault(fault: NodeFault): void {
     if (this.#state !== "ended") this.#context.faults.report(fault);
+  }
+
+  reportUnsupported(action: string, advice: string): void {
+    const isProbe = !this.#hasPrinted;
+    // One probe stands for all, so that they cannot use up the few faults that the trace has room for.
+    const key = isProbe ? "probe" : action;
+    if (this.#reportedActions.has(key)) return;
+    this.#reportedActions.add(key);
+    this.reportFault({ fault: "unsupported", action, advice, isProbe });
   }
 
   reportPreemption(preemption: Preemption): void {

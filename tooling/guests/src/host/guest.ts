@@ -46,12 +46,17 @@ export interface GuestSystem {
   reportFault(fault: NodeFault): void;
   reportPreemption(preemption: Preemption): void;
   /**
+   * Notes that the program gets an error, because it tries what only a real process can. The run goes on.
+   * @param action - continues a sentence that begins with the node's name
+   */
+  reportUnsupported(action: string, advice: string): void;
+  /**
    * Ends the whole run without a verdict, for example because the node has exceeded a limit.
    * @param problem - continues a sentence that begins with the node's name; further lines may give advice
    * @throws {RunAborted} always
    */
   abortRun(problem: string): never;
-  /** Like `abortRun`, for a node that does what only a real process can. */
+  /** Like `abortRun`, for a node that cannot go on without what only a real process has. */
   abortUnsupported(problem: string): never;
 }
 

@@ -5,6 +5,9 @@
  * a power loss once it is synced (power-loss.ts).
  * Each start of the node opens the disk through a new `ProcessFiles`. Timestamps come from the run's clock,
  * so that a seed repeats them; the in-memory file systems on npm read the real one.
+ *
+ * A folder of the real machine appears on the disk, without its files, when the node first names it. So a program
+ * can keep its log in /var/tmp, and nothing is written there.
  */
 import type { LostWrite, SavedFile } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
@@ -66,7 +69,12 @@ export interface DirectoryInode {
   readonly id: number;
   modifiedAtMs: number;
   readonly entries: Map<string, Inode>;
+  /** Set if it stands for a folder of the machine. Each name is looked up once, so a removed folder stays away. */
+  readonly namesLookedUp?: Set<string>;
 }
+
+/** Whether the real machine has a folder at this absolute path. */
+export type IsMachineFolder = (path: string) => boolean;
 
 export type Inode = FileInode | DirectoryInode;
 
@@ -87,20 +95,36 @@ export class MemoryDisk {
   #unsyncedBytes = 0;
   readonly #readClockMs: () => number;
   readonly #capacityBytes: number;
+  readonly #isMachineFolder: IsMachineFolder;
   #usedBytes = 0;
   #nextInodeId = 1;
 
   /** @param readClockMs - returns the run's wall time, in milliseconds since the Unix epoch */
-  constructor(readClockMs: () => number, capacityBytes: number = DEFAULT_CAPACITY_BYTES) {
+  constructor(
+    readClockMs: () => number,
+    capacityBytes: number = DEFAULT_CAPACITY_BYTES,
+    isMachineFolder: IsMachineFolder = () => false,
+  ) {
     this.#readClockMs = readClockMs;
     this.#capacityBytes = capacityBytes;
-    this.#root = this.#allocateDirectory();
+    this.#isMachineFolder = isMachineFolder;
+    this.#root = this.#allocateMachineFolder();
     this.#root.entries.set(DATA_DIRECTORY.slice(1), this.#allocateDirectory());
-    this.#root.entries.set("tmp", this.#allocateDirectory());
+    this.#root.entries.set("tmp", this.#allocateMachineFolder());
   }
 
   get root(): DirectoryInode {
     return this.#root;
+  }
+
+  /** A folder of the machine has always been there, so its entry is no change that a power loss could undo. */
+  lookUp({ parent, name, path }: Place): Inode | undefined {
+    if (parent.namesLookedUp?.has(name) === false) {
+      parent.namesLookedUp.add(name);
+      const isNew = !parent.entries.has(name) && this.#isMachineFolder(path);
+      if (isNew) parent.entries.set(name, this.#allocateMachineFolder());
+    }
+    return parent.entries.get(name);
   }
 
   createDirectory(place: Place): void {
@@ -190,7 +214,7 @@ export class MemoryDisk {
 
   /** Returns an independent disk with the same content, synced or not, on which no file is open. */
   clone(): MemoryDisk {
-    const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes);
+    const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes, this.#isMachineFolder);
     // One call, so that the log refers to the inodes of the copied tree.
     const { root, entries } = structuredClone({ root: this.#root, entries: this.#unsyncedEntries });
     copy.#root = root;
@@ -276,6 +300,10 @@ export class MemoryDisk {
     this.#reserve(INODE_BYTES);
     const id = this.#nextInodeId++;
     return { kind: "directory", id, modifiedAtMs: this.#readClockMs(), entries: new Map() };
+  }
+
+  #allocateMachineFolder(): DirectoryInode {
+    return { ...this.#allocateDirectory(), namesLookedUp: new Set() };
   }
 
   #reserve(bytes: number): void {

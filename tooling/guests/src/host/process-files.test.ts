@@ -21,6 +21,24 @@ function readText(files: ProcessFiles, path: string): string {
   return new TextDecoder().decode(buffer.subarray(0, length));
 }
 
+test("a folder of the machine is there when it is named, and stays away once it is removed", () => {
+  const files = new ProcessFiles(
+    new MemoryDisk(
+      () => 0,
+      undefined,
+      (path) => /^\/(data|var)(\/logs)?$/.test(path),
+    ),
+  );
+  writeText(files, "/var/logs/a", "entry");
+  expect(readText(files, "/var/logs/a")).toBe("entry");
+  expect(() => writeText(files, "/var/other/a", "")).toThrow("ENOENT");
+  expect(() => files.stat("/data/logs")).toThrow("ENOENT");
+
+  files.unlink("/var/logs/a");
+  files.rmdir("/var/logs");
+  expect(() => files.stat("/var/logs")).toThrow("ENOENT");
+});
+
 test("a write survives its process, even if the file was never closed", () => {
   const disk = new MemoryDisk(() => 0);
   const killed = new ProcessFiles(disk);

@@ -18,6 +18,14 @@ import {
 
 /** 0, 1 and 2 are the standard streams, which the guest handles. */
 const FIRST_DESCRIPTOR = 3;
+
+/** The names of those descriptors. A guest must not create files of these names, which would swallow its output. */
+export const STANDARD_STREAMS: ReadonlyMap<string, number> = new Map([
+  ["/dev/stdin", 0],
+  ["/dev/stdout", 1],
+  ["/dev/stderr", 2],
+]);
+
 const MAX_OPEN_FILES = 65_536;
 const MAX_NAME_LENGTH = 255;
 const MAX_PATH_LENGTH = 4_096;
@@ -281,7 +289,8 @@ export class ProcessFiles {
         entry = ancestors.pop() ?? entry;
       } else if (name !== ".") {
         ancestors.push(entry);
-        entry = { parent, name, path: `${entry.path}/${name}`, inode: parent.entries.get(name) };
+        const place: Place = { parent, name, path: `${entry.path}/${name}` };
+        entry = { parent, name, path: place.path, inode: this.#disk.lookUp(place) };
       }
     }
     if (path.endsWith("/") && entry.inode?.kind === "file") throw new DiskError("ENOTDIR", path);

@@ -16,6 +16,7 @@ import {
   WorkloadError,
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
+import { isFolder } from "../files.ts";
 import { Recorder } from "../go/record/recorder.ts";
 import { asGuests } from "../host/environment.ts";
 import type { GuestHost } from "../host/guest-host.ts";
@@ -126,10 +127,11 @@ async function runGuests<End>(
   const { options, seed } = config;
   const { status }: WorkerData = workerData;
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
-  const createEnvironment = asGuests(loaded.prepareRun(options, recorder), (node) => {
+  const noteStep = (node: string): void => {
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
-  });
+  };
+  const createEnvironment = asGuests(loaded.prepareRun(options, recorder), noteStep, isFolder);
   const hosts: GuestHost[] = [];
   const environment: CreateEnvironment = (environmentOptions) => {
     const created = createEnvironment(environmentOptions);

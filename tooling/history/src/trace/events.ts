@@ -106,6 +106,7 @@ export interface LogEvent {
  * - `unterminated-reply`: a reply that still lacked its newline when the run ended, so it was never read.
  * - `flood`: more output than can be read.
  * - `data-race`, `deadlock`, `blocked-handler`: what only a host that sees inside the program can tell.
+ * - `unsupported`: a call that only a real process can make. In virtual time, the program got an error.
  * - `broken-invariant`: what a user's invariant reported, with the ids of the messages that prove it.
  * - `repeated`: the number of further faults of one kind, after the first few were recorded in full.
  */
@@ -145,6 +146,14 @@ export type NodeFault =
       readonly name: string;
       readonly text: string;
       readonly messages: readonly number[];
+    }
+  | {
+      readonly fault: "unsupported";
+      /** Follows the node's name, as in "uses fetch at main.js:3". */
+      readonly action: string;
+      readonly advice: string;
+      /** Whether the process had not printed anything yet. That is when libraries probe for optional features. */
+      readonly isProbe: boolean;
     }
   | ConcurrencyFault
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };

@@ -287,6 +287,7 @@ const FAULT_SCHEMAS: SchemasByKind = {
   "trailing-text": { line: STRING, text: STRING },
   "unterminated-reply": { line: STRING, client: STRING, request: NUMBER },
   flood: { stream: oneOf("stdout", "stderr"), line: STRING, reason: STRING },
+  unsupported: { action: STRING, advice: STRING, isProbe: BOOLEAN },
   ...CONCURRENCY_FAULT_SCHEMAS,
   "broken-invariant": { name: STRING, text: STRING, messages: listOf(NUMBER, 1) },
   repeated: { of: STRING, count: NUMBER },

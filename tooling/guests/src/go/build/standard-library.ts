@@ -84,18 +84,18 @@ function listPatches(minorVersion: number): Patch[] {
     {
       file: "net/dial.go",
       declaration: "func (d *Dialer) DialContext(ctx context.Context, network, address string)",
-      statement: "reportDial(address)",
+      statement: "return nil, refuseDial(network, address)",
     },
     {
       file: "net/net_fake.go",
       declaration: "func socket(",
-      statement: "if raddr != nil { reportDial(raddr.String()) }",
+      statement: "if raddr != nil { return nil, refuseDial(net, raddr.String()) }",
     },
     // Otherwise the program would get an error about /dev/null or a pipe, which hides the reason.
     {
       file: "os/exec/exec.go",
       declaration: "func (c *Cmd) Start(",
-      statement: "reportStart(c.Path)",
+      statement: "return refuseStart(c.Path)",
     },
   ];
 }
@@ -255,19 +255,27 @@ func seekInHost(fd int, offset int64, whence int) (int64, error) {
 
 const DIAL_SOURCE = `package net
 
-import "syscall/js"
+import (
+	"errors"
+	"syscall/js"
+)
 
-func reportDial(address string) {
+func refuseDial(network, address string) error {
 	js.CallHost(${HOST_CALLS.dial}, []byte(address))
+	return &OpError{Op: "dial", Net: network, Err: errors.New("virtual time has no sockets")}
 }
 `;
 
 const EXEC_SOURCE = `package exec
 
-import "syscall/js"
+import (
+	"errors"
+	"syscall/js"
+)
 
-func reportStart(path string) {
+func refuseStart(path string) error {
 	js.CallHost(${HOST_CALLS.startProcess}, []byte(path))
+	return &Error{Name: path, Err: errors.New("virtual time has no child processes")}
 }
 `;
 

@@ -206,7 +206,7 @@ class GoGuest implements Guest, GoProcess {
     } catch (error) {
       // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
       if (error instanceof RangeError)
-        this.system.abortRun(this.#describeAbort("overflowed the stack", "Is a recursion endless?"));
+        this.system.abortRun(`overflowed the stack${this.#describeCaller()}.\nIs a recursion endless?`);
       if (isTrap(error))
         this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
       throw error;
@@ -223,14 +223,15 @@ class GoGuest implements Guest, GoProcess {
     this.#exports.resume();
   }
 
-  #abortUnsupported(problem: string, advice: string): never {
-    this.system.abortUnsupported(this.#describeAbort(problem, advice));
+  /** @param target - the address or the path, in UTF-8 */
+  #reportUnsupported(verb: string, target: Uint8Array): void {
+    const action = `${verb} ${JSON.stringify(new TextDecoder().decode(target))}${this.#describeCaller()}`;
+    this.system.reportUnsupported(action, "Build the program with go build, and run it with --bin.");
   }
 
-  #describeAbort(problem: string, advice: string): string {
+  #describeCaller(): string {
     const source = findAuthorFrame(this.listOwnFrames())?.location;
-    const place = source === undefined ? "" : ` at ${source.file}:${source.line}`;
-    return `${problem}${place}.\n${advice}`;
+    return source === undefined ? "" : ` at ${source.file}:${source.line}`;
   }
 
   #createRuntimeImports(): GoImports {
@@ -320,15 +321,11 @@ class GoGuest implements Guest, GoProcess {
         this.system.writeStderr(this.#stderrDecoder.decode(buffer));
         return buffer.length;
       case HOST_CALLS.startProcess:
-        return this.#abortUnsupported(
-          `started the program ${JSON.stringify(new TextDecoder().decode(buffer))}`,
-          "Virtual time has no child processes. Build the program with go build, and run it with --bin.",
-        );
+        this.#reportUnsupported("starts the program", buffer);
+        return 0;
       case HOST_CALLS.dial:
-        return this.#abortUnsupported(
-          `opened a socket to ${JSON.stringify(new TextDecoder().decode(buffer))}`,
-          "Virtual time has no sockets. Build the program with go build, and run it with --bin.",
-        );
+        this.#reportUnsupported("opens a socket to", buffer);
+        return 0;
       default:
         return 0;
     }

@@ -12,9 +12,9 @@ export const HOST_CALLS = {
   writeStderr: 2,
   /** Returns the event for which the program was resumed. */
   getEvent: 3,
-  /** The program tries to connect to the address in the buffer. Does not return. */
+  /** The program tries to connect to the address in the buffer, and will get an error. */
   dial: 4,
-  /** The program tries to start the executable in the buffer. Does not return. */
+  /** The program tries to start the executable in the buffer, and will get an error. */
   startProcess: 5,
 } as const;
 

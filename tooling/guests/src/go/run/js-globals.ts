@@ -5,7 +5,12 @@
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
-import type { FileStatus, OpenFlags, SeekOrigin } from "../../host/process-files.ts";
+import {
+  type FileStatus,
+  type OpenFlags,
+  type SeekOrigin,
+  STANDARD_STREAMS,
+} from "../../host/process-files.ts";
 
 /** Linux's values. Go asks for them, so any distinct bits would do. */
 const OPEN_FLAGS = {
@@ -93,6 +98,8 @@ function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): ob
   return {
     constants: { ...OPEN_FLAGS },
     open: withCallback((path: string, flags: number, permissions: number) => {
+      const stream = STANDARD_STREAMS.get(path);
+      if (stream !== undefined) return stream;
       if (flags & OPEN_FLAGS.O_DIRECTORY && files.stat(path).kind !== "directory") {
         throw new DiskError("ENOTDIR", path);
       }

@@ -11,6 +11,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import { milliseconds, type Random, type Scheduled } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import type { ProcessSystem } from "./process-system.ts";
+import { UnsupportedError } from "./unsupported.ts";
 
 /**
  * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
@@ -168,9 +169,10 @@ export class EventLoop {
   #crash(error: unknown, code: number): void {
     const stack: unknown = Object(error).stack;
     try {
+      if (error instanceof UnsupportedError) this.#system.abortUnsupported(error.problem);
       this.#system.writeStderr(`${typeof stack === "string" ? stack : `Uncaught ${inspect(error)}`}\n`);
-    } catch (writeError) {
-      if (!(writeError instanceof RunAborted)) throw writeError;
+    } catch (abort) {
+      if (!(abort instanceof RunAborted)) throw abort;
     }
     this.#terminate(code);
   }

@@ -2,7 +2,7 @@
  * Runs a program that was written for Node as a guest.
  *
  * Each process gets its own global scope and its own instances of the program's modules. Everything in Node's API
- * that involves time, chance or the outside world is simulated, or else ends the run with an explanation.
+ * that involves time, chance or the outside world is simulated, or else throws an error that says why.
  *
  * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
  */
@@ -19,7 +19,7 @@ import { Realm } from "./realm.ts";
 import { acceptRealmValues, isThreadError } from "./shared-types.ts";
 import { SourceLocator } from "./source-locator.ts";
 import { StandardStreams } from "./standard-streams.ts";
-import { Unsupported } from "./unsupported.ts";
+import { Unsupported, UnsupportedError } from "./unsupported.ts";
 
 /** An error's stack has at most as many frames as in Node. */
 const MAX_PRINTED_FRAMES = 10;
@@ -38,7 +38,8 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   Error.prepareStackTrace = (error, sites) => {
     const ownFrames = locator.formatFrames(sites);
     // An error of the simulator or of a workload keeps its frames.
-    const isForeign = ownFrames.length === 0 && isThreadError(error) && !(error instanceof DiskError);
+    const isForProgram = error instanceof DiskError || error instanceof UnsupportedError;
+    const isForeign = ownFrames.length === 0 && isThreadError(error) && !isForProgram;
     const frames = isForeign ? sites : ownFrames.slice(0, MAX_PRINTED_FRAMES);
     return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
   };
@@ -65,10 +66,7 @@ class JavaScriptGuest implements Guest {
     const streams = new StandardStreams(system, locator);
     const loop = new EventLoop(system, () => streams.isReading);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
-    const unsupported = new Unsupported(system, () => {
-      const caller = locator.locateCaller();
-      return caller === undefined ? "" : ` at ${caller.file}:${caller.line}`;
-    });
+    const unsupported = new Unsupported(system, () => locator.describeCaller());
     const { packageFolders } = program;
     const parts: ProcessParts = {
       system,

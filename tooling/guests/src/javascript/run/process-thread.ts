@@ -94,6 +94,10 @@ class RemoteSystem implements ProcessSystem {
     this.#call({ kind: "exit", code });
   }
 
+  reportUnsupported(action: string, advice: string): void {
+    this.#call({ kind: "reportUnsupported", action, advice });
+  }
+
   abortRun(problem: string): never {
     this.#call({ kind: "abortRun", text: problem });
     throw new RunAborted(problem);

@@ -76,7 +76,7 @@ export class Realm {
       AbortSignal: createAbortSignal(timers),
       queueMicrotask: (task: () => void) => queueMicrotask(() => loop.guard(task)),
       structuredClone: (value: unknown) => this.#clone(value),
-      fetch: unsupported.createFunction("fetch", REASONS.network),
+      fetch: unsupported.createAsyncFunction("fetch", REASONS.network),
       WebSocket: unsupported.createFunction("WebSocket", REASONS.network),
       MessageChannel: unsupported.createFunction("MessageChannel", REASONS.background),
       BroadcastChannel: unsupported.createFunction("BroadcastChannel", REASONS.background),

@@ -95,10 +95,14 @@ export class SourceLocator {
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
 
-  /** Returns the author's innermost line on the stack. */
-  locateCaller(): SourceLocation | undefined {
-    const frame = this.#captureFrames().find(({ module }) => !module.isDependency);
-    return frame === undefined ? undefined : toLocation(frame);
+  /** Names the innermost line on the stack and, if that is a dependency's, the author's: " at a.js:3, from b.js:1". */
+  describeCaller(): string {
+    const frames = this.#captureFrames();
+    const [innermost] = frames;
+    if (innermost === undefined) return "";
+    const own = frames.find(({ module }) => !module.isDependency);
+    const origin = own === undefined || own === innermost ? "" : `, from ${formatLine(own)}`;
+    return ` at ${formatLine(innermost)}${origin}`;
   }
 
   /** Formats the program's frames of a stack. Those of Node and the simulator differ between machines. */
@@ -152,6 +156,11 @@ function isAwaiting(site: NodeJS.CallSite): boolean {
 
 function toLocation({ module, site }: Frame): SourceLocation {
   return { file: module.userPath, line: site.getLineNumber() ?? 1 };
+}
+
+function formatLine(frame: Frame): string {
+  const { file, line } = toLocation(frame);
+  return `${file}:${line}`;
 }
 
 function captureCallSites(): readonly NodeJS.CallSite[] {

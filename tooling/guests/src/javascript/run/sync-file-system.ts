@@ -2,7 +2,12 @@
 import { constants } from "node:fs";
 import { posix } from "node:path";
 import { DiskError } from "../../host/memory-disk.ts";
-import type { FileStatus, OpenFlags, ProcessFiles } from "../../host/process-files.ts";
+import {
+  type FileStatus,
+  type OpenFlags,
+  type ProcessFiles,
+  STANDARD_STREAMS,
+} from "../../host/process-files.ts";
 import type { ProcessParts } from "./process.ts";
 
 export type Path = string | Buffer | URL;
@@ -20,12 +25,6 @@ interface Range {
   readonly length?: number;
   readonly position?: number | bigint | null;
 }
-
-const STANDARD_STREAMS: ReadonlyMap<string, number> = new Map([
-  ["/dev/stdin", 0],
-  ["/dev/stdout", 1],
-  ["/dev/stderr", 2],
-]);
 
 const READ_CHUNK_BYTES = 65_536;
 
@@ -53,6 +52,7 @@ export class SyncFileSystem {
     if (descriptor !== 0) return this.#files.read(descriptor, bytes, position);
     const count = this.#parts.streams.read(bytes);
     if (count > 0 || bytes.length === 0) return count;
+    // A program that could catch an error here would take it for EAGAIN, and try again for ever.
     return this.#parts.unsupported.abort(
       "a blocking read of stdin",
       "a program can block only if its source shows it, as in fs.readSync(0, …)",
@@ -147,7 +147,7 @@ export class SyncFileSystem {
     options?: { readonly withFileTypes?: boolean; readonly recursive?: boolean },
   ): unknown[] {
     if (options?.recursive === true)
-      this.#parts.unsupported.abort("a recursive fs.readdir", "it is not simulated");
+      this.#parts.unsupported.refuse("a recursive fs.readdir", "it is not simulated");
     const parentPath = toText(path);
     const names = this.#files.readdir(parentPath);
     if (options?.withFileTypes !== true) return names;

@@ -36,6 +36,7 @@ export type SystemCall =
   | { readonly kind: "cancelTimer"; readonly id: number }
   | { readonly kind: "writeStdout"; readonly text: string; readonly source: SourceLocation | undefined }
   | { readonly kind: "writeStderr" | "abortRun" | "abortUnsupported"; readonly text: string }
+  | { readonly kind: "reportUnsupported"; readonly action: string; readonly advice: string }
   | { readonly kind: "exit"; readonly code: number }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
 
@@ -113,6 +114,8 @@ export class ThreadedGuest implements Guest {
       case "abortRun":
       case "abortUnsupported":
         return system[call.kind](call.text);
+      case "reportUnsupported":
+        return system.reportUnsupported(call.action, call.advice);
       case "exit":
         return system.exit(call.code);
       case "files":

@@ -1,6 +1,7 @@
 /**
  * Stand-ins for the APIs that cannot work in virtual time. Importing one is harmless, because libraries often
- * import more than they use. Calling it ends the run.
+ * import more than they use. Calling it throws an error, because they also probe for what they can do without. If
+ * nobody catches that error, it ends the run.
  */
 import type { ProcessSystem } from "./process-system.ts";
 import { requireReal } from "./real-modules.ts";
@@ -14,6 +15,19 @@ export const REASONS = {
 
 type Reason = (typeof REASONS)[keyof typeof REASONS];
 
+const ADVICE = "To run the program as a process, in real time, use --bin instead of --module.";
+
+export class UnsupportedError extends Error {
+  readonly code = "ENOSYS";
+  /** Why the run ends if the error is not caught, for `abortUnsupported`. */
+  readonly problem: string;
+
+  constructor(api: string, place: string, reason: string) {
+    super(`${api} cannot work in virtual time: ${reason}`);
+    this.problem = `uses ${api}${place}, which cannot work in virtual time: ${reason}.\n${ADVICE}`;
+  }
+}
+
 export class Unsupported {
   readonly #system: ProcessSystem;
   readonly #describeCaller: () => string;
@@ -25,23 +39,30 @@ export class Unsupported {
   }
 
   abort(api: string, reason: string): never {
-    return this.#system.abortUnsupported(
-      `uses ${api}${this.#describeCaller()}, which cannot work in virtual time: ${reason}.\n` +
-        "To run the program as a process, in real time, use --bin instead of --module.",
-    );
+    return this.#system.abortUnsupported(new UnsupportedError(api, this.#describeCaller(), reason).problem);
+  }
+
+  refuse(api: string, reason: string): never {
+    const place = this.#describeCaller();
+    this.#system.reportUnsupported(`uses ${api}${place}`, ADVICE);
+    throw new UnsupportedError(api, place, reason);
   }
 
   /** The result can also be constructed and extended, as a class. */
   createFunction(api: string, reason: Reason): () => never {
-    const abort = (): never => this.abort(api, reason);
+    const refuse = (): never => this.refuse(api, reason);
     return function unsupported(): never {
-      return abort();
+      return refuse();
     };
+  }
+
+  createAsyncFunction(api: string, reason: Reason): () => Promise<never> {
+    return async () => this.refuse(api, reason);
   }
 
   /** Returns an object of which no property can be read. */
   createObject(name: string, reason: Reason): object {
-    return new Proxy({}, { get: (_, key) => this.abort(`${name}.${String(key)}`, reason) });
+    return new Proxy({}, { get: (_, key) => this.refuse(`${name}.${String(key)}`, reason) });
   }
 
   /** Returns `supported`, with a stand-in for every other function that the real module exports. */
@@ -52,7 +73,10 @@ export class Unsupported {
       if (enumerable !== true) continue;
       // A property with a getter has no value here. It is a function or a class that Node loads lazily.
       const isConstant = value !== undefined && typeof value !== "function";
-      Reflect.set(exports, key, isConstant ? value : this.createFunction(`${name}.${key}`, reason));
+      const isAsync = name.endsWith("/promises") && /^[a-z]/.test(key);
+      const api = `${name}.${key}`;
+      const standIn = isAsync ? this.createAsyncFunction(api, reason) : this.createFunction(api, reason);
+      Reflect.set(exports, key, isConstant ? value : standIn);
     }
     return Object.assign(exports, supported);
   }
