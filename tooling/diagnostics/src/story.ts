@@ -21,7 +21,7 @@ export type Story = {
   readonly headline: string;
   /** The cause and the advice, in at most 40 words. Empty if none is known or needed. */
   readonly because: string;
-  /** At most 12 steps, in chronological order. */
+  /** In chronological order. At most 12 steps, unless `tellWholeRun` has replaced them. */
   readonly steps: readonly StoryStep[];
   /** Verbatim evidence, such as a node's output or the JSON of a message. */
   readonly quotes?: readonly string[];
@@ -42,7 +42,7 @@ export type Story = {
 };
 
 /** A line of evidence. `repeats` names a view that has the same, so that a report with that view can omit it. */
-export type Quote = Phrase & { readonly repeats?: "code" | "linearization" };
+export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "run" };
 
 /** A further case of a finding. */
 export type StoryCase = {

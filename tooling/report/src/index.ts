@@ -3,4 +3,4 @@
 export { listStepMessages } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
-export { buildPageData } from "./summary/build-page-data.ts";
+export { buildPageData, buildShrunkPage } from "./summary/build-page-data.ts";

@@ -29,6 +29,16 @@ export type PageData = {
   readonly debug: CommandHint | null;
   /** The program's source, and what its handlers executed. Only a whole program in virtual time has it. */
   readonly code?: RunCode;
+  /** A smaller run with the failure of the first finding. */
+  readonly shrunk?: ShrunkPage;
+};
+
+export type ShrunkPage = {
+  /** For example "Shrunk to 2 nodes and 4 operations". */
+  readonly caption: string;
+  readonly data: PageData;
+  /** The lines of its trace. */
+  readonly trace: string;
 };
 
 /** The page's heading, and a sentence or two below it. */

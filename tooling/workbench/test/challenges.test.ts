@@ -132,6 +132,7 @@ it("reports a row whose node exits as crashed, and as the node's fault", async (
     sharedArguments,
     programArgs: ["exit"],
     seed: 1,
+    shrinksFailures: true,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: false },
     storesPasses: false,
     isOfficialOnly: false,

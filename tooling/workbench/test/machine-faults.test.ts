@@ -26,11 +26,9 @@ async function reduceToScript(again: string, variant: string, directory: string)
   const options = parseTestArguments(splitShellWords(again), [variant]);
   const subject = await resolveSubject(options.subject, directory);
   const found = await runTest(createBuiltInTest(subject, options, options.seed ?? 0));
-  const trials = new Trials(
-    (outcome) => showsSameFailure(found.outcome, outcome),
-    found,
-    Number.POSITIVE_INFINITY,
-  );
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, {
+    ms: Number.POSITIVE_INFINITY,
+  });
   const shrunk = await simplify(found, trials);
   return ["test", ...toTestArguments(shrunk.options), "--seed", String(shrunk.seed)];
 }

@@ -24,7 +24,10 @@ async function prepare(args: readonly string[], lines: readonly string[], fails:
   const subject = await resolveSubject(options.subject, process.cwd());
   const found = await runTest(createBuiltInTest(subject, options, 1));
   expect(fails(getRun(found.outcome))).toBe(true);
-  return { found, trials: new Trials((outcome) => fails(getRun(outcome)), found, Number.POSITIVE_INFINITY) };
+  return {
+    found,
+    trials: new Trials((outcome) => fails(getRun(outcome)), found, { ms: Number.POSITIVE_INFINITY }),
+  };
 }
 
 /** Returns a letter for each message between nodes: x if it was lost, and o otherwise. */

@@ -188,7 +188,7 @@ function completeCase(run: Run, { headline, steps = [], key }: FindingCase): Com
 }
 
 /** Adds the sentence, and the source line that sent the message if the trace has it. */
-function renderStep(run: Run, step: Step): StoryStep {
+export function renderStep(run: Run, step: Step): StoryStep {
   const rendered = { ...step, sentence: render(step.phrase) };
   const isReply = step.role === "answer" && step.operation !== undefined;
   const messageId = step.message ?? (isReply ? run.operationEvents.get(step.operation)?.reply : undefined);

@@ -1,5 +1,5 @@
 /** Selects and orders the steps of a story. */
-import { Journal, type Run } from "@gossip-glomers/history";
+import { findDisturbance, Journal, type Run } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
@@ -40,11 +40,34 @@ function findPosition(run: Run, { message, operation }: Step): number {
   return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
 }
 
+/** Says of each message whether it was repeated, held back or late. The steps must be sorted. */
+export function annotateArrivals(run: Run, steps: readonly Step[]): readonly Step[] {
+  return steps.map(
+    (step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)),
+  );
+}
+
+/**
+ * Appends to the step of a message that it was repeated or held back, and how old it was when it arrived.
+ * Returns undefined if it was neither.
+ */
+function annotateAge(run: Run, step: Step): Step | undefined {
+  const message = step.message === undefined ? undefined : run.messages.get(step.message);
+  const disturbance = message && findDisturbance(run, message);
+  if (message === undefined || disturbance === undefined) return undefined;
+  const { kind, receivedAt: at } = disturbance;
+  if (at === null || step.arrives === undefined) return undefined;
+  const late = { step: step.phrase, at, age: at - message.at };
+  return kind === "repeated"
+    ? { ...step, phrase: phrase("step-delivered-twice", { ...late, firstAt: step.arrives }) }
+    : { ...step, phrase: phrase("step-held-back", late) };
+}
+
 /**
  * Steps are sorted by send time, which suggests that each message arrives before the next step. This adds a
  * note where that is false: the receiver acts first, or a later message overtakes.
  */
-export function annotateLateArrival(step: Step, later: readonly Step[]): Step {
+function annotateLateArrival(step: Step, later: readonly Step[]): Step {
   const { to, arrives } = step;
   if (to === undefined || arrives === undefined) return step;
   // A request is the client's act, although its step names the node.

@@ -10,18 +10,18 @@
  * 5. all other late and repeated messages of a script.
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Quote, Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { annotateLateArrival, selectSteps, sortSteps } from "./arrange.ts";
+import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { quoteHandlers } from "./handler-steps.ts";
 import { findStoryFaults } from "./story-faults.ts";
-import { annotateAge, removeRepeatsOfGroups } from "./touched-messages.ts";
+import { removeRepeatsOfGroups } from "./touched-messages.ts";
 
 export interface CompletedStory {
   /** In order, and with a root cause marked. */
   readonly steps: readonly Step[];
   /** Say what the steps cannot: that a call may belong to another request, and which faults have no step. */
-  readonly quotes: readonly Phrase[];
+  readonly quotes: readonly Quote[];
 }
 
 /** @param key the key that the story is about; messages about other keys are not added */
@@ -31,10 +31,9 @@ export function completeStory(run: Run, ownSteps: readonly Step[], key?: string)
   const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
   const selected = selectSteps([...ownSteps, ...failures, ...context]);
   const sorted = sortSteps(run, [...selected, ...faults.drawArrivals(selected)]);
-  const steps = markRootCause(
-    sorted.map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, sorted.slice(index + 1))),
-  );
-  return { steps, quotes: [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)] };
+  const steps = markRootCause(annotateArrivals(run, sorted));
+  const omissions = [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)];
+  return { steps, quotes: omissions.map((quote) => ({ ...quote, repeats: "run" })) };
 }
 
 /** Without a message to blame, the wrong reply itself is marked. */

@@ -33,22 +33,6 @@ export interface Span {
   readonly to: Nanoseconds;
 }
 
-/**
- * Appends to the step of a message that it was repeated or held back, and how old it was when it arrived.
- * Returns undefined if it was neither.
- */
-export function annotateAge(run: Run, step: Step): Step | undefined {
-  const message = step.message === undefined ? undefined : run.messages.get(step.message);
-  const disturbance = message && findDisturbance(run, message);
-  if (message === undefined || disturbance === undefined) return undefined;
-  const { kind, receivedAt: at } = disturbance;
-  if (at === null || step.arrives === undefined) return undefined;
-  const late = { step: step.phrase, at, age: at - message.at };
-  return kind === "repeated"
-    ? { ...step, phrase: phrase("step-delivered-twice", { ...late, firstAt: step.arrives }) }
-    : { ...step, phrase: phrase("step-held-back", late) };
-}
-
 export function isScripted({ kind, startedBy }: Fault): boolean {
   return kind === "links" || startedBy?.isScripted === true;
 }

@@ -37,6 +37,16 @@ interface LateArrival extends InnerStep {
   readonly age: Nanoseconds;
 }
 
+interface RepeatedStep extends InnerStep {
+  readonly count: number;
+  readonly until: Nanoseconds;
+  readonly hasOtherValues: boolean;
+}
+
+interface AnsweredStep extends InnerStep {
+  readonly reply: Phrase;
+}
+
 interface TouchedMessages {
   readonly kind: Disturbance["kind"];
   readonly groups: readonly TouchedGroup[];
@@ -156,6 +166,13 @@ export const STEP_WORDING = {
     p: InnerStep & { to: string; reason: DropReason | null },
     renderer: Renderer,
   ): string => `${renderer.phrase(p.step)}, but ${formatNonDelivery(p.reason, p.to)}`,
+
+  // A whole run
+  "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
+  "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}; ${p.count} more${p.hasOtherValues ? " with other values" : ""} until ${formatTime(p.until)}`,
+  "detail-whole-run": "These are all the messages between the setup and the failure.",
 
   // Calls to key-value services
   "step-service-read": (p: ServiceAccess): string => `${p.node} asks ${p.service} for ${formatServiceKey(p)}`,

@@ -32,6 +32,7 @@ import type { Headline, PageData } from "../page-data.ts";
 import type { LoadedTrace } from "./embedded-trace.ts";
 import { CaseView } from "./finding/case-view.tsx";
 import { type Case, describeOmissions, listCases, selectCase } from "./finding/cases.ts";
+import { ShrunkCase } from "./finding/shrunk-case.tsx";
 import { PropagationDiagram } from "./propagation-diagram.tsx";
 import { RunExplorer } from "./run-explorer.tsx";
 import { type Selection, type SelectionHandler, toCase, toMissingValue, toSampleValue } from "./selection.ts";
@@ -97,6 +98,9 @@ export function Page(props: Props): JSX.Element {
         <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? null} />
         <h1>{headline}</h1>
         {because !== "" && <p class="because">{because}</p>}
+        {data.shrunk !== undefined && shownCase?.finding === 0 && shownCase.index === 0 && (
+          <ShrunkCase shrunk={data.shrunk} />
+        )}
         {shownCase !== null && (
           <CaseView
             shownCase={shownCase}

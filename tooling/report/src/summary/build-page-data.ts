@@ -1,5 +1,6 @@
 /** Builds the data of a run's page from the judged run. */
 import { latencies, quantiles } from "@gossip-glomers/checkers";
+import { preferWholeRun } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   gradeRun,
@@ -14,12 +15,21 @@ import {
   findPartitions,
   listCrashes,
   type Run,
+  type RunCode,
   summarizePartition,
   type TraceHeader,
+  traceHeaderLine,
+  traceLine,
 } from "@gossip-glomers/history";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, NS_PER_MS } from "../format.ts";
-import type { Metric, Metrics, NodeLog, PageData } from "../page-data.ts";
-import { countOperations, describeSettings, describeSuccess, REPLAY_NOTES } from "./run-summary.ts";
+import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
+import {
+  countOperations,
+  describeSettings,
+  describeShrunkRun,
+  describeSuccess,
+  REPLAY_NOTES,
+} from "./run-summary.ts";
 
 /** The page keeps only the end of an untimed log, which is where a node usually says what went wrong. */
 const MAX_LOG_LINES = 200;
@@ -49,13 +59,26 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     ),
     ...(run.isUntimed && { isUntimed: true }),
     // The copy evaluates the getters of a finding, so that it can be posted to another thread.
-    findings: findings.map((finding) => ({ ...finding })),
+    findings: preferWholeRun(run, findings).map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(header, results, run),
     logs: truncateLogs(judged.nodeLogs ?? new Map()),
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
+  };
+}
+
+/** The page shows only the first case of a shrunk run. */
+export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
+  const data = buildPageData(judged);
+  const findings = data.findings
+    .slice(0, 1)
+    .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
+  return {
+    caption: describeShrunkRun(judged),
+    data: { ...data, findings, ...(code !== null && { code }) },
+    trace: [traceHeaderLine(judged.header), ...judged.run.events.map(traceLine)].join("\n"),
   };
 }
 

@@ -1,4 +1,5 @@
 /** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
+import type { JudgedRun } from "@gossip-glomers/engine/data";
 import { lookupNumber, type Path, type TestOptions } from "@gossip-glomers/engine/data";
 import type { DatumRecord, TraceHeader } from "@gossip-glomers/history";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
@@ -164,4 +165,10 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
   // Round first, because 1.001 is printed as 1.
   const rounded = Number(formatSignificant(messagesPerOp, 3));
   return `, at ${pluralize(rounded, "message")} between nodes per operation`;
+}
+
+/** `Shrunk to 2 nodes and 4 operations` */
+export function describeShrunkRun({ header, results }: Pick<JudgedRun, "header" | "results">): string {
+  const operations = pluralize(countOperations(results).total, "operation");
+  return `Shrunk to ${pluralize(header.nodes.length, "node")} and ${operations}`;
 }

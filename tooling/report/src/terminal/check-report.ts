@@ -1,7 +1,7 @@
 /** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import type { Finding } from "@gossip-glomers/diagnostics";
+import { type Finding, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { CheckedRun, Difference } from "@gossip-glomers/engine/stored";
 import {
   type Datum,
@@ -76,7 +76,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
 
   return joinParagraphs([
     [...overload, renderVerdict(valid, summary, findings, style)],
-    ...renderEvidence(findings, style, checked.isTimed, listing).map((paragraph) => [paragraph]),
+    ...renderEvidence(preferWholeRun(checked.run, findings), style, checked.isTimed, listing).map((paragraph) => [paragraph]),
     renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),

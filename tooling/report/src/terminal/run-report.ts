@@ -6,7 +6,7 @@
  * is true.
  */
 
-import { render } from "@gossip-glomers/diagnostics";
+import { preferWholeRun, render } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
@@ -18,7 +18,7 @@ import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
-import { renderScreen } from "./screen.ts";
+import { renderScreen, type ShrunkRun } from "./screen.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { createStyle, DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
 import { countRows, joinParagraphs, renderCommand, renderField, wrapText } from "./text.ts";
@@ -61,6 +61,7 @@ export function hasBriefReport({ status, findings, interrupted }: RunResult): bo
 interface BriefReportOptions extends RunReportOptions {
   /** The command that prints the full report. */
   readonly checkCommand: string;
+  readonly shrunk?: ShrunkRun | null;
 }
 
 /** Like `renderRunReport`, but shows a failure on one screen. */
@@ -77,7 +78,8 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   const ending = joinParagraphs([fields, [renderClosingLine(judged, style.palette)]]);
 
   const lead = renderRunVerdict(judged, colours, style.columns);
-  const screen = renderScreen(judged, { lead, finding, code, reservedRows: countRows(ending) + 1 }, style);
+  const reservedRows = countRows(ending) + 1;
+  const screen = renderScreen(judged, { lead, finding, code, reservedRows, shrunk: options.shrunk }, style);
   return `${screen}\n\n${ending}`;
 }
 
@@ -104,7 +106,9 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
 
   const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
-  const evidence = renderEvidence(findings, style, true, code).map((paragraph) => [paragraph]);
+  const evidence = renderEvidence(preferWholeRun(run, findings), style, true, code).map((paragraph) => [
+    paragraph,
+  ]);
   return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
 

@@ -3,20 +3,28 @@
  * recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that
  * nobody answered always get a line. `glomers check` has the rest.
  */
-import type { Finding, Story } from "@gossip-glomers/diagnostics";
+import { type Finding, type Story, tellWholeRun } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { RunCode } from "@gossip-glomers/history";
+import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
+import { quoteSentence } from "./escape.ts";
 import { renderQuotes } from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
-import { countRows, joinParagraphs } from "./text.ts";
+import { countRows, joinParagraphs, wrapText } from "./text.ts";
 
 const SCREEN_ROWS = 30;
 
 /** A listing with fewer rows would not show a handler, so after a long story the screen grows instead. */
 const MIN_LISTING_ROWS = 6;
+
+/** A smaller run with the same failure. */
+export interface ShrunkRun {
+  readonly judged: JudgedRun;
+  readonly code: RunCode | null;
+}
 
 interface Screen {
   /** The status, the headline and the cause. */
@@ -25,13 +33,26 @@ interface Screen {
   readonly code: RunCode | null;
   /** The number of rows that the caller prints above and below. */
   readonly reservedRows: number;
+  /** Its story replaces that of the finding. */
+  readonly shrunk?: ShrunkRun | null | undefined;
 }
 
-export function renderScreen(
-  judged: Pick<JudgedRun, "run" | "valid" | "findings">,
-  { lead, finding: { story }, code, reservedRows }: Screen,
-  style: Style,
-): string {
+type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
+
+export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
+  const { shrunk, reservedRows } = screen;
+  const finding = shrunk?.judged.findings[0];
+  if (!shrunk || finding === undefined) return renderStory(judged, screen, style);
+  const { headline, because } = finding.story;
+  // A sentence that the lead has already is not said again.
+  const cause = because === screen.finding.story.because ? "" : because;
+  const caption = quoteSentence(`${describeShrunkRun(shrunk.judged)}: ${headline} ${cause}`.trim());
+  const lead = joinParagraphs([[screen.lead], wrapText(caption, style.columns)]);
+  return renderStory(shrunk.judged, { lead, finding, code: shrunk.code, reservedRows }, style);
+}
+
+function renderStory(judged: Judged, { lead, finding, code, reservedRows }: Screen, style: Style): string {
+  const { story } = tellWholeRun(judged.run, finding) ?? finding;
   const diagram = renderCompactDiagram(story.steps, style);
   // The blank line before the next paragraph counts, too.
   const countFreeRows = (text: string): number => SCREEN_ROWS - reservedRows - countRows(text) - 1;

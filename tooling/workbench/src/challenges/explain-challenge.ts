@@ -25,6 +25,7 @@ import {
   renderRunDetails,
   renderRunLocation,
   renderScreen,
+  type ShrunkRun,
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCommandColumns } from "../cli/command-layout.ts";
@@ -64,6 +65,7 @@ interface Failure {
   /** The run's folder, for display. */
   readonly store: string;
   readonly resolveLocation: ResolveLocation;
+  readonly shrunk: ShrunkRun | null;
 }
 
 /** Why a challenge has failed. A breach or a missed limit is no finding of its run. */
@@ -151,7 +153,7 @@ function renderBriefly(
   failure: StoredFailure,
   presentation: Presentation,
 ): string {
-  const { id, folder, store, page, basis } = failure;
+  const { id, folder, store, page, basis, shrunk } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
   const { finding } = reason;
   const headline = renderLead(
@@ -166,7 +168,8 @@ function renderBriefly(
   // Only the first finding has its code recorded.
   const code = finding === judged.findings[0] ? readCodeFile(folder) : null;
   const reservedRows = SURROUNDING_ROWS + (basis === "" ? 0 : countRows(wrap(basis, presentation)));
-  const screen = finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows }, style);
+  const screen =
+    finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
   if (presentation.isOwnProgram) return screen;
 
   const commandColumns = getCommandColumns(presentation);

@@ -25,10 +25,11 @@ import { writePage } from "../page/write-page.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { hasIdleCore } from "../run/machine-load.ts";
-import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE } from "../run/progress.ts";
+import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runTest, runTrial, withSourceLines } from "../run/run-test.ts";
 import { createBuiltInTest, type ResolvedSubject, type Test, vary } from "../run/test.ts";
+import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { detectFalseStart } from "../subject/wrong-guess.ts";
 import { type ChallengeResult, collectMetrics, EMPTY_RESULT, gradeResult } from "./challenge-result.ts";
@@ -53,6 +54,8 @@ export interface ChallengeTask {
   readonly presentation: Presentation;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
   readonly storesPasses: boolean;
+  /** Whether a failure without a proven cause is shrunk for its screen. */
+  readonly shrinksFailures: boolean;
   /** Makes only Maelstrom's own run: no hard runs, and no final phase. */
   readonly isOfficialOnly: boolean;
   /** Whether the official run may start beside the hard runs. */
@@ -136,9 +139,9 @@ export async function runChallenge(
   }
 
   /** In real time, nothing slow follows, and a busy machine may yet excuse the failure. */
-  function showHeadline({ outcome }: CompletedRun): void {
+  function showHeadline({ outcome }: CompletedRun, text = SEEKING_CAUSE): void {
     const known = isRealTime || !task.presentation.interactive ? null : renderEarlyHeadline(outcome);
-    if (known !== null) onProgress({ known, text: SEEKING_CAUSE });
+    if (known !== null) onProgress({ known, text });
   }
 
   async function reportFailure(
@@ -149,6 +152,10 @@ export async function runChallenge(
     racingRun: CompletedRun | null = null,
   ): Promise<ChallengeResult> {
     await saveCode(run, folder, signal);
+    const onStart = () => showHeadline(run, SHRINKING);
+    const shrunk = task.shrinksFailures
+      ? await shrinkForReport(run, folder, { signal, version, onStart })
+      : null;
     const store = displayPath(folder, directory);
     const grade = gradeResult(row, summary);
     const metrics = new Map(summary.metrics);
@@ -164,7 +171,7 @@ export async function runChallenge(
       store,
       resolveLocation,
     };
-    const { text, conclusion } = explainFailure(run, failure, task.presentation);
+    const { text, conclusion } = explainFailure(run, { ...failure, shrunk }, task.presentation);
     const result = describeFailedRun(run, failure, folder, directory);
     const isProven = breach !== null || isNodesFault(run.outcome);
     const falseStart = task.isGuess ? detectFalseStart(run.outcome) : null;

@@ -70,7 +70,7 @@ function createTask(
   { row, file, args, own }: RowProgram,
   { kind, seed, jobs, store, official, testArguments, verbose }: RunOptions,
   storesPasses: boolean,
-  { directory, output }: Context,
+  { directory, output, results }: Context,
 ): ChallengeTask {
   const subject = own?.subject ?? null;
   const name =
@@ -87,6 +87,7 @@ function createTask(
     presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: subject !== null },
     storesPasses,
     isRealTime: kind === "bin",
+    shrinksFailures: !verbose && results?.isJson !== true,
     isOfficialOnly: official,
     mayOverlap: jobs !== 1,
     isGuess: own?.origin === "guessed",

@@ -34,11 +34,12 @@ import { resultOptions, verboseOption } from "../result/options.ts";
 import { toTestResult } from "../result/result.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
-import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE } from "../run/progress.ts";
+import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
 import { runAndStore } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { noteIgnoredPreemption, type Test } from "../run/test.ts";
+import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { buildProgram } from "../subject/build-program.ts";
 import type { ChosenProgram } from "../subject/choose-program.ts";
@@ -169,6 +170,10 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const { subject, options, seed } = test;
   const root = resolve(directory, options.store);
   const argv = withoutOptions(context.argv, [verboseOption]);
+  function showHeadline({ outcome }: CompletedRun, activity: string): void {
+    const headline = output.interactive ? renderEarlyHeadline(outcome) : null;
+    if (headline !== null) output.status(`${headline}\n${activity}`);
+  }
   const config = {
     signal: interruption.signal,
     again: buildRepeatCommand(argv, context.programArgs, seed, getCliName()),
@@ -186,18 +191,18 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
       interruption.releaseSignals();
       return searchProgress(output);
     },
-    onJudged({ outcome }: CompletedRun) {
-      const headline = output.interactive ? renderEarlyHeadline(outcome) : null;
-      if (headline !== null) output.status(`${headline}\n${SEEKING_CAUSE}`);
-    },
+    onJudged: (judged: CompletedRun) => showHeadline(judged, SEEKING_CAUSE),
   };
   const storeConfig = { root, version, onCreated: watch?.claimRun };
   const run = await runAndStore(test, config, storeConfig).finally(() => interruption.reclaimSignals());
   await saveCode(run, run.folder, interruption.signal);
+  const surroundings = { signal: interruption.signal, version, onStart: () => showHeadline(run, SHRINKING) };
+  const showsScreen = !verbose && context.results?.isJson !== true;
+  const shrunk = showsScreen ? await shrinkForReport(run, run.folder, surroundings) : null;
   output.status(null);
   const isBrief = !verbose && (run.outcome.kind === "crashed" || hasBriefReport(run.outcome.judged));
   const timeNote = await chooseTimeNote(run, isBrief, context);
-  printRun(run, run.folder, context, { isBrief, timeNote });
+  printRun(run, run.folder, context, { isBrief, timeNote, shrunk });
   const name = `${run.options.workload}, seed ${run.seed}`;
   context.results?.add(() => toTestResult(name, describeRun(run, run.folder, directory)));
   const note = warnOfLargeStore(root, options.store);

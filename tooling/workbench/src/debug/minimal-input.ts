@@ -115,10 +115,15 @@ async function findMinimalFailure(
 
   // The final reads are skipped at first, and included only if the failure needs them.
   for (const endsEarly of [true, false]) {
-    const trials = new Trials((outcome) => findSame(outcome) !== undefined, test, SEARCH_BUDGET_MS, {
-      signal,
-      endsEarly,
-    });
+    const trials = new Trials(
+      (outcome) => findSame(outcome) !== undefined,
+      test,
+      { ms: SEARCH_BUDGET_MS },
+      {
+        signal,
+        endsEarly,
+      },
+    );
     const failing = await trials.tryCandidate({ options: start, seed });
     if (failing === null) continue;
     const { outcome } = await removeOperations(failing, trials);

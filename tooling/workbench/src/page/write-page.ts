@@ -1,18 +1,21 @@
 /** Writes the HTML report of a run into the run's folder. */
 
-import { renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
-import { printTrace } from "@gossip-glomers/engine/stored";
-import { isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
-import { buildPageData } from "@gossip-glomers/report";
+import { printTrace, readJudgedRun } from "@gossip-glomers/engine/stored";
+import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
+import { buildPageData, buildShrunkPage, type PageData } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { readCodeFile } from "../code/code-file.ts";
 import { debugCommandFor } from "../debug/blame.ts";
 import { toBrowserUrl } from "./browser.ts";
 
 export const PAGE_FILE = "page.html";
+
+/** The folder, within that of a run, of a smaller run with the same failure. */
+export const SHRUNK_FOLDER = "shrunk";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
@@ -21,7 +24,11 @@ const MAX_TRACE_BYTES = 150_000_000;
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
-  const data = { ...buildPageData(judged, debugCommand), ...(code !== null && { code }) };
+  const data = {
+    ...buildPageData(judged, debugCommand),
+    ...(code !== null && { code }),
+    ...loadShrunkRun(runPath),
+  };
   return renderPage(data, loadGzippedTrace(runPath, judged));
 }
 
@@ -39,6 +46,17 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
     return toBrowserUrl(path);
   } catch {
     return null;
+  }
+}
+
+function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
+  const folder = join(runPath, SHRUNK_FOLDER);
+  if (!existsSync(folder)) return {};
+  try {
+    return { shrunk: buildShrunkPage(readJudgedRun(folder, disk), readCodeFile(folder)) };
+  } catch {
+    // The original run keeps its page, whatever has happened to this one.
+    return {};
   }
 }
 

@@ -6,6 +6,7 @@ import {
   renderCrash,
   renderRunLocation,
   renderRunReport,
+  type ShrunkRun,
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import { getCommandColumns } from "../cli/command-layout.ts";
@@ -20,13 +21,14 @@ interface PrintOptions {
   /** Shows a failure on one screen. */
   readonly isBrief?: boolean;
   readonly timeNote?: string | null;
+  readonly shrunk?: ShrunkRun | null;
 }
 
 export function printRun(
   { outcome, again, machineLoad }: CompletedRun,
   folder: string,
   { output, directory }: Pick<Context, "output" | "directory">,
-  { isBrief = false, timeNote = null }: PrintOptions = {},
+  { isBrief = false, timeNote = null, shrunk = null }: PrintOptions = {},
 ): void {
   const store = displayPath(folder, directory);
   const code = readCodeFile(folder);
@@ -43,7 +45,9 @@ export function printRun(
   const options = { store, colours, columns, commandColumns, page, debugCommand, code, timeNote };
   const checkCommand = buildCheckCommand(store);
   output.print(
-    isBrief ? renderBriefReport(judged, { ...options, checkCommand }) : renderRunReport(judged, options),
+    isBrief
+      ? renderBriefReport(judged, { ...options, checkCommand, shrunk })
+      : renderRunReport(judged, options),
   );
 }
 

@@ -14,6 +14,8 @@ const BAR_WIDTH = 20;
 /** The progress of a failed run in virtual time, between its verdict and its report. */
 export const SEEKING_CAUSE = "looking for the cause…";
 
+export const SHRINKING = "shrinking the run…";
+
 type ProgressOutput = Pick<Output, "interactive" | "status" | "print">;
 
 /**

@@ -48,9 +48,14 @@ export async function shrinkAndReport(
   const { output, directory, version } = context;
   const { signal } = context.interruption;
   const searchMs = found.subject.kind === "bin" ? budgetMs * REAL_TIME_SEARCH_FRACTION : budgetMs;
-  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, searchMs, {
-    signal,
-  });
+  const trials = new Trials(
+    (outcome) => showsSameFailure(found.outcome, outcome),
+    found,
+    { ms: searchMs },
+    {
+      signal,
+    },
+  );
   const { run: smallest, failures } = await shrink(found, trials);
   const shrunk = await withExperiments(await withSourceLines(smallest, { signal }), signal);
   const { outcome, again } = shrunk;

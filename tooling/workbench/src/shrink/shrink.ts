@@ -10,7 +10,7 @@ import type { CompletedRun } from "../run/run-test.ts";
 import type { TestCase } from "../run/test.ts";
 import { getScript, withoutFinalPhase } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
-import { listSimplifications, simplify } from "./simplify.ts";
+import { listSimplifications, type SizeTest, simplify } from "./simplify.ts";
 import { isWithinSize, measureRun } from "./size.ts";
 import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
@@ -30,17 +30,26 @@ interface ShrinkResult {
   readonly failures: number | null;
 }
 
-/** Returns the smallest run found with the same cause. It has no more nodes, operations or faults than the original. */
-export async function shrink(found: CompletedRun, trials: Trials): Promise<ShrinkResult> {
+/**
+ * Returns the smallest run found with the same cause. It has no more nodes, operations or faults than the original.
+ *
+ * @param isSmallEnough - spares other seeds and other starting points, which take most of the time
+ */
+export async function shrink(
+  found: CompletedRun,
+  trials: Trials,
+  isSmallEnough: SizeTest = () => false,
+): Promise<ShrinkResult> {
   if (!trials.isDeterministic) {
     const finalists = await listSimplifications(found, trials);
     return (await pickReliableRun(finalists, trials)) ?? { run: found, failures: null };
   }
   const limit = measureRun(getRun(found.outcome), found.options);
-  let smallest = await simplify(found, trials, limit);
+  let smallest = await simplify(found, trials, limit, isSmallEnough);
   // A random run would lose the scenario that the user wrote.
   if (getScript(found.options).operations.length > 0) return { run: smallest, failures: null };
-  if (countParts(smallest) <= TRIVIAL_PART_COUNT) return { run: smallest, failures: null };
+  if (isSmallEnough(smallest) || countParts(smallest) <= TRIVIAL_PART_COUNT)
+    return { run: smallest, failures: null };
 
   const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
   // A bug that happened to show in the final reads may show in a smaller run without them.
@@ -49,7 +58,8 @@ export async function shrink(found: CompletedRun, trials: Trials): Promise<Shrin
   for (const start of starts) {
     let count = 0;
     for await (const run of findSmallFailures(start, trials)) {
-      const small = await simplify(run, trials, limit);
+      const small = await simplify(run, trials, limit, isSmallEnough);
+      if (isWithinSize(small, limit) && isSmallEnough(small)) return { run: small, failures: null };
       if (isWithinSize(small, limit) && totalSize(small) < totalSize(smallest)) smallest = small;
       if (++count === MAX_STARTING_RUNS) break;
     }

@@ -11,7 +11,7 @@
  * 4. Keep only the operations that the report cites. If that works, all later trials are cheap.
  * 5. Remove and merge faults, and remove operations and nodes, on a pinned network if it is still random
  *    (pin-network.ts).
- * 6. Round the times.
+ * 6. Round the times, and make the values distinct (distinct-values.ts).
  * 7. Narrow the delays and repeats to the messages that matter (narrow-faults.ts).
  *
  * A node draws its random numbers in turn, so with one request less, another node may win an election, and the
@@ -31,6 +31,7 @@ import {
   withoutFinalPhase,
   withScript,
 } from "./changes.ts";
+import { withDistinctValues } from "./distinct-values.ts";
 import {
   cutTime,
   type Edit,
@@ -63,8 +64,13 @@ const WARM_UP_SECONDS = 1;
 /** With this many seeds, a given node of three wins an election at least once in nine cases of ten. */
 const SEEDS_PER_EDIT = 6;
 
-/** Other seeds can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
+/** Removals can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
+const MAX_REMOVAL_FRACTION = 0.85;
+
+/** Other seeds stop earlier, which leaves some of the budget to other starting points. */
 const MAX_RESEEDING_FRACTION = 0.7;
+
+export type SizeTest = (run: CompletedRun) => boolean;
 
 /**
  * Returns the simplest run found in virtual time, which may be `found`.
@@ -75,6 +81,7 @@ export async function simplify(
   found: CompletedRun,
   trials: Trials,
   limit: RunSize = measureRun(getRun(found.outcome), found.options),
+  isSmallEnough: SizeTest = () => false,
 ): Promise<CompletedRun> {
   const search = new Search(found, trials);
   await search.applyFirst(listFirstCuts(found));
@@ -82,11 +89,16 @@ export async function simplify(
   if (!(await convertToScript(search))) return unscripted;
   await search.applyEach(listNetworkEdits());
   await search.applyFirst(listWitnessEdits(search.best));
-  await reduceWithPinnedNetwork(search, limit);
-  await search.repeatUntilMinimal(listReductions);
-  await trials.runUntil(MAX_RESEEDING_FRACTION, () =>
-    search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
-  );
+  await trials.runUntil(MAX_REMOVAL_FRACTION, async () => {
+    await reduceWithPinnedNetwork(search, limit);
+    await search.repeatUntilMinimal(listReductions);
+  });
+  if (!isSmallEnough(search.best)) {
+    await trials.runUntil(MAX_RESEEDING_FRACTION, () =>
+      search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
+    );
+  }
+  await search.applyFirst([withDistinctValues]);
   await search.applyFirst(listTimeCuts(search.best));
   // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
   if (hasRandomNetwork(search.best.options)) {

@@ -1,15 +1,28 @@
 /**
- * Runs the shrinker's candidates within a time budget, and tests whether they still show the original
+ * Runs the shrinker's candidates within a budget, and tests whether they still show the original
  * failure.
  */
 
 import { availableParallelism } from "node:os";
+import { setImmediate } from "node:timers/promises";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { type CompletedRun, type RunControls, runTrial } from "../run/run-test.ts";
 import { type Test, type TestCase, vary } from "../run/test.ts";
 
 /** Runs in real time mostly wait, so many share a core. */
 const REAL_TIME_RUNS_PER_CORE = 12;
+
+// Captured at load time, because events are counted within the handlers of nodes, where the global throws.
+const readClock = performance.now.bind(performance);
+
+/** Starting a node takes about as long as this many events. */
+const EVENTS_PER_NODE = 100;
+
+/** With a number of events, the search is the same on every machine, and the time is only a backstop. */
+interface Budget {
+  readonly ms: number;
+  readonly events?: number;
+}
 
 /** Whether the outcome of a candidate shows the failure that is being shrunk. */
 type FailureTest = (candidate: RunOutcome) => boolean;
@@ -18,8 +31,9 @@ export class Trials {
   readonly #original: Test;
   readonly #controls: RunControls;
   readonly #showsFailure: FailureTest;
-  readonly #start = performance.now();
-  readonly #budgetMs: number;
+  readonly #start = readClock();
+  readonly #budget: Budget;
+  #eventCount = 0;
   /** The fraction of the budget at which the current step must stop. */
   #deadlineFraction = 1;
   /** The number of runs so far. */
@@ -27,12 +41,12 @@ export class Trials {
   /** Whether a step of the search wanted to go on when its time had run out. */
   hasRunOutOfTime = false;
 
-  /** @param budgetMs - after this time, `tryCandidate` rejects every candidate without running it */
-  constructor(showsFailure: FailureTest, original: Test, budgetMs: number, controls: RunControls = {}) {
+  /** @param budget - once it is used up, `tryCandidate` rejects every candidate without running it */
+  constructor(showsFailure: FailureTest, original: Test, budget: Budget, controls: RunControls = {}) {
     this.#original = vary(original, {});
     this.#controls = controls;
     this.#showsFailure = showsFailure;
-    this.#budgetMs = budgetMs;
+    this.#budget = budget;
   }
 
   /** Whether the same candidate always gives the same run. */
@@ -51,12 +65,16 @@ export class Trials {
 
   /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfTime`. */
   mustStop(): boolean {
-    const isOverdue = this.budgetUsed > this.#deadlineFraction;
+    const isOverdue = this.#isOverdue;
     if (isOverdue) this.hasRunOutOfTime = true;
     return this.isInterrupted || isOverdue;
   }
 
-  /** Runs a step of the search, and stops it once a fraction of the budget has elapsed. */
+  get #isOverdue(): boolean {
+    return this.budgetUsed > this.#deadlineFraction || readClock() - this.#start > this.#budget.ms;
+  }
+
+  /** Runs a step of the search, and stops it once a fraction of the budget is used up. */
   async runUntil(fraction: number, step: () => Promise<void>): Promise<void> {
     this.#deadlineFraction = fraction;
     try {
@@ -66,9 +84,10 @@ export class Trials {
     }
   }
 
-  /** The fraction of the budget that has elapsed. */
+  /** The fraction of the budget that is used up. */
   get budgetUsed(): number {
-    return (performance.now() - this.#start) / this.#budgetMs;
+    const { ms, events } = this.#budget;
+    return events === undefined ? (readClock() - this.#start) / ms : this.#eventCount / events;
   }
 
   /**
@@ -79,8 +98,8 @@ export class Trials {
   }
 
   /**
-   * Runs copies concurrently and returns those that fail. Ignores the budget, so a last result can be
-   * confirmed.
+   * Runs copies concurrently and returns those that fail. In real time it ignores the budget, so a last result can
+   * be confirmed.
    */
   async repeat(candidate: TestCase, times: number): Promise<readonly CompletedRun[]> {
     const runs = await Promise.all(Array.from({ length: times }, () => this.#run(candidate)));
@@ -90,7 +109,37 @@ export class Trials {
   async #run(candidate: TestCase): Promise<CompletedRun | null> {
     if (this.isInterrupted) return null;
     this.count += 1;
-    const result = await runTrial(vary(this.#original, candidate), this.#controls);
-    return this.#showsFailure(result.outcome) ? result : null;
+    const test = vary(this.#original, candidate);
+    const result = await (this.isDeterministic
+      ? this.#runWithinBudget(test)
+      : runTrial(test, this.#controls));
+    return result !== null && this.#showsFailure(result.outcome) ? result : null;
+  }
+
+  /** A single candidate may cost more than the whole budget, if its nodes flood each other. Then it is abandoned. */
+  async #runWithinBudget(test: Test): Promise<CompletedRun | null> {
+    this.#eventCount += EVENTS_PER_NODE * test.options.nodes.length;
+    const overrun = new AbortController();
+    const signal = AbortSignal.any(
+      [overrun.signal, this.#controls.signal].filter((each) => each !== undefined),
+    );
+    const write = (): void => {
+      // How many events follow the abort depends on the machine, so they do not count.
+      if (signal.aborted) return;
+      this.#eventCount += 1;
+      if (this.mustStop()) overrun.abort();
+    };
+    const beforeJudging = async () => {
+      // One turn of the event loop delivers any signal that has arrived.
+      await setImmediate();
+      signal.throwIfAborted();
+      return { aborted: () => this.mustStop() };
+    };
+    try {
+      return await runTrial(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
+    } catch (error) {
+      if (signal.aborted) return null;
+      throw error;
+    }
   }
 }

@@ -25,7 +25,8 @@ export function useArrowKeys(
       const isWithin = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
       const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
-      const isUnclaimed = target === document.body && !scrolls;
+      // A page with a shrunk run has two stories, and a key moves only one.
+      const isUnclaimed = target === document.body && !scrolls && !event.defaultPrevented;
       if (!isWithin && !isUnclaimed) return;
       event.preventDefault();
       onMove(delta);

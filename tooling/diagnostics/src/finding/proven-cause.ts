@@ -1,0 +1,11 @@
+import type { Finding } from "../finding.ts";
+import { getTraits } from "./traits.ts";
+
+/** Whether the trace proves why a finding's first case happened. Otherwise its story has only the symptom. */
+export function hasProvenCause(finding: Finding): boolean {
+  const { kind, signature, story } = finding;
+  if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
+  if (story.steps.some(({ isGuilty, isWrong }) => isGuilty === true && isWrong !== true)) return true;
+  // The signature of an invariant is its name, which says what went wrong but not why.
+  return signature !== undefined && kind !== "broken-invariant";
+}

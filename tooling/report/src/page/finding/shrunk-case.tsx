@@ -1,0 +1,40 @@
+/** Shows the story of a shrunk run, above that of the original. */
+import { parseTrace, runOfEvents } from "@gossip-glomers/history";
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { ShrunkPage } from "../../page-data.ts";
+import { CaseView } from "./case-view.tsx";
+import { listCases } from "./cases.ts";
+
+/** The timeline and the lists below belong to the original run, so nothing here links to them. */
+const ignore = (): void => {};
+
+export function ShrunkCase({
+  shrunk: { caption, data, trace },
+}: {
+  readonly shrunk: ShrunkPage;
+}): JSX.Element {
+  const run = useMemo(() => runOfEvents(parseTrace(trace).events), [trace]);
+  const [shownCase] = useMemo(() => listCases(data, null), [data]);
+  return (
+    <div id="shrunk">
+      <h2>{caption}</h2>
+      <p class="lead">
+        {shownCase?.headline} {shownCase?.because}
+      </p>
+      {shownCase !== undefined && (
+        <CaseView
+          shownCase={shownCase}
+          omissions={null}
+          data={data}
+          run={run}
+          onShowCase={ignore}
+          onShowSpan={ignore}
+          onStepHover={undefined}
+          onStepSelect={ignore}
+        />
+      )}
+      <h2>In the original run</h2>
+    </div>
+  );
+}

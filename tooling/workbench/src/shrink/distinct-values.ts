@@ -1,0 +1,56 @@
+/**
+ * Gives the operations of a script values that a reader can follow. The generators count from 0 for each key, so a
+ * small run is full of zeros and ones, and an add of 0 that is lost looks like one that is not.
+ */
+import type { TestOptions } from "@gossip-glomers/engine";
+import { type Datum, isVector, toName } from "@gossip-glomers/history";
+import type { ScriptedOperation } from "@gossip-glomers/simulator";
+import { getScript } from "./changes.ts";
+
+/** Written values are multiples of this, so that they do not look like keys, offsets or terms. */
+const VALUE_STEP = 10;
+
+/** Deltas are powers of two, so that a sum says which adds it has. More would be hard to read. */
+const MAX_DELTAS = 12;
+
+const WRITING_MICRO_OPS: ReadonlySet<unknown> = new Set(["w", "append", "send"]);
+
+/** @param owner - a value with the same owner, such as a key, is the same value */
+type Rename = (value: number, owner: Datum) => number;
+
+/** Changes nothing if the values are distinct and not zero already, or if a workload file defines their meaning. */
+export function withDistinctValues(options: TestOptions): TestOptions {
+  const { faults, operations } = getScript(options);
+  const isCounter = options.workload.endsWith("counter");
+  if (options.workloadFile !== null || (isCounter && operations.length > MAX_DELTAS)) return options;
+  const indices = new Map<string, number>();
+  const oldValues: number[] = [];
+  const rename: Rename = (value, owner) => {
+    const name = `${owner} ${value}`;
+    const index = indices.get(name) ?? oldValues.push(value) - 1;
+    indices.set(name, index);
+    if (!isCounter) return VALUE_STEP * (index + 1);
+    return value < 0 ? -(2 ** index) : 2 ** index;
+  };
+  const renamed = operations.map((operation, index) => ({
+    ...operation,
+    value: renameValues(operation, index, rename),
+  }));
+  const areDistinct = new Set([0, ...oldValues]).size > oldValues.length;
+  return areDistinct ? options : { ...options, script: { faults, operations: renamed } };
+}
+
+function renameValues({ f, value }: ScriptedOperation, index: number, rename: Rename): Datum {
+  if (typeof value === "number") return rename(value, index);
+  if (!isVector(value)) return value;
+  const renameIn = (key: Datum, written: Datum): Datum => {
+    if (isVector(written)) return written.map((each) => renameIn(key, each));
+    return typeof written === "number" ? rename(written, key) : written;
+  };
+  const [key = null, argument = null] = value;
+  if (f === "write" || f === "cas") return [key, renameIn(key, argument)];
+  return value.map((microOp) => {
+    const [name = null, target = null, written = null] = isVector(microOp) ? microOp : [];
+    return WRITING_MICRO_OPS.has(toName(name)) ? [name, target, renameIn(target, written)] : microOp;
+  });
+}

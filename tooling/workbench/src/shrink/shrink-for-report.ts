@@ -1,0 +1,70 @@
+/**
+ * Shrinks a failure without a proven cause for a few seconds, so that its report can show a whole run.
+ *
+ * The budget is an amount of work, so a seed gives the same report on every machine.
+ */
+import { renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { isUnexplained, tellWholeRun } from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
+import type { ShrunkRun } from "@gossip-glomers/report/terminal";
+import { muteNodeConsole } from "@gossip-glomers/simulator/node";
+import { readCodeFile } from "../code/code-file.ts";
+import { saveCode } from "../code/save-code.ts";
+import { SHRUNK_FOLDER } from "../page/write-page.ts";
+import { withExperiments } from "../run/experiments.ts";
+import { storeRun } from "../run/run-and-store.ts";
+import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
+import { showsSameFailure } from "./same-failure.ts";
+import { shrink } from "./shrink.ts";
+import { Trials } from "./trials.ts";
+
+/** The work takes a few seconds. The time ends it only on a machine that is many times slower. */
+const BUDGET = { events: 100_000, ms: 30_000 };
+
+interface Surroundings {
+  readonly signal: AbortSignal;
+  readonly version: string;
+  /** Is called if there is anything to wait for. */
+  readonly onStart: () => void;
+}
+
+/**
+ * Stores the small run within the folder of the original, so that `store/latest` stays as it is. Returns null if the
+ * failure needs no small run, or if none was found.
+ */
+export async function shrinkForReport(
+  found: CompletedRun,
+  folder: string,
+  { signal, version, onStart }: Surroundings,
+): Promise<ShrunkRun | null> {
+  if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found.outcome)) return null;
+  onStart();
+  // Whoever debugs with `console.log` has seen the output of the run that failed.
+  const unmute = muteNodeConsole();
+  const small = await shrinkUntilItFits(found, signal).finally(unmute);
+  if (small?.outcome.kind !== "judged" || signal.aborted) return null;
+
+  const shrunkFolder = join(folder, SHRUNK_FOLDER);
+  const root = `${shrunkFolder}.new`;
+  renameSync(storeRun(small, { root, version }), shrunkFolder);
+  rmSync(root, { recursive: true });
+  await saveCode(small, shrunkFolder, signal);
+  return { judged: small.outcome.judged, code: readCodeFile(shrunkFolder) };
+}
+
+async function shrinkUntilItFits(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, { signal });
+  const fits = ({ outcome }: CompletedRun): boolean => !needsSmallRun(outcome);
+  const { run } = await shrink(found, trials, fits);
+  if (!fits(run) || signal.aborted) return null;
+  return withExperiments(await withSourceLines(run, { signal }), signal);
+}
+
+/** A smaller run may prove the cause that the original did not, and then need not fit. */
+function needsSmallRun(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
+  const { run, findings } = outcome.judged;
+  const [first] = findings;
+  return first !== undefined && isUnexplained(first) && tellWholeRun(run, first) === null;
+}
