@@ -105,6 +105,15 @@ test("a delay is narrowed to the one message that must be late", async () => {
   expect(getScript(search.best.options).faults).toMatchObject([{ from: 4.5e9, to: 5.5e9 }]);
 });
 
+test("a candidate that overruns a budget of work is abandoned, and no other follows it", async () => {
+  const { found } = await prepare(SEND_ONCE, BROADCASTS, () => true);
+  const trials = new Trials(() => true, found, { ms: Number.POSITIVE_INFINITY, events: 250 });
+  expect(await trials.tryCandidate(found)).toBeNull();
+  expect(await trials.tryCandidate(found)).toBeNull();
+  expect(trials.count).toBe(1);
+  expect(trials.budgetUsed).toBe(251 / 250);
+});
+
 test("the search goes on after one step has used up its part of the budget", async () => {
   const { found, trials } = await prepare(SEND_ONCE, BROADCASTS, () => true);
   vi.spyOn(trials, "budgetUsed", "get").mockReturnValue(0.8);

@@ -13,6 +13,7 @@ import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import type { FindingKind } from "./kinds.ts";
+import { namesCause } from "./proven-cause.ts";
 import type { OwnTraits } from "./traits.ts";
 
 /** The explanation of one anomaly. */
@@ -80,7 +81,7 @@ export function buildFindings(
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
   const storyBecause = appendAdviceIfItFits(because, advice);
 
-  const { steps, quotes: stepQuotes } = completeCase(run, first);
+  const { steps, quotes: stepQuotes } = completeCase(run, kind, first);
   const quotes = [...ownQuotes, ...stepQuotes];
   const node = findNode(run, first);
   const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
@@ -98,7 +99,7 @@ export function buildFindings(
       steps: steps.map((step) => renderStep(run, step)),
       ...(quotes.length === 0 ? {} : { quotes: quotes.map((quote) => render(quote)) }),
       ...(failedAt.length === 0 ? {} : { failedAt }),
-      others: lazyCases.slice(1).map((getCase) => buildStoryCase(run, getCase)),
+      others: lazyCases.slice(1).map((getCase) => buildStoryCase(run, kind, getCase)),
       count: otherCount + 1,
       phrases: { headline, because: storyBecause, quotes },
     },
@@ -156,7 +157,7 @@ function evaluateCase(source: FindingCase | LazyCase): FindingCase {
 }
 
 /** Every field is a getter, so that a further case is explained only if somebody reads it. */
-function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
+function buildStoryCase(run: Run, kind: FindingKind, getCase: LazyCase): StoryCase {
   return {
     get label() {
       return render(getLabel(getCase()));
@@ -168,7 +169,7 @@ function buildStoryCase(run: Run, getCase: LazyCase): StoryCase {
       return render(getCase().because ?? []);
     },
     get steps() {
-      return completeCase(run, getCase()).steps.map((step) => renderStep(run, step));
+      return completeCase(run, kind, getCase()).steps.map((step) => renderStep(run, step));
     },
     get phrases() {
       const { headline, because = [] } = getCase();
@@ -181,10 +182,15 @@ function getLabel({ label, headline }: FindingCase): Phrase {
   return label ?? headline;
 }
 
-function completeCase(run: Run, { headline, steps = [], key }: FindingCase): CompletedStory {
+function completeCase(
+  run: Run,
+  kind: FindingKind,
+  { headline, steps = [], key, signature }: FindingCase,
+): CompletedStory {
   const { params }: { readonly params: unknown } = headline;
   const named = typeof params === "object" && params !== null && "key" in params ? params.key : undefined;
-  return completeStory(run, steps, key ?? (typeof named === "string" ? named : undefined));
+  const hasCause = namesCause(kind, signature);
+  return completeStory(run, steps, { key: key ?? (typeof named === "string" ? named : undefined), hasCause });
 }
 
 /** Adds the sentence, and the source line that sent the message if the trace has it. */

@@ -1,4 +1,5 @@
 import type { Finding } from "../finding.ts";
+import type { FindingKind } from "./kinds.ts";
 import { getTraits } from "./traits.ts";
 
 /** Whether the trace proves why a finding's first case happened. Otherwise its story has only the symptom. */
@@ -6,6 +7,10 @@ export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
   if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
   if (story.steps.some(({ isGuilty, isWrong }) => isGuilty === true && isWrong !== true)) return true;
-  // The signature of an invariant is its name, which says what went wrong but not why.
+  return namesCause(kind, signature);
+}
+
+/** The signature of an invariant is its name, which says what went wrong but not why. */
+export function namesCause(kind: FindingKind, signature: string | undefined): boolean {
   return signature !== undefined && kind !== "broken-invariant";
 }

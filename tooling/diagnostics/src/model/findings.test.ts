@@ -146,7 +146,11 @@ describe("a history that contradicts a model", () => {
     run.reply(other, { type: "get_ok" }, { type: "ok", value: "" });
     const story = run.explain()[0]?.story;
     expect(story?.steps.map(({ role }) => role)).toEqual(["request", "told", "lost", "answer"]);
-    expect(story?.phrases.quotes).toContainEqual({ id: "detail-other-requests", params: { node: "n0" } });
+    expect(story?.phrases.quotes).toContainEqual({
+      id: "detail-other-requests",
+      params: { node: "n0" },
+      repeats: "run",
+    });
   });
 
   describe("with an update that failed definitely", () => {

@@ -1,13 +1,143 @@
+/**
+ * Finds the messages that may have led to a wrong reply: its causal past (Lamport, "Time, Clocks, and the Ordering of
+ * Events in a Distributed System", 1978). It needs no knowledge of the protocol, and no second run.
+ *
+ * In a long run that is nearly every message. So the past is restricted to the story's values or its key, one message
+ * stands for each series, and the search goes backwards breadth-first, so that the nearest come first.
+ */
 import {
   bodyField,
   findDisturbance,
+  groupBy,
+  isBetweenNodes,
   isService,
   Journal,
   printExactJson,
   type Run,
   type SendEvent,
+  type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
+import { mayCarry } from "../evidence/carriers.ts";
+import { fingerprintFields } from "../evidence/message-body.ts";
+import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import type { Step } from "../story.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
+
+/** A page has a hundred stories, and a node may have received a hundred thousand messages. */
+const MAX_SEARCHED_INPUTS = 500;
+
+/** A moment in the life of a node. */
+interface Moment {
+  readonly node: string;
+  readonly position: TracePosition;
+}
+
+/** A write of the story, at the moment when its node received it. */
+interface Write extends Moment {
+  readonly values: ReturnType<typeof valuesWrittenBy>;
+}
+
+interface Subject {
+  readonly writes: readonly Write[];
+  readonly key: string | undefined;
+}
+
+/**
+ * Yields the past of the wrong reply, and of the messages between nodes that the story cites. A message that was lost
+ * on its way counts, too, because its absence may be the mistake.
+ *
+ * @param key the clients' key that the story is about
+ */
+export function* walkCausalPast(run: Run, steps: readonly Step[], key?: string): Generator<SendEvent> {
+  const journal = Journal.of(run);
+  const toMoment = (message: SendEvent): Moment => ({
+    node: message.src,
+    position: journal.sendPosition(message),
+  });
+  const findMessage = (id: number | undefined) => (id === undefined ? undefined : run.messages.get(id));
+  const cited = steps.flatMap(({ message }) => findMessage(message) ?? []).filter(isBetweenNodes);
+  const queue = cited.map(toMoment);
+  const wrong = steps.find(({ isWrong }) => isWrong);
+  if (wrong?.node !== undefined) {
+    const reply = findMessage(wrong.message);
+    queue.unshift(
+      reply?.src === wrong.node
+        ? toMoment(reply)
+        : { node: wrong.node, position: journal.positionAt(wrong.at) },
+    );
+  }
+
+  const subject = { writes: listWrites(run, steps), key };
+  const startCount = queue.length;
+  const seenSeries = new Set(cited.map((message) => nameSeries(run, message)));
+  const seenContents = new Set<string>();
+  // The loop also visits the moments that it appends.
+  for (const [index, moment] of queue.entries()) {
+    const isStart = index < startCount;
+    const recent = listInputs(run, moment, subject);
+    // A node that has heard nothing since the writes answers from what it heard before them.
+    const inputs = isStart && recent.length === 0 ? listInputs(run, moment, { writes: [], key }) : recent;
+    for (const message of inputs) {
+      const series = nameSeries(run, message);
+      const content = `${typeOf(message)} ${fingerprintFields(message)}`;
+      // Equal votes from two nodes both matter. Further back, equal messages only show that gossip has converged.
+      if (seenSeries.has(series) || (!isStart && seenContents.has(content))) continue;
+      seenSeries.add(series);
+      seenContents.add(content);
+      queue.push(toMoment(message));
+      yield message;
+    }
+  }
+}
+
+function listWrites(run: Run, steps: readonly Step[]): readonly Write[] {
+  const writes: Write[] = [];
+  for (const { role, operation } of steps) {
+    const event = operation === undefined ? undefined : run.operationEvents.get(operation);
+    if (role !== "request" || event?.node === undefined || event.request === undefined) continue;
+    const values = valuesWrittenBy(event.op);
+    const position = Journal.of(run).arrivalPosition({ id: event.request });
+    if (values.length > 0) writes.push({ node: event.node, position, values });
+  }
+  return writes;
+}
+
+/**
+ * Returns the first messages that may have brought a node the story's writes, or else the last that it received.
+ * Those that a fault held back or repeated come first.
+ */
+function listInputs(run: Run, moment: Moment, { writes, key }: Subject): readonly SendEvent[] {
+  const carriers = writes.flatMap((write) => findCarrier(run, write, moment, key) ?? []);
+  const since = writes.length === 0 ? 0 : Math.min(...writes.map(({ position }) => position));
+  const received = Journal.of(run)
+    .deliveriesBetween(moment.node, since, moment.position)
+    .slice(-MAX_SEARCHED_INPUTS)
+    .map(({ message }) => message)
+    .filter(isBetweenNodes);
+  const series = groupBy(received.reverse(), (message) => nameSeries(run, message));
+  const concernsKey = (message: SendEvent): boolean => key === undefined || mayCarry(message, key);
+  const latest = [...series.values()].flatMap((messages) => messages.find(concernsKey) ?? []);
+  const disturbed = latest.filter((message) => findDisturbance(run, message) !== undefined);
+  return [...disturbed, ...(carriers.length > 0 ? carriers : latest.filter(hasFields))];
+}
+
+/** Without a key, the payload may be a sum or a digest, so the writer's next message counts whatever it says. */
+function findCarrier(run: Run, write: Write, moment: Moment, key?: string): SendEvent | undefined {
+  if (write.node === moment.node) return undefined;
+  const mayCarryWrite = (message: SendEvent): boolean =>
+    key === undefined ||
+    write.values.some(([value, writtenKey]) => mayCarry(message, [value, writtenKey ?? null]));
+  return Journal.of(run)
+    .sentBetween(write.node, write.position, moment.position)
+    .filter(({ dest }) => dest === moment.node)
+    .slice(0, MAX_SEARCHED_INPUTS)
+    .find((message) => hasFields(message) && mayCarryWrite(message));
+}
+
+export function hasFields(message: SendEvent): boolean {
+  return excerptBody(message).fields.length > 0;
+}
 
 /** The messages of one type on one link that met the same fate form a series. A service has one for each key. */
 export function nameSeries(run: Run, message: SendEvent): string {

@@ -7,15 +7,18 @@
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
  * 3. the faults that touched any of these (story-faults.ts), and the messages that they touched;
  * 4. the handlers' other messages and calls;
- * 5. all other late and repeated messages of a script.
+ * 5. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
+ *
+ * A small run needs none of this, and is told in full (whole-run.ts).
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import type { Quote, Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
+import { walkCausalPast } from "./causal-past.ts";
 import { quoteHandlers } from "./handler-steps.ts";
+import { quotedStep } from "./quoted-steps.ts";
 import { findStoryFaults } from "./story-faults.ts";
-import { removeRepeatsOfGroups } from "./touched-messages.ts";
 
 export interface CompletedStory {
   /** In order, and with a root cause marked. */
@@ -24,16 +27,44 @@ export interface CompletedStory {
   readonly quotes: readonly Quote[];
 }
 
-/** @param key the key that the story is about; messages about other keys are not added */
-export function completeStory(run: Run, ownSteps: readonly Step[], key?: string): CompletedStory {
-  const { failures, others } = quoteHandlers(run, ownSteps, key);
+/** The past of a reply is long. Beside a proven cause, it only says where the node's data came from. */
+const MAX_PAST_STEPS = { withoutCause: 6, withCause: 2 };
+
+interface StorySubject {
+  /** The key that the story is about. Messages about other keys are not added. */
+  readonly key: string | undefined;
+  readonly hasCause: boolean;
+}
+
+export function completeStory(run: Run, ownSteps: readonly Step[], subject: StorySubject): CompletedStory {
+  const { failures, others } = quoteHandlers(run, ownSteps, subject.key);
+  const past = quoteCausalPast(run, ownSteps, [...failures, ...others], subject);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
-  const context = removeRepeatsOfGroups(run, [...faults.steps, ...others]);
-  const selected = selectSteps([...ownSteps, ...failures, ...context]);
-  const sorted = sortSteps(run, [...selected, ...faults.drawArrivals(selected)]);
+  const sorted = sortSteps(run, selectSteps([...ownSteps, ...failures, ...faults.steps, ...others, ...past]));
   const steps = markRootCause(annotateArrivals(run, sorted));
   const omissions = [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)];
   return { steps, quotes: omissions.map((quote) => ({ ...quote, repeats: "run" })) };
+}
+
+function quoteCausalPast(
+  run: Run,
+  ownSteps: readonly Step[],
+  handlerSteps: readonly Step[],
+  { key, hasCause }: StorySubject,
+): readonly Step[] {
+  const wrong = ownSteps.find(({ isWrong }) => isWrong);
+  // The steps of goroutines, and a step that is blamed, are a cause in themselves.
+  if (ownSteps.some(({ isGuilty, isWrong, visit }) => (isGuilty && !isWrong) || visit !== undefined))
+    return [];
+  const drawn = [...ownSteps, ...handlerSteps];
+  if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
+  const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
+  const past: Step[] = [];
+  for (const message of walkCausalPast(run, ownSteps, key)) {
+    if (past.length === limit || (hasCause && message.dest !== wrong?.node)) break;
+    past.push(quotedStep(run, message, key));
+  }
+  return past;
 }
 
 /** Without a message to blame, the wrong reply itself is marked. */

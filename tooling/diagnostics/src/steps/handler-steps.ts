@@ -9,9 +9,7 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
-  exchangeOf,
   groupBy,
-  isBetweenNodes,
   isService,
   Journal,
   type Operation,
@@ -26,7 +24,7 @@ import { containsError, fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Step } from "../story.ts";
-import { excerptBody } from "../wording/body-excerpt.ts";
+import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
 // A handler may retry a thousand times, so its last exchanges stand for all. The wrong reply gets the most.
@@ -68,13 +66,7 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
     exchanges.flatMap(listTellingMessages).map((message) => quotedStep(run, message, key));
   const rank = ({ request }: HandlerExchange) => (request.dest === wrong?.node ? 0 : 1);
   const failureSteps = quoteExchanges(failures.sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES));
-  const otherSteps = quoteExchanges(others);
-  const needsInputs = wrong !== undefined && !isExplained(wrong, [...steps, ...failureSteps, ...otherSteps]);
-  const inputs = needsInputs ? findInputs(run, wrong, operations, key) : [];
-  return {
-    failures: failureSteps,
-    others: [...otherSteps, ...inputs.map((message) => quotedStep(run, message, key))],
-  };
+  return { failures: failureSteps, others: quoteExchanges(others) };
 }
 
 /** Returns one event of each client's operation: its completion, if the story shows that. */
@@ -195,51 +187,4 @@ function listTellingMessages({ request, reply, outcome }: HandlerExchange): read
   if (outcome === "lost") return [request, reply];
   if (isService(request.dest)) return [reply];
   return outcome === "refused" || (outcome === "answered" && hasFields(reply)) ? [request, reply] : [request];
-}
-
-/** Whether another step is to blame for the wrong reply, or leads to its node. */
-function isExplained(wrong: Step, steps: readonly Step[]): boolean {
-  return steps.some(({ isGuilty, isWrong, to }) => (isGuilty && !isWrong) || to === wrong.node);
-}
-
-/**
- * Nodes that gossip on a timer send nothing from their handlers. So this finds the next message to the node with
- * the wrong reply from the node of each other operation, or else the last ones that it received.
- */
-function findInputs(
-  run: Run,
-  step: Step,
-  [wrong, ...others]: readonly Operation[],
-  key: string | undefined,
-): readonly SendEvent[] {
-  const { node, at } = step;
-  if (node === undefined || wrong === undefined) return [];
-  const journal = Journal.of(run);
-  const next: SendEvent[] = [];
-  for (const operation of others) {
-    const { request } = exchangeOf(run, operation.index);
-    if (request === undefined || request.dest === node) continue;
-    const input = journal
-      .sentBetween(request.dest, journal.arrivalPosition(request), journal.positionAt(at))
-      .filter((message) => message.dest === node && hasFields(message))
-      .filter((message) => key === undefined || carriesWrite(message, operation))
-      .find((message) => run.deliveries.has(message.id) || !wasRepaired(run, message, operation, step));
-    if (input !== undefined) next.push(input);
-  }
-  if (next.length > 0) return next.slice(0, MAX_OTHER_EXCHANGES);
-
-  const lastBySenderAndType = new Map<string, SendEvent>();
-  for (const { message } of journal.deliveriesBetween(node, 0, journal.positionAt(at) - 1)) {
-    if (isBetweenNodes(message)) lastBySenderAndType.set(`${message.src} ${typeOf(message)}`, message);
-  }
-  // Most messages about a key are for other clients, but one may be where the wrong result came from.
-  const maySupplyResult = (message: SendEvent) =>
-    key === undefined || (wrong.f === "read" && mayCarry(message, wrong.value));
-  return [...lastBySenderAndType.values()]
-    .filter((message) => hasFields(message) && maySupplyResult(message))
-    .slice(-MAX_OTHER_EXCHANGES);
-}
-
-function hasFields(message: SendEvent): boolean {
-  return excerptBody(message).fields.length > 0;
 }

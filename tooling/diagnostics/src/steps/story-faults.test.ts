@@ -54,6 +54,37 @@ test("a kill is drawn if it hit one of the story's nodes between its steps", () 
   expect(sentences?.slice(1, -1)).toEqual(["n1 is killed", "n1 starts again with an empty memory"]);
 });
 
+test("the kills in which nodes lost their memory are drawn, however many follow", () => {
+  const { sentences } = tell((run) => {
+    const first = run.send("n0", "n1", PING);
+    for (const node of ["n1", "n0", "n0", "n0", "n0", "n0"]) {
+      run.wait(1).kill(node);
+      run.start(node);
+    }
+    return [first, run.wait(1).send("n1", "n0", PING)];
+  });
+  expect(sentences?.slice(1, 3)).toEqual(["n1 is killed", "n0 is killed"]);
+});
+
+test("the votes behind two leaders are drawn, although the story cites only their heartbeats", () => {
+  const { sentences } = tell((run) => {
+    const elect = (leader: string): number => {
+      run.send("n1", leader, { type: "vote", term: 1 });
+      run.send("n1", leader, { type: "vote", term: 2 });
+      return run.wait(1).send(leader, "n1", { type: "heartbeat", term: 2 });
+    };
+    const heartbeats = [elect("n0"), elect("n2")];
+    run.send("n3", "n0", PING);
+    return heartbeats;
+  });
+  expect(sentences).toEqual([
+    'n1 sends n0 "vote": term 2',
+    'n0 sends n1 "heartbeat"',
+    'n1 sends n2 "vote": term 2',
+    'n2 sends n1 "heartbeat"',
+  ]);
+});
+
 test("a power loss that lost a write is drawn, although it was over before the story began", () => {
   const { sentences } = tell((run) => {
     const lost = [{ kind: "data", path: "/data/log", count: 1, isTorn: false }];
@@ -88,7 +119,7 @@ test("a stall is drawn by the straggler that arrived during the story, not by th
   expect(sentences?.[0]).toMatch(/^n2 sends n0 "vote"/);
 });
 
-test("of a long scripted delay, the message that made its receiver act is drawn, and the others are counted", () => {
+test("of a long scripted delay, the last message of each type is drawn, and the others are counted", () => {
   const { sentences, quotes } = tell((run) => {
     run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
     const types = [...Array.from({ length: 12 }, () => "status"), "vote"];
@@ -102,13 +133,14 @@ test("of a long scripted delay, the message that made its receiver act is drawn,
     return reactions;
   });
   expect(sentences).toEqual([
+    'n1 sends n0 "status", held back for 2 s, until 2.013 s',
     'n1 sends n0 "vote", held back for 2 s, until 2.014 s',
     'n0 sends n2 "elected"',
   ]);
-  expect(quotes).toEqual(['Also held back, up to 2 s old: 12 "status" n1→n0.']);
+  expect(quotes).toEqual(['Also held back, up to 2 s old: 11 "status" n1→n0.']);
 });
 
-test("every late arrival of a script is drawn with its age, and messages in flight are counted", () => {
+test("a delay is drawn by a message that has arrived, and not by one in flight", () => {
   const { sentences, quotes } = tell((run) => {
     run.nemesis("harm-links", [["n1", "n0", 2000, 1]]);
     const delayed = Array.from({ length: 30 }, () => run.wait(1).sendInFlight("n1", "n0", PING));
@@ -116,8 +148,8 @@ test("every late arrival of a script is drawn with its age, and messages in flig
     for (const id of delayed.slice(0, 5)) run.wait(1).deliver(id);
     return [run.send("n0", "n2", PING)];
   });
-  expect(sentences?.filter((sentence) => sentence.includes("held back for 2 s"))).toHaveLength(5);
-  expect(quotes).toEqual(['Also held back: 25 "ping" n1→n0.']);
+  expect(sentences?.filter((sentence) => sentence.includes("held back for 2 s"))).toHaveLength(1);
+  expect(quotes).toEqual(['Also held back, up to 2 s old: 29 "ping" n1→n0.']);
 });
 
 test.each([
@@ -143,7 +175,7 @@ test("a cut is drawn before a message that it drops in the same instant", () => 
   expect(sentences?.[0]).toBe("the network is cut: n0 | n1");
 });
 
-test("a thousand touched messages add three steps at most, and each is drawn or counted", () => {
+test("a thousand touched messages add six steps at most, and each is drawn or counted", () => {
   const { sentences, quotes } = tell((run) => {
     run.nemesis("harm-links", [["n1", "n0", 5, 2]]);
     for (let term = 0; term < 1000; term++) {
@@ -152,9 +184,9 @@ test("a thousand touched messages add three steps at most, and each is drawn or 
     }
     return [run.wait(2).send("n0", "n2", PING)];
   });
-  expect(sentences).toHaveLength(4);
+  expect(sentences).toHaveLength(7);
   expect(quotes).toEqual([
-    'Also repeated, up to 5 ms old: 99 "type7" n1→n0, 99 "type8" n1→n0, 99 "type9" n1→n0, 700 of other types.',
+    'Also repeated, up to 5 ms old: 99 "type4" n1→n0, 99 "type5" n1→n0, 99 "type6" n1→n0, 697 of other types.',
   ]);
 });
 

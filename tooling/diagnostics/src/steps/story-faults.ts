@@ -2,7 +2,7 @@
  * Adds the faults of a run to a story, whichever explanation chose its steps. In order of precedence:
  *
  * 1. the faults that touched one of its messages, such as the partition that dropped it;
- * 2. those that touched one of its nodes between its first and its last step;
+ * 2. those that touched one of its nodes between its first and its last step, each node's first kill before the others;
  * 3. the latest power loss in which one of its nodes lost writes, however long ago;
  * 4. those of a script. The shrinker keeps only faults that the failure needs.
  *
@@ -23,13 +23,7 @@ import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart } from "./fault-steps.ts";
-import {
-  drawLateArrivals,
-  drawTouchedMessages,
-  isScripted,
-  quoteTouchedMessages,
-  type Span,
-} from "./touched-messages.ts";
+import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
 
 /** A story that spans a long run may cross dozens of faults, which must not bury its own steps. */
 const MAX_ADDED_STEPS = 4;
@@ -38,15 +32,13 @@ const MAX_QUOTED_STEPS = 2;
 export interface StoryFaults {
   /** The steps to add. They fit beside the story's own. */
   readonly steps: readonly Step[];
-  /** Draws the other late and repeated messages of a script, if they fit beside the steps so far. */
-  readonly drawArrivals: (drawn: readonly Step[]) => readonly Step[];
   /** Names the faults, and the messages that they touched, which have no step in the finished story. */
   readonly quoteOmissions: (finished: readonly Step[]) => readonly Phrase[];
 }
 
 export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFaults {
   const own = selectSteps(ownSteps);
-  if (own.length === 0) return { steps: [], drawArrivals: () => [], quoteOmissions: () => [] };
+  if (own.length === 0) return { steps: [], quoteOmissions: () => [] };
   const span = {
     from: Math.min(...own.map(({ at }) => at)),
     to: Math.max(...own.map(({ at, arrives }) => arrives ?? at)),
@@ -67,7 +59,6 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   const drawnEnds = listNew(ends).slice(0, MAX_ADDED_STEPS - drawnStarts.length);
   return {
     steps: [...drawnStarts, ...touched, ...drawnEnds].slice(0, room),
-    drawArrivals: (drawn) => drawLateArrivals(run, faults, drawn, span),
     quoteOmissions: (finished) => [
       ...quoteUndrawn(newStarts.slice(drawnStarts.length)),
       ...quoteTouchedMessages(run, faults, finished, span),
@@ -93,9 +84,18 @@ function listRelevantFaults(
       (fault.lost?.length ?? 0) > 0,
   );
   const scripted = listFaults(run).filter((fault) => isScripted(fault) && fault.from <= span.to);
-  // The latest faults are the closest to the anomaly.
+  // A node loses what it has in memory at its first kill. Of the other faults, the latest are closest to the anomaly.
+  const firstKills = [...nodes].flatMap(
+    (node) => onNodes.find((fault) => fault.kind === "kill" && fault.node === node) ?? [],
+  );
   return [
-    ...new Set([...onMessages, ...onNodes.toReversed(), ...dataLosses.slice(-1), ...scripted.toReversed()]),
+    ...new Set([
+      ...onMessages,
+      ...firstKills,
+      ...onNodes.toReversed(),
+      ...dataLosses.slice(-1),
+      ...scripted.toReversed(),
+    ]),
   ];
 }
 

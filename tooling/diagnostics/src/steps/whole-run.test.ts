@@ -1,0 +1,67 @@
+import { checkCounter } from "@gossip-glomers/checkers";
+import { runOfEvents } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { tellWholeRun } from "./whole-run.ts";
+
+/** n0 and n1 add 1 and 2, tell each other, and then `between` runs. In the end n0 answers 7. */
+function tell(between: (run: RunBuilder) => void): readonly string[] | undefined {
+  const run = new RunBuilder();
+  run.reply(run.callAdd("n0", 1), { type: "add_ok" });
+  run.reply(run.callAdd("n1", 2), { type: "add_ok" });
+  run.send("n0", "n1", { type: "state", total: 1 });
+  run.send("n1", "n0", { type: "state", total: 2 });
+  between(run);
+  const read = run.wait(5000).call("n0", { type: "read" });
+  run.reply(read, { type: "read_ok", value: 7 }, { type: "ok", value: 7, final: true });
+  run.wait(1).send("n0", "n1", { type: "afterwards" });
+  const [finding] = run.diagnose(checkCounter);
+  if (finding === undefined) throw new Error("the run is valid");
+  return tellWholeRun(runOfEvents(run.events), finding)?.story.steps.map(({ sentence }) => sentence);
+}
+
+test("every operation and message up to the failure is drawn", () => {
+  expect(tell(() => {})).toMatchInlineSnapshot(`
+    [
+      "c0 asks n0 to add 1; n0 confirms it",
+      "c2 asks n1 to add 2; n1 confirms it",
+      "n0 sends n1 "state": total 1",
+      "n1 sends n0 "state": total 2",
+      "c4 asks n0 to read",
+      "n0 answers 7",
+    ]
+  `);
+});
+
+test("equal messages take one step, and a lost one is not counted among them", () => {
+  const sentences = tell((run) => {
+    for (let count = 0; count < 50; count++) run.wait(10).send("n0", "n1", { type: "state", total: 1 });
+    run.drop(run.sendInFlight("n0", "n1", { type: "state", total: 1 }));
+  });
+  expect(sentences?.filter((sentence) => sentence.startsWith("n0 sends"))).toMatchInlineSnapshot(`
+    [
+      "n0 sends n1 "state": total 1; 50 more until 0.502 s",
+      "n0 sends n1 "state": total 1, but the message is lost",
+    ]
+  `);
+});
+
+test("gossip whose values drift keeps its first values and its last", () => {
+  const sentences = tell((run) => {
+    for (let tick = 1; tick <= 50; tick++) run.wait(10).send("n0", "n1", { type: "clock", tick });
+  });
+  expect(sentences?.filter((sentence) => sentence.includes("clock"))).toMatchInlineSnapshot(`
+    [
+      "n0 sends n1 "clock": tick 1",
+      "n0 sends n1 "clock": tick 2; 47 more with other values until 0.492 s",
+      "n0 sends n1 "clock": tick 50",
+    ]
+  `);
+});
+
+test("a run that does not fit is not told in part", () => {
+  const sentences = tell((run) => {
+    for (let type = 0; type < 30; type++) run.send("n0", "n1", { type: `type${type}` });
+  });
+  expect(sentences).toBeUndefined();
+});
