@@ -64,6 +64,12 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
   };
 }
 
+/** `c4 writes 7`, for a view that shows the node in another way. */
+export function describeInvocation(run: Run, operation: Operation): Phrase {
+  const client = run.operationEvents.get(operation.index)?.client ?? `process ${operation.process}`;
+  return phrase("step-invokes", { client, request: describeRequest(findInvocation(run, operation), true) });
+}
+
 /** Kafka's `assign` happens inside the client. What a node receives is a `list_committed_offsets`. */
 function describeRequestOfAssign(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);

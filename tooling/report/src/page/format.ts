@@ -1,16 +1,15 @@
 /** Formats time axes, message bodies and operations for the page. */
+import { describeInvocation, render } from "@gossip-glomers/diagnostics";
 import {
   type ExactJson,
   type ExactRecord,
   isExactList,
   isExactRecord,
-  isRecord,
   type Nanoseconds,
-  printEdn,
   printExactJson,
   type Run,
 } from "@gossip-glomers/history";
-import { ticks } from "d3-array";
+import { tickStep, ticks } from "d3-array";
 import { NS_PER_SECOND, truncate } from "../format.ts";
 import { clamp } from "./geometry.ts";
 import type { Span } from "./timeline/span.ts";
@@ -28,7 +27,7 @@ const EPSILON = 1e-9;
 /** Returns about `count` round times within a span, and at least two. */
 export function computeTimeTicks({ from, to }: Span, count: number): readonly TimeTick[] {
   const seconds = ticks(from / NS_PER_SECOND, to / NS_PER_SECOND, Math.max(count, 2));
-  const step = (seconds[1] ?? 1) - (seconds[0] ?? 0);
+  const step = tickStep(from / NS_PER_SECOND, to / NS_PER_SECOND, Math.max(count, 2));
   const decimals = clamp(Math.ceil(-Math.log10(step) - EPSILON), 0, MAX_TICK_DECIMALS);
   return seconds.map((time) => ({ at: time * NS_PER_SECOND, label: time.toFixed(decimals) }));
 }
@@ -51,24 +50,10 @@ function formatFields(record: ExactRecord): readonly string[] {
   );
 }
 
-const OPERATION_VERBS: { readonly [f: string]: string } = {
-  broadcast: "gives",
-  add: "adds",
-  echo: "sends",
-  read: "reads",
-  write: "writes",
-};
+const MAX_LABEL_LENGTH = 40;
 
-const MAX_VALUE_LENGTH = 30;
-
-/** Labels an operation in a few words: `c12 gives 1`, `c5 reads`. */
+/** Labels an operation in the words of a story: `c12 sends 2 to key 0`, `c5 reads`. */
 export function labelOperation(run: Run, index: number): string {
-  const event = run.operationEvents.get(index);
-  if (event === undefined) return "";
-  const { op, client = `process ${op.process}` } = event;
-  const verb = OPERATION_VERBS[op.f] ?? op.f;
-  if (op.f === "read" || op.value === null) return `${client} ${verb}`;
-  // The value of a completed echo is the whole reply body.
-  const value = isRecord(op.value) ? (op.value.echo ?? op.value) : op.value;
-  return `${client} ${verb} ${truncate(printEdn(value), MAX_VALUE_LENGTH)}`;
+  const op = run.operationEvents.get(index)?.op;
+  return op === undefined ? "" : truncate(render(describeInvocation(run, op)), MAX_LABEL_LENGTH);
 }

@@ -51,7 +51,10 @@ interface Props {
 
 export function RunExplorer(props: Props): JSX.Element {
   const { data, run, ways, propagation, showsSuccess, selection, onSelect } = props;
-  const tracks = useMemo(() => buildTracks(run, data.nodes), [run, data.nodes]);
+  const tracks = useMemo(
+    () => buildTracks(run, data.nodes, data.partitions),
+    [run, data.nodes, data.partitions],
+  );
   const query = selection.follow ?? props.defaultQuery;
   const followed = useMemo(() => followValue(run, ways, query), [run, ways, query]);
   // The window comes from the URL, so it may lie outside the run.

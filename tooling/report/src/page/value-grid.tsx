@@ -62,9 +62,13 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
     <section ref={ref} id="values">
       <h2>Values by node</h2>
       <p class="lead">
-        One column per value, in the order in which clients sent them. <span class="bad">Red</span> means that
-        the node lacks it in the end ({values.filter(isMissingSomewhere).length} of {values.length} values).
-        Click one to see why.
+        One column per value, in the order in which clients sent them. In the end, some node lacks{" "}
+        {values.filter(isMissingSomewhere).length} of {values.length} values. Click one to see why.
+      </p>
+      <p class="legend">
+        <span class="origin">got it from a client</span>
+        <span class="present">got it from another node</span>
+        <span class="missing">lacks it</span>
       </p>
       <div
         class="values"

@@ -4,8 +4,8 @@ import type { FollowedValue } from "../follow.ts";
 import { cssFont } from "../font.ts";
 import { createSegment, type Segment } from "../geometry.ts";
 import type { Layout } from "./layout.ts";
-import type { Span } from "./span.ts";
 import type { Theme } from "./theme.ts";
+import type { TimeScale } from "./time-scale.ts";
 import type { Tracks } from "./tracks.ts";
 
 export type Context = CanvasRenderingContext2D;
@@ -13,7 +13,7 @@ export type Context = CanvasRenderingContext2D;
 export interface DrawState {
   readonly tracks: Tracks;
   readonly partitions: readonly Partition[];
-  readonly span: Span;
+  readonly span: TimeScale;
   readonly followed: FollowedValue | null;
   readonly theme: Theme;
   readonly layout: Layout;

@@ -38,7 +38,7 @@ const CROSS_RADIUS = 4;
 /** From this many visible operations on, they are shown only in the latency plot. */
 const OPERATION_DETAIL_LIMIT = 60;
 const OPERATION_BAR = { thickness: 2.5, minLength: 2 };
-const OPERATION_LABEL = { minPlotRight: 500, gap: 8, offset: 5, offsetBelowLane: 16, haloWidth: 4 };
+const OPERATION_LABEL = { minPlotRight: 500, gap: 8, offset: 5, offsetBelowLane: 16 };
 
 export function drawLanes(context: Context, state: DrawState): void {
   const { left, right, height } = state.layout;
@@ -123,7 +123,7 @@ function drawArrowHead(context: Context, line: Segment, colour: string): void {
   context.fill();
 }
 
-/** Draws each operation as a bar above its node's line, with a label unless that would overlap another. */
+/** Draws each operation as a bar above its node's line, with a label unless that would cover another or a message. */
 function drawOperations(context: Context, { tracks, span, theme, layout, labelOperation }: DrawState): void {
   const visible = tracks.operations.filter(
     (operation) => operation.lane !== null && overlaps(operation, span),
@@ -132,6 +132,7 @@ function drawOperations(context: Context, { tracks, span, theme, layout, labelOp
   context.textAlign = "left";
   context.font = LABEL_FONT;
   const hasLabels = layout.right >= OPERATION_LABEL.minPlotRight;
+  const lines = findMessagesIn(tracks, span).map((message) => placeMessage(message, span, layout));
   const nextFreeXByLane = new Map<number, number>();
   for (const { index, lane, from, to, isOk } of visible) {
     if (lane === null) continue;
@@ -148,17 +149,22 @@ function drawOperations(context: Context, { tracks, span, theme, layout, labelOp
     const labelX = Math.max(startX, layout.left);
     if (!hasLabels || labelX < (nextFreeXByLane.get(lane) ?? 0)) continue;
     const label = labelOperation(index);
-    nextFreeXByLane.set(lane, labelX + context.measureText(label).width + OPERATION_LABEL.gap);
+    const labelEndX = labelX + context.measureText(label).width;
     // Messages run between the lanes, so none crosses a label below the last one.
     const isLastOfSeveral = lane > 0 && lane === tracks.lanes.length - 1;
     const labelY = isLastOfSeveral
       ? laneToY(layout, lane) + OPERATION_LABEL.offsetBelowLane
       : y - OPERATION_LABEL.offset;
-    // An outline in the background colour keeps the label legible on top of messages.
-    context.lineWidth = OPERATION_LABEL.haloWidth;
-    context.strokeStyle = theme.paper;
-    context.strokeText(label, labelX, labelY);
+    if (labelEndX > layout.right || lines.some((line) => crosses(line, labelX, labelEndX, labelY))) continue;
+    nextFreeXByLane.set(lane, labelEndX + OPERATION_LABEL.gap);
     context.fillStyle = theme.soft;
     context.fillText(label, labelX, labelY);
   }
+}
+
+/** Whether a line passes the height `y` between `left` and `right`. */
+function crosses({ start, end }: Segment, left: number, right: number, y: number): boolean {
+  const fraction = (y - start.y) / (end.y - start.y);
+  const x = start.x + fraction * (end.x - start.x);
+  return fraction >= 0 && fraction <= 1 && left <= x && x <= right;
 }

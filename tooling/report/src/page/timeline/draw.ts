@@ -1,5 +1,6 @@
 /** Draws the timeline on a canvas. Lengths are in CSS pixels. */
 import { formatDuration } from "@gossip-glomers/diagnostics";
+import type { Nanoseconds } from "@gossip-glomers/history";
 import { computeTimeTicks } from "../format.ts";
 import { createSegment } from "../geometry.ts";
 import {
@@ -16,8 +17,11 @@ import {
 import { drawLanes } from "./draw-lanes.ts";
 import { drawOverview } from "./draw-overview.ts";
 import { AXIS_Y, LATENCY_PLOT, latencyToY, timeToX } from "./layout.ts";
+import { listUnfoldedSpans } from "./time-scale.ts";
 
 const TICK_SPACING = 150;
+const LABEL_GAP = 8;
+const FOLD_BAND_WIDTH = 24;
 const GRID_TOP = AXIS_Y + 10;
 const LATENCY_DOT_SIZE = 2.5;
 const FAILURE_RING = { radius: 3.5, lineWidth: 1.5 };
@@ -42,15 +46,30 @@ export function drawTimeline(canvas: HTMLCanvasElement, state: DrawState): void 
 }
 
 function drawTimeAxis(context: Context, { span, theme, layout }: DrawState): void {
+  const toX = (at: Nanoseconds): number => timeToX(layout, span, at);
   context.font = LABEL_FONT;
   context.textAlign = "center";
-  context.fillStyle = theme.soft;
-  for (const { at, label } of computeTimeTicks(span, (layout.right - layout.left) / TICK_SPACING)) {
-    const x = Math.round(timeToX(layout, span, at)) + PIXEL_CENTRE;
-    strokeSegments(context, theme.hairline, 1, createSegment(x, GRID_TOP, x, layout.height));
-    const text = `${label} s`;
-    const maxX = layout.width - context.measureText(text).width / 2;
-    context.fillText(text, Math.min(x, maxX), AXIS_Y + LABEL_BASELINE);
+  const labelled: { readonly x: number; readonly width: number }[] = [];
+  const drawLabel = (text: string, centre: number): void => {
+    const { width } = context.measureText(text);
+    const x = Math.min(centre, layout.width - width / 2);
+    if (labelled.some((other) => Math.abs(other.x - x) < (other.width + width) / 2 + LABEL_GAP)) return;
+    labelled.push({ x, width });
+    context.fillStyle = theme.soft;
+    context.fillText(text, x, AXIS_Y + LABEL_BASELINE);
+  };
+  for (const { from, to } of span.folds ?? []) {
+    const centre = (toX(from) + toX(to)) / 2;
+    context.fillStyle = theme.hairline;
+    context.fillRect(centre - FOLD_BAND_WIDTH / 2, GRID_TOP, FOLD_BAND_WIDTH, layout.height);
+    drawLabel(`+${formatDuration(to - from)}`, centre);
+  }
+  for (const part of listUnfoldedSpans(span).filter(({ from, to }) => from < to)) {
+    for (const { at, label } of computeTimeTicks(part, (toX(part.to) - toX(part.from)) / TICK_SPACING)) {
+      const x = Math.round(toX(at)) + PIXEL_CENTRE;
+      strokeSegments(context, theme.hairline, 1, createSegment(x, GRID_TOP, x, layout.height));
+      drawLabel(`${label} s`, x);
+    }
   }
 }
 

@@ -4,8 +4,8 @@
  * From top to bottom: an overview of the whole run, the time axis, a latency plot, and one lane per node.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { createSegment, LOST_MESSAGE_REACH, type Segment } from "../geometry.ts";
-import type { Span } from "./span.ts";
+import { createSegment, type Segment } from "../geometry.ts";
+import { fractionToTime, type TimeScale, timeToFraction } from "./time-scale.ts";
 import type { MessageTrack } from "./tracks.ts";
 
 export const OVERVIEW = { top: 4, bottom: 48 };
@@ -19,6 +19,9 @@ const MAX_TALL_LANES = 10;
 const LANE_HEIGHT = { compact: 18.6, tall: 46 };
 /** An operation's bar is this far above its node's line. */
 const OPERATION_BAR_OFFSET = 9;
+
+/** The hatching of a lane that is cut off ends this fraction of a lane's height from its line. */
+const CUT_REACH = 0.28;
 
 const NARROW_BELOW = 500;
 const LEFT_MARGIN = { narrow: 62, wide: 76 };
@@ -62,12 +65,12 @@ export function laneToOperationY(layout: Layout, lane: number): number {
   return laneToY(layout, lane) - OPERATION_BAR_OFFSET;
 }
 
-export function timeToX({ left, right }: AxisRange, { from, to }: Span, at: Nanoseconds): number {
-  return left + ((at - from) / (to - from)) * (right - left);
+export function timeToX({ left, right }: AxisRange, scale: TimeScale, at: Nanoseconds): number {
+  return left + timeToFraction(scale, at) * (right - left);
 }
 
-export function xToTime({ left, right }: AxisRange, { from, to }: Span, x: number): Nanoseconds {
-  return from + ((x - left) / (right - left)) * (to - from);
+export function xToTime({ left, right }: AxisRange, scale: TimeScale, x: number): Nanoseconds {
+  return fractionToTime(scale, (x - left) / (right - left));
 }
 
 export function latencyToY(latency: Nanoseconds, maxLatency: Nanoseconds): number {
@@ -75,11 +78,12 @@ export function latencyToY(latency: Nanoseconds, maxLatency: Nanoseconds): numbe
   return bottom - (latency / Math.max(maxLatency, 1)) * (bottom - top);
 }
 
-/** Returns the line of a message. A lost message ends before the next lane. */
-export function placeMessage(message: MessageTrack, span: Span, layout: Layout): Segment {
+/** Returns the line of a message. A lost message ends at the edge of the lane that is cut off. */
+export function placeMessage(message: MessageTrack, span: TimeScale, layout: Layout): Segment {
   const senderY = laneToY(layout, message.senderLane);
   const receiverY = laneToY(layout, message.receiverLane);
-  const dropY = senderY + layout.laneHeight * LOST_MESSAGE_REACH * Math.sign(receiverY - senderY);
+  const reach = layout.laneHeight * CUT_REACH * Math.sign(receiverY - senderY);
+  const dropY = message.isReceiverCutOff ? receiverY - reach : senderY + reach;
   const startX = timeToX(layout, span, message.sentAt);
   const endX = timeToX(layout, span, message.endedAt);
   return createSegment(startX, senderY, endX, message.isLost ? dropY : receiverY);

@@ -1,4 +1,4 @@
-/** The timeline: all messages and operations of a run, to scale, with zooming and tooltips. */
+/** The timeline: all messages and operations of a run, with zooming and tooltips. */
 
 import type { ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
@@ -24,6 +24,7 @@ import { type Hit, hitTest } from "./hit-test.ts";
 import { type Layout, layOutTimeline } from "./layout.ts";
 import type { Span } from "./span.ts";
 import { useTheme } from "./theme.ts";
+import { foldIdleTime } from "./time-scale.ts";
 import type { Tracks } from "./tracks.ts";
 
 interface Props {
@@ -45,10 +46,11 @@ interface TooltipState {
 }
 
 export function Timeline(props: Props): JSX.Element {
-  const { run, ways, tracks, span, onSpanChange, onQueryChange } = props;
+  const { run, ways, tracks, onSpanChange, onQueryChange } = props;
+  const span = useMemo(() => foldIdleTime(props.span, tracks.moments), [props.span, tracks]);
   const [containerRef, width] = useWidth();
   const layout = useMemo(() => layOutTimeline(tracks.lanes.length, width), [tracks, width]);
-  const canvasRef = useCanvas(props, layout);
+  const canvasRef = useCanvas({ ...props, span }, layout);
   const [drag, setDrag] = useState<Drag | null>(null);
   const [tooltip, setTooltip] = useState<TooltipState | null>(null);
   const viewport = { layout, span, bounds: tracks.extent };

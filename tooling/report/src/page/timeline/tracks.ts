@@ -8,6 +8,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import { bisector, max } from "d3-array";
+import type { Partition } from "../../page-data.ts";
 import type { Span } from "./span.ts";
 
 export interface Tracks {
@@ -22,6 +23,8 @@ export interface Tracks {
   readonly operations: readonly OperationTrack[];
   /** The highest latency of a successful operation. */
   readonly maxLatency: Nanoseconds;
+  /** The times at which the run, a message or an operation starts or ends, in ascending order. */
+  readonly moments: readonly Nanoseconds[];
 }
 
 export interface MessageTrack {
@@ -32,6 +35,8 @@ export interface MessageTrack {
   /** When it was delivered or dropped. */
   readonly endedAt: Nanoseconds;
   readonly isLost: boolean;
+  /** Whether it was lost because its receiver, and not its sender, was down or cut off. */
+  readonly isReceiverCutOff: boolean;
 }
 
 /** An operation, from its invocation to its completion. */
@@ -44,7 +49,7 @@ export interface OperationTrack extends Span {
   readonly isOk: boolean;
 }
 
-export function buildTracks(run: Run, nodes: readonly string[]): Tracks {
+export function buildTracks(run: Run, nodes: readonly string[], partitions: readonly Partition[]): Tracks {
   const sends = [...run.messages.values()].filter((message) => !involvesClient(message));
   const lanes = [...new Set([...nodes, ...sends.flatMap(({ src, dest }) => [src, dest])])];
   const laneByName = new Map(lanes.map((name, lane) => [name, lane]));
@@ -62,9 +67,13 @@ export function buildTracks(run: Run, nodes: readonly string[]): Tracks {
       endedAt: deliveredAt ?? drop?.at ?? Math.min(at + maxDelay, end),
       // If the message was duplicated, one copy may have been dropped and the other delivered.
       isLost: drop !== undefined && deliveredAt === undefined,
+      isReceiverCutOff: drop !== undefined && (drop.reason === "down" || isCutOff(dest, drop.at, partitions)),
     };
   });
   const operations = buildOperationTracks(run, laneByName);
+  const moments = new Set([0, end]);
+  for (const { sentAt, endedAt } of messages) moments.add(sentAt).add(endedAt);
+  for (const { from, to } of operations) moments.add(from).add(to);
   return {
     lanes,
     extent: { from: 0, to: end },
@@ -72,7 +81,12 @@ export function buildTracks(run: Run, nodes: readonly string[]): Tracks {
     maxFlightTime: max(messages, ({ sentAt, endedAt }) => endedAt - sentAt) ?? 0,
     operations,
     maxLatency: max(operations, ({ from, to, isOk }) => (isOk ? to - from : 0)) ?? 0,
+    moments: [...moments].sort((a, b) => a - b),
   };
+}
+
+function isCutOff(node: string, at: Nanoseconds, partitions: readonly Partition[]): boolean {
+  return partitions.some(({ from, to, cutOff }) => from <= at && at <= to && cutOff.includes(node));
 }
 
 const bySendTime = bisector(({ sentAt }: MessageTrack) => sentAt);

@@ -1,0 +1,66 @@
+/**
+ * Maps times to positions on the timeline. Idle time is folded, as in a story: otherwise ten seconds of recovery
+ * would leave a fifth of the width to all the traffic.
+ */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { sum } from "d3-array";
+import type { Span } from "./span.ts";
+
+/** A span that is to scale, except for its folds. */
+export interface TimeScale extends Span {
+  /** In ascending order, and within the span. */
+  readonly folds?: readonly Span[];
+}
+
+/** Idle time is folded if it would take more than this fraction of the width. */
+const MIN_IDLE_FRACTION = 0.12;
+
+/** Each fold takes this fraction of the width. There is room for all, as a span has at most eight. */
+const FOLD_FRACTION = 0.07;
+
+/** @param moments - the times at which anything starts or ends, in ascending order */
+export function foldIdleTime({ from, to }: Span, moments: readonly Nanoseconds[]): TimeScale {
+  const folds: Span[] = [];
+  for (const [index, start] of moments.entries()) {
+    const end = moments[index + 1] ?? start;
+    if (from <= start && end <= to && end - start > (to - from) * MIN_IDLE_FRACTION)
+      folds.push({ from: start, to: end });
+  }
+  // If nothing takes any time, folds would leave nothing to draw to scale.
+  return sum(folds, measure) < to - from ? { from, to, folds } : { from, to };
+}
+
+/** Returns the parts between the folds. */
+export function listUnfoldedSpans({ from, to, folds = [] }: TimeScale): readonly Span[] {
+  const starts = [from, ...folds.map((fold) => fold.to)];
+  return starts.map((start, index) => ({ from: start, to: folds[index]?.from ?? to }));
+}
+
+/** Returns 0 for the start of the span, and 1 for its end. */
+export function timeToFraction(scale: TimeScale, at: Nanoseconds): number {
+  const { from, folds = [] } = scale;
+  const perNanosecond = computeFractionPerNanosecond(scale);
+  let fraction = (at - from) * perNanosecond;
+  for (const fold of folds) {
+    const elapsed = Math.min(at, fold.to) - fold.from;
+    if (elapsed > 0) fraction += (elapsed / measure(fold)) * FOLD_FRACTION - elapsed * perNanosecond;
+  }
+  return fraction;
+}
+
+export function fractionToTime(scale: TimeScale, fraction: number): Nanoseconds {
+  const fold = scale.folds?.findLast(({ from }) => timeToFraction(scale, from) <= fraction);
+  const perNanosecond = computeFractionPerNanosecond(scale);
+  if (fold === undefined) return scale.from + fraction / perNanosecond;
+  const beyondStart = fraction - timeToFraction(scale, fold.from);
+  if (beyondStart < FOLD_FRACTION) return fold.from + (beyondStart / FOLD_FRACTION) * measure(fold);
+  return fold.to + (beyondStart - FOLD_FRACTION) / perNanosecond;
+}
+
+function computeFractionPerNanosecond({ from, to, folds = [] }: TimeScale): number {
+  return (1 - folds.length * FOLD_FRACTION) / (to - from - sum(folds, measure));
+}
+
+function measure({ from, to }: Span): Nanoseconds {
+  return to - from;
+}
