@@ -1,0 +1,69 @@
+/** Without a proven cause, `challenges` and `test` shrink a failure, and show all of the small run. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseTestArguments } from "@gossip-glomers/engine";
+import { afterAll, expect, test } from "vitest";
+import { runTest } from "../src/run/run-test.ts";
+import { createBuiltInTest } from "../src/run/test.ts";
+import { shrinkForReport } from "../src/shrink/shrink-for-report.ts";
+import { resolveSubject } from "../src/subject/resolve-subject.ts";
+import { createTempDirectory, fixture, glomers } from "./glomers.ts";
+
+const PROGRAM = ["--module", fixture("newest-total.mjs"), "--seed", "1"];
+const COUNTER = ["-w", "g-counter", "--node-count", "3", "--rate", "100", "--time-limit", "1", ...PROGRAM];
+
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+const latest = (...path: readonly string[]): string => join(directory.path, "store", "latest", ...path);
+
+test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+  "%j shows the two adds that conflict, and keeps the original run",
+  async (args) => {
+    const { code, out } = await glomers(directory.path, ...args);
+    expect(code).toBe(1);
+    expect(out).toMatch(/^Shrunk to 2 nodes and 4 operations: /m);
+    const deltas = [...out.matchAll(/ to add (\d+)/g)].map(([, delta]) => delta);
+    expect(new Set([...deltas, "0"]).size).toBe(3);
+    expect(out.match(/"state": stamp 1,/g)).toHaveLength(2);
+    expect(out).not.toMatch(/^Again .*--at/m);
+
+    const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
+    expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
+    // `check` has written the page anew.
+    expect(readFileSync(latest("page.html"), "utf8")).toContain("Shrunk to 2 nodes and 4 operations");
+    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toContain("all the messages");
+  },
+);
+
+test("a failure with a proven cause is not shrunk", async () => {
+  const args = [
+    "-w",
+    "broadcast",
+    "--module",
+    fixture("send-once.mjs"),
+    "--nemesis",
+    "partition",
+    "--seed",
+    "1",
+  ];
+  const { code, out } = await glomers(directory.path, "test", ...args, "--nemesis-interval", "2");
+  expect(code).toBe(1);
+  expect(out).not.toContain("Shrunk");
+  expect(existsSync(latest("shrunk"))).toBe(false);
+});
+
+test("an interruption, such as a save under --watch, ends the shrinking and stores nothing", async () => {
+  const options = parseTestArguments(COUNTER);
+  const subject = await resolveSubject(options.subject, directory.path);
+  const found = await runTest(createBuiltInTest(subject, options, 1));
+  const empty = createTempDirectory();
+  const controller = new AbortController();
+  const onStart = () => void setImmediate(() => controller.abort());
+  expect(
+    await shrinkForReport(found, empty.path, { signal: controller.signal, version: "0", onStart }),
+  ).toBeNull();
+  expect(controller.signal.aborted).toBe(true);
+  expect(readdirSync(empty.path)).toEqual([]);
+  empty.remove();
+});
