@@ -10,7 +10,19 @@ import { resolveSubject } from "../src/subject/resolve-subject.ts";
 import { createTempDirectory, fixture, glomers } from "./glomers.ts";
 
 const PROGRAM = ["--module", fixture("newest-total.mjs"), "--seed", "1"];
-const COUNTER = ["-w", "g-counter", "--node-count", "3", "--rate", "100", "--time-limit", "1", ...PROGRAM];
+const COUNTER = [
+  "-w",
+  "g-counter",
+  "--node-count",
+  "3",
+  "--rate",
+  "100",
+  "--time-limit",
+  "1",
+  "--latency",
+  "10",
+  ...PROGRAM,
+];
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());

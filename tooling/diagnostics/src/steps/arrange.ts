@@ -27,7 +27,7 @@ function identify(step: Step): string {
 }
 
 /** Sorts by time. Without latency many steps share a time, so the order of the trace breaks ties. */
-export function sortSteps(run: Run, steps: readonly Step[]): readonly Step[] {
+export function sortSteps<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
   return steps.toSorted((a, b) => a.at - b.at || findPosition(run, a) - findPosition(run, b));
 }
 
@@ -41,7 +41,7 @@ function findPosition(run: Run, { message, operation }: Step): number {
 }
 
 /** Says of each message whether it was repeated, held back or late. The steps must be sorted. */
-export function annotateArrivals(run: Run, steps: readonly Step[]): readonly Step[] {
+export function annotateArrivals<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
   return steps.map(
     (step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)),
   );
@@ -51,7 +51,7 @@ export function annotateArrivals(run: Run, steps: readonly Step[]): readonly Ste
  * Appends to the step of a message that it was repeated or held back, and how old it was when it arrived.
  * Returns undefined if it was neither.
  */
-function annotateAge(run: Run, step: Step): Step | undefined {
+function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
   const message = step.message === undefined ? undefined : run.messages.get(step.message);
   const disturbance = message && findDisturbance(run, message);
   if (message === undefined || disturbance === undefined) return undefined;
@@ -67,7 +67,7 @@ function annotateAge(run: Run, step: Step): Step | undefined {
  * Steps are sorted by send time, which suggests that each message arrives before the next step. This adds a
  * note where that is false: the receiver acts first, or a later message overtakes.
  */
-function annotateLateArrival(step: Step, later: readonly Step[]): Step {
+function annotateLateArrival<S extends Step>(step: S, later: readonly Step[]): S {
   const { to, arrives } = step;
   if (to === undefined || arrives === undefined) return step;
   // A request is the client's act, although its step names the node.

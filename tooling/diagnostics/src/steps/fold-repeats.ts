@@ -7,7 +7,6 @@
  */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
-import { phrase } from "../wording/phrase.ts";
 
 /** A message between servers, an operation or a fault. */
 export interface Foldable {
@@ -31,15 +30,23 @@ interface Fold {
   readonly hasOtherValues: boolean;
 }
 
-/** The numbers of values that a series may show between two inputs, in order of preference. */
-const VALUE_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
+export type FoldedStep = Step & {
+  readonly repeats?: {
+    readonly count: number;
+    readonly until: Nanoseconds;
+    readonly hasOtherValues: boolean;
+  };
+};
+
+/** The numbers of values that a series may show between two inputs, in order of preference. The last is always shown. */
+const VALUE_LIMITS = [Number.POSITIVE_INFINITY, 3, 2];
 
 /**
  * Returns the steps of all events, folded no more than necessary, or null if they cannot fit.
  *
  * @param events in the order of the trace
  */
-export function foldRepeats(events: readonly Foldable[], maxSteps: number): readonly Step[] | null {
+export function foldRepeats(events: readonly Foldable[], maxSteps: number): readonly FoldedStep[] | null {
   const distinct = foldEqualEvents(events);
   for (const limit of VALUE_LIMITS) {
     const folds = foldDriftingValues(distinct, limit);
@@ -77,7 +84,7 @@ function foldDriftingValues(folds: readonly Fold[], limit: number): readonly Fol
   const replacements = new Map<Fold, Fold | null>();
   for (const stretch of stretches.values()) {
     if (stretch.length <= limit) continue;
-    const [kept, ...hidden] = limit === 1 ? stretch : stretch.slice(limit - 2, -1);
+    const [kept, ...hidden] = stretch.slice(limit - 2, -1);
     if (kept === undefined) continue;
     replacements.set(kept, hidden.reduce(absorb, kept));
     for (const fold of hidden) replacements.set(fold, null);
@@ -90,10 +97,9 @@ function absorb(kept: Fold, hidden: Fold): Fold {
   return { ...kept, repeatCount, until: hidden.until, hasOtherValues: true };
 }
 
-function drawFold({ first, repeatCount: count, until, hasOtherValues }: Fold): readonly Step[] {
+function drawFold({ first, repeatCount: count, until, hasOtherValues }: Fold): readonly FoldedStep[] {
   const steps = first.draw();
   const last = steps.at(-1);
   if (count === 0 || last === undefined) return steps;
-  const repeated = phrase("step-repeated", { step: last.phrase, count, until, hasOtherValues });
-  return [...steps.slice(0, -1), { ...last, phrase: repeated }];
+  return [...steps.slice(0, -1), { ...last, repeats: { count, until, hasOtherValues } }];
 }

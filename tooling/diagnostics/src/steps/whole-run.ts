@@ -28,12 +28,14 @@ import { render } from "../wording/render.ts";
 import { annotateArrivals, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
-import { type Foldable, foldRepeats } from "./fold-repeats.ts";
+import { type Foldable, type FoldedStep, foldRepeats } from "./fold-repeats.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { messageStep, replyStep, requestStep } from "./steps.ts";
 
-/** Two elections among three nodes take about this many steps. */
-const MAX_WHOLE_RUN_STEPS = 24;
+/** A full report has room for the several elections that a replicated system takes to fail. */
+const MAX_STEPS_BY_VIEW = { screen: 24, "full-report": 64 };
+
+type View = keyof typeof MAX_STEPS_BY_VIEW;
 
 /** A longer trace is not searched for repeats, which would delay its report. */
 const MAX_EVENTS = 20_000;
@@ -42,7 +44,7 @@ const MAX_EVENTS = 20_000;
  * Returns the finding with the whole run as the steps of its story. Returns null if it is no error, if it has a
  * proven cause, whose steps say more, or if the run does not fit.
  */
-export function tellWholeRun(run: Run, finding: Finding): Finding | null {
+export function tellWholeRun(run: Run, finding: Finding, view: View = "screen"): Finding | null {
   const { story } = finding;
   if (!isUnexplained(finding) || run.events.length > MAX_EVENTS) return null;
   const end = Math.max(...story.steps.map(({ at }) => at));
@@ -57,10 +59,12 @@ export function tellWholeRun(run: Run, finding: Finding): Finding | null {
   ];
   const folded = foldRepeats(
     events.sort((a, b) => a.at - b.at),
-    MAX_WHOLE_RUN_STEPS,
+    MAX_STEPS_BY_VIEW[view],
   );
   if (folded === null) return null;
-  const steps = annotateArrivals(run, sortSteps(run, folded)).map((step) => renderStep(run, step));
+  const steps = annotateArrivals(run, sortSteps(run, folded)).map((step) =>
+    renderStep(run, appendRepeats(step)),
+  );
   const quotes = [
     phrase("detail-whole-run"),
     ...story.phrases.quotes.filter(({ repeats }) => repeats !== "run"),
@@ -70,9 +74,9 @@ export function tellWholeRun(run: Run, finding: Finding): Finding | null {
 }
 
 /** Returns the findings of a run, the first with the whole run as its story if `tellWholeRun` can tell it. */
-export function preferWholeRun(run: Run, findings: readonly Finding[]): readonly Finding[] {
+export function preferWholeRun(run: Run, findings: readonly Finding[], view: View): readonly Finding[] {
   const [first, ...others] = findings;
-  return first === undefined ? findings : [tellWholeRun(run, first) ?? first, ...others];
+  return first === undefined ? findings : [tellWholeRun(run, first, view) ?? first, ...others];
 }
 
 /** Whether a finding is an error that messages show, but whose cause the trace does not prove. */
@@ -94,6 +98,12 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
       steps.push({ ...step, phrase: quotedStep(run, message).phrase });
   }
   return steps;
+}
+
+function appendRepeats({ repeats, ...step }: FoldedStep): Step {
+  return repeats === undefined
+    ? step
+    : { ...step, phrase: phrase("step-repeated", { step: step.phrase, ...repeats }) };
 }
 
 function isSameFault(a: Step, b: Step): boolean {

@@ -62,8 +62,9 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
     <section ref={ref} id="values">
       <h2>Values by node</h2>
       <p class="lead">
-        One column per value, in the order in which clients sent them. In the end, some node lacks{" "}
-        {values.filter(isMissingSomewhere).length} of {values.length} values. Click one to see why.
+        One column per value, in the order in which clients sent them. In the end,{" "}
+        {values.filter(isMissingSomewhere).length} of {values.length} are missing somewhere. Click one to see
+        why.
       </p>
       <p class="legend">
         <span class="origin">got it from a client</span>

@@ -59,7 +59,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     ),
     ...(run.isUntimed && { isUntimed: true }),
     // The copy evaluates the getters of a finding, so that it can be posted to another thread.
-    findings: preferWholeRun(run, findings).map((finding) => ({ ...finding })),
+    findings: preferWholeRun(run, findings, "screen").map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(header, results, run),
@@ -72,7 +72,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
 /** The page shows only the first case of a shrunk run. */
 export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
   const data = buildPageData(judged);
-  const findings = data.findings
+  const findings = preferWholeRun(judged.run, judged.findings, "full-report")
     .slice(0, 1)
     .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
   return {

@@ -76,9 +76,12 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
 
   return joinParagraphs([
     [...overload, renderVerdict(valid, summary, findings, style)],
-    ...renderEvidence(preferWholeRun(checked.run, findings), style, checked.isTimed, listing).map(
-      (paragraph) => [paragraph],
-    ),
+    ...renderEvidence(
+      preferWholeRun(checked.run, findings, "full-report"),
+      style,
+      checked.isTimed,
+      listing,
+    ).map((paragraph) => [paragraph]),
     renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),

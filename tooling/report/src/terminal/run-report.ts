@@ -106,9 +106,9 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
 
   const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
-  const evidence = renderEvidence(preferWholeRun(run, findings), style, true, code).map((paragraph) => [
-    paragraph,
-  ]);
+  const evidence = renderEvidence(preferWholeRun(run, findings, "full-report"), style, true, code).map(
+    (paragraph) => [paragraph],
+  );
   return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
 

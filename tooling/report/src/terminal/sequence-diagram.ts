@@ -164,6 +164,9 @@ class Lanes {
 
   drawStep(step: StoryStep): string {
     this.#deliverUntil(step.at);
+    // A story may have no room for a restart, but a node that sends something is up again.
+    if (step.node !== undefined && step.message !== undefined && step.role !== "request")
+      this.#down.delete(step.node);
     const cells = [...this.drawIdle()];
     const from = this.#findColumn(step.node);
     const to = this.#findColumn(step.to);

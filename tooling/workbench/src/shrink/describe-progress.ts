@@ -1,5 +1,5 @@
 /** Words what shrinking achieved, and how to go on if it ran out of time. */
-import { formatRunSize, type RunSize } from "./size.ts";
+import { formatRunSize, hasShrunk, type RunSize } from "./size.ts";
 
 export interface ShrinkProgress {
   readonly seed: number;
@@ -11,11 +11,8 @@ export interface ShrinkProgress {
 }
 
 export function describeProgress({ seed, runCount, before, after, timeout }: ShrinkProgress): string[] {
-  // The number of messages is no measure, because it changes with the timing of the same operations.
-  const isSmaller =
-    after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
   const result = `in ${runCount} runs: ${formatRunSize(after)}.`;
-  const lines = isSmaller
+  const lines = hasShrunk(before, after)
     ? [`Shrunk seed ${seed} ${result}`, `Before: ${formatRunSize(before)}.`]
     : [`Could not remove a node, operation or fault of seed ${seed} ${result}`];
   if (timeout !== null) {

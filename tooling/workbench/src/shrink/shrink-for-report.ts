@@ -15,8 +15,10 @@ import { SHRUNK_FOLDER } from "../page/write-page.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
+import { getRun } from "./extract-script.ts";
 import { showsSameFailure } from "./same-failure.ts";
 import { shrink } from "./shrink.ts";
+import { hasShrunk, measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
 /** The work takes a few seconds. The time ends it only on a machine that is many times slower. */
@@ -57,7 +59,12 @@ async function shrinkUntilItFits(found: CompletedRun, signal: AbortSignal): Prom
   const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, { signal });
   const fits = ({ outcome }: CompletedRun): boolean => !needsSmallRun(outcome);
   const { run } = await shrink(found, trials, fits);
-  if (!fits(run) || signal.aborted) return null;
+  const isSmaller = hasShrunk(
+    measureRun(getRun(found.outcome), found.options),
+    measureRun(getRun(run.outcome), run.options),
+  );
+  // Even a run that does not fit has fewer faults to read, and a shorter causal past.
+  if (signal.aborted || !(isSmaller || fits(run))) return null;
   return withExperiments(await withSourceLines(run, { signal }), signal);
 }
 

@@ -32,6 +32,11 @@ export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize)
   return nodes <= limit.nodes && operations <= limit.operations && faults <= limit.faults;
 }
 
+/** As in `isWithinSize`, the number of messages is no measure. */
+export function hasShrunk(before: RunSize, after: RunSize): boolean {
+  return after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
+}
+
 /** A random latency counts, because it reorders messages, and a script needs a `delay` to do the same. */
 function countNetworkFaults(options: TestOptions): number {
   const { loss, duplicate, reorderMs, slowMs } = options;

@@ -10,12 +10,13 @@ import {
 import { bisector, max } from "d3-array";
 import type { Partition } from "../../page-data.ts";
 import type { Span } from "./span.ts";
+import { foldIdleTime, type TimeScale } from "./time-scale.ts";
 
 export interface Tracks {
   /** The nodes, followed by the services that they use. */
   readonly lanes: readonly string[];
   /** The whole run. */
-  readonly extent: Span;
+  readonly extent: TimeScale;
   /** Sorted by `sentAt`. Messages from or to clients appear as operations instead. */
   readonly messages: readonly MessageTrack[];
   readonly maxFlightTime: Nanoseconds;
@@ -71,17 +72,18 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
     };
   });
   const operations = buildOperationTracks(run, laneByName);
-  const moments = new Set([0, end]);
-  for (const { sentAt, endedAt } of messages) moments.add(sentAt).add(endedAt);
-  for (const { from, to } of operations) moments.add(from).add(to);
+  const times = new Set([0, end]);
+  for (const { sentAt, endedAt } of messages) times.add(sentAt).add(endedAt);
+  for (const { from, to } of operations) times.add(from).add(to);
+  const moments = [...times].sort((a, b) => a - b);
   return {
     lanes,
-    extent: { from: 0, to: end },
+    extent: foldIdleTime({ from: 0, to: end }, moments),
     messages,
     maxFlightTime: max(messages, ({ sentAt, endedAt }) => endedAt - sentAt) ?? 0,
     operations,
     maxLatency: max(operations, ({ from, to, isOk }) => (isOk ? to - from : 0)) ?? 0,
-    moments: [...moments].sort((a, b) => a - b),
+    moments,
   };
 }
 
