@@ -16,7 +16,7 @@ const COUNTER = [
   "--node-count",
   "3",
   "--rate",
-  "100",
+  "300",
   "--time-limit",
   "1",
   "--latency",

@@ -17,10 +17,12 @@ import {
   exchangeOf,
   findFailedFollowUp,
   isClient,
+  isVector,
   type Operation,
   printExactJson,
   type Run,
   type SendEvent,
+  toName,
   typeOf,
 } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
@@ -113,6 +115,9 @@ function describeSilence(node: string, followUp: SendEvent | undefined): Phrase 
 export function isAcknowledgement(run: Run, completion: Operation): boolean {
   const { f, type, value } = completion;
   if (type !== "ok" || f === "read" || value === null) return false;
+  // So does a transaction whose reads found nothing, but that is a result.
+  if (isVector(value) && value.some((microOp) => isVector(microOp) && toName(microOp[0]) === "r"))
+    return false;
   return isSameDatum(findInvocation(run, completion).value, value);
 }
 

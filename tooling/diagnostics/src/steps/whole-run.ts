@@ -40,13 +40,10 @@ type View = keyof typeof MAX_STEPS_BY_VIEW;
 /** A longer trace is not searched for repeats, which would delay its report. */
 const MAX_EVENTS = 20_000;
 
-/**
- * Returns the finding with the whole run as the steps of its story. Returns null if it is no error, if it has a
- * proven cause, whose steps say more, or if the run does not fit.
- */
+/** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
 export function tellWholeRun(run: Run, finding: Finding, view: View = "screen"): Finding | null {
   const { story } = finding;
-  if (!isUnexplained(finding) || run.events.length > MAX_EVENTS) return null;
+  if (run.events.length > MAX_EVENTS) return null;
   const end = Math.max(...story.steps.map(({ at }) => at));
   const cited = listCitedSteps(run, finding);
   const events = [
@@ -73,10 +70,15 @@ export function tellWholeRun(run: Run, finding: Finding, view: View = "screen"):
   return { ...finding, story: { ...story, steps, quotes: quotes.map((quote) => render(quote)), phrases } };
 }
 
-/** Returns the findings of a run, the first with the whole run as its story if `tellWholeRun` can tell it. */
+/**
+ * Returns the findings of a run, the first with the whole run as its story if that fits. The steps of a proven cause
+ * say more, and stay.
+ */
 export function preferWholeRun(run: Run, findings: readonly Finding[], view: View): readonly Finding[] {
   const [first, ...others] = findings;
-  return first === undefined ? findings : [tellWholeRun(run, first, view) ?? first, ...others];
+  return first === undefined || !isUnexplained(first)
+    ? findings
+    : [tellWholeRun(run, first, view) ?? first, ...others];
 }
 
 /** Whether a finding is an error that messages show, but whose cause the trace does not prove. */
@@ -94,7 +96,7 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
   for (const { sentence: _sentence, gives: _gives, takes: _takes, ...step } of story.steps) {
     const message = step.message === undefined ? undefined : run.messages.get(step.message);
     if (message === undefined || involvesClient(message)) steps.push(step);
-    else if (step.isWrong === true || messages.includes(message.id))
+    else if (step.isWrong === true || step.isGuilty === true || messages.includes(message.id))
       steps.push({ ...step, phrase: quotedStep(run, message).phrase });
   }
   return steps;

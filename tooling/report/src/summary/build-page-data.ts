@@ -1,6 +1,6 @@
 /** Builds the data of a run's page from the judged run. */
 import { latencies, quantiles } from "@gossip-glomers/checkers";
-import { preferWholeRun } from "@gossip-glomers/diagnostics";
+import { preferWholeRun, tellWholeRun } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   gradeRun,
@@ -72,8 +72,9 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
 /** The page shows only the first case of a shrunk run. */
 export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
   const data = buildPageData(judged);
-  const findings = preferWholeRun(judged.run, judged.findings, "full-report")
+  const findings = judged.findings
     .slice(0, 1)
+    .map((finding) => tellWholeRun(judged.run, finding, "full-report") ?? finding)
     .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
   return {
     caption: describeShrunkRun(judged),

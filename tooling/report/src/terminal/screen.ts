@@ -3,7 +3,7 @@
  * recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that
  * nobody answered always get a line. `glomers check` has the rest.
  */
-import { type Finding, type Story, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { type Finding, preferWholeRun, type Story, tellWholeRun } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { RunCode } from "@gossip-glomers/history";
 import { describeShrunkRun } from "../summary/run-summary.ts";
@@ -42,17 +42,22 @@ type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
   const { shrunk, reservedRows } = screen;
   const finding = shrunk?.judged.findings[0];
-  if (!shrunk || finding === undefined) return renderStory(judged, screen, style);
+  if (!shrunk || finding === undefined) {
+    const [told = screen.finding] = preferWholeRun(judged.run, [screen.finding], "screen");
+    return renderStory(judged, { ...screen, finding: told }, style);
+  }
   const { headline, because } = finding.story;
   // A sentence that the lead has already is not said again.
   const cause = because === screen.finding.story.because ? "" : because;
   const caption = quoteSentence(`${describeShrunkRun(shrunk.judged)}: ${headline} ${cause}`.trim());
   const lead = joinParagraphs([[screen.lead], wrapText(caption, style.columns)]);
-  return renderStory(shrunk.judged, { lead, finding, code: shrunk.code, reservedRows }, style);
+  // In a small run, a cause may fit by coincidence, so the run is told in full even if it has one.
+  const told = tellWholeRun(shrunk.judged.run, finding) ?? finding;
+  return renderStory(shrunk.judged, { lead, finding: told, code: shrunk.code, reservedRows }, style);
 }
 
 function renderStory(judged: Judged, { lead, finding, code, reservedRows }: Screen, style: Style): string {
-  const { story } = tellWholeRun(judged.run, finding) ?? finding;
+  const { story } = finding;
   const diagram = renderCompactDiagram(story.steps, style);
   // The blank line before the next paragraph counts, too.
   const countFreeRows = (text: string): number => SCREEN_ROWS - reservedRows - countRows(text) - 1;

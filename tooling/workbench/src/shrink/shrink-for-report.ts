@@ -6,7 +6,6 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isUnexplained, tellWholeRun } from "@gossip-glomers/diagnostics";
-import type { RunOutcome } from "@gossip-glomers/engine";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { readCodeFile } from "../code/code-file.ts";
@@ -40,7 +39,7 @@ export async function shrinkForReport(
   folder: string,
   { signal, version, onStart }: Surroundings,
 ): Promise<ShrunkRun | null> {
-  if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found.outcome)) return null;
+  if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
   onStart();
   // Whoever debugs with `console.log` has seen the output of the run that failed.
   const unmute = muteNodeConsole();
@@ -57,7 +56,6 @@ export async function shrinkForReport(
 
 async function shrinkUntilItFits(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, { signal });
-  const fits = ({ outcome }: CompletedRun): boolean => !needsSmallRun(outcome);
   const { run } = await shrink(found, trials, fits);
   const isSmaller = hasShrunk(
     measureRun(getRun(found.outcome), found.options),
@@ -68,10 +66,15 @@ async function shrinkUntilItFits(found: CompletedRun, signal: AbortSignal): Prom
   return withExperiments(await withSourceLines(run, { signal }), signal);
 }
 
-/** A smaller run may prove the cause that the original did not, and then need not fit. */
-function needsSmallRun(outcome: RunOutcome): boolean {
+function needsSmallRun(found: CompletedRun): boolean {
+  const { outcome } = found;
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
-  const { run, findings } = outcome.judged;
-  const [first] = findings;
-  return first !== undefined && isUnexplained(first) && tellWholeRun(run, first) === null;
+  const [first] = outcome.judged.findings;
+  return first !== undefined && isUnexplained(first) && !fits(found);
+}
+
+function fits({ outcome }: CompletedRun): boolean {
+  if (outcome.kind === "crashed") return false;
+  const [first] = outcome.judged.findings;
+  return first !== undefined && tellWholeRun(outcome.judged.run, first) !== null;
 }

@@ -98,7 +98,9 @@ export async function simplify(
       search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
     );
   }
-  await search.applyFirst([withDistinctValues]);
+  // An add of 0 is lost unnoticed, so with other values, fewer operations may do.
+  if (await search.applyFirst([withDistinctValues]))
+    await trials.runUntil(MAX_REMOVAL_FRACTION, () => search.repeatUntilMinimal(listReductions));
   await search.applyFirst(listTimeCuts(search.best));
   // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
   if (hasRandomNetwork(search.best.options)) {
