@@ -44,7 +44,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
     // `check` has written the page anew.
     expect(readFileSync(latest("page.html"), "utf8")).toContain("Shrunk to 2 nodes and 4 operations");
-    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toContain("all the messages");
+    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toMatch(/^INVALID /);
   },
 );
 

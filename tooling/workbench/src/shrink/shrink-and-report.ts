@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { phrase, render } from "@gossip-glomers/diagnostics";
+import { isUnexplained, phrase, render, tellWholeRun } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -88,7 +88,7 @@ export async function shrinkAndReport(
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
   await saveCode(shrunk, folder, signal);
-  printRun(withCommand(shrunk, replayCommand), folder, context);
+  printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context);
   return { ...shrunk, folder };
 }
 
@@ -106,6 +106,18 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
   const invariants = invariantsFile === null ? [] : ["--invariants", invariantsFile];
   const words = ["shrink", ...workload, ...invariants, "--budget", String(Math.ceil(budgetSeconds)), folder];
   return [getCliName(), ...words.map(shellQuote)].join(" ");
+}
+
+/** A cause that only the small run suggests may fit by coincidence, so it must not keep the run from being told in full. */
+function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
+  const { outcome } = shrunk;
+  if (outcome.kind === "crashed" || found.outcome.kind === "crashed") return shrunk;
+  const [original] = found.outcome.judged.findings;
+  const [first, ...others] = outcome.judged.findings;
+  if (original === undefined || first === undefined || !isUnexplained(original) || isUnexplained(first))
+    return shrunk;
+  const findings = [tellWholeRun(outcome.judged.run, first, "full-report") ?? first, ...others];
+  return { ...shrunk, outcome: { ...outcome, judged: { ...outcome.judged, findings } } };
 }
 
 function withCommand(run: CompletedRun, again: string): CompletedRun {

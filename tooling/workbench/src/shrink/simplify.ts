@@ -98,9 +98,8 @@ export async function simplify(
       search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
     );
   }
-  // An add of 0 is lost unnoticed, so with other values, fewer operations may do.
-  if (await search.applyFirst([withDistinctValues]))
-    await trials.runUntil(MAX_REMOVAL_FRACTION, () => search.repeatUntilMinimal(listReductions));
+  const untidy = search.best;
+  await search.applyFirst([withDistinctValues]);
   await search.applyFirst(listTimeCuts(search.best));
   // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
   if (hasRandomNetwork(search.best.options)) {
@@ -110,6 +109,8 @@ export async function simplify(
   }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
   await narrowFaults(search);
+  // With other values, or with operations that now coincide, fewer of them may do.
+  if (search.best !== untidy) await search.repeatUntilMinimal(listOperationRemovals);
   const results = isTooLong(search.best, found) ? [unscripted] : [search.best, unscripted];
   return results.find((run) => isWithinSize(run, limit)) ?? found;
 }
