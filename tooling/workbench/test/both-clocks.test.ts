@@ -27,11 +27,16 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   "subtle-nodes.mjs ping-pong": "a storm ends a run in real time only after half a million messages",
   "subtle-nodes.mjs flood": "the same",
   "subtle-nodes.mjs warms-up": "its answers depend on how long the process has taken to start",
+  "subtle-nodes.mjs hangs-on-timeout": "it waits 80 ms for lin-kv, which a busy machine can exceed",
+  "subtle-nodes.mjs exits-on-timeout": "the same",
+  "subtle-nodes.mjs answers-init-twice": "its timer races with the client that sets it up",
+  "subtle-nodes.mjs answers-init-again-before-topology": "the same",
   "stubborn.mjs": "it starts a child process, which virtual time lacks",
   "stand-in-maelstrom.mjs": "it starts nodes, and is none",
   conversation: "its nodes serve no workload",
   "go-node": "it imports syscall/js, and so builds only as WebAssembly",
   "go-races/faulty.go": "only virtual time preempts goroutines, and sees their races and deadlocks",
+  "racing_broadcast.go": "the same",
 };
 
 const OPERATIONS: { readonly [name in WorkloadName]: readonly string[] } = {
@@ -185,16 +190,17 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
 
   ...listCases(
     "subtle-nodes.mjs",
-    "lost-update plain-read polling waits-in-init pads-history",
+    "lost-update plain-read gives-up-on-cas polling waits-in-init pads-history",
     inSequence("g-counter"),
   ),
   ...listCases("subtle-nodes.mjs", "fails-on-missing-key", inSequence("g-counter"), exitCode.invalid),
   ...listCases(
     "subtle-nodes.mjs",
-    "slow-gossip repeats-values paced values-in-service",
+    "slow-gossip hangs-late repeats-values paced values-in-service",
     inSequence("broadcast"),
   ),
   ...listCases("subtle-nodes.mjs", "unwritten", inSequence("broadcast"), exitCode.invalid),
+  ...listCases("subtle-nodes.mjs", "waits-for-service saves-in-background", inSequence("txn-rw-register")),
   ...listCases("subtle-nodes.mjs", "streams-log steps-over-gap", inSequence("kafka")),
   ...listCases("subtle-nodes.mjs", "slow-echo sometimes-malformed", {
     workload: "echo",
