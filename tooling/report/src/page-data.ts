@@ -34,7 +34,7 @@ export type PageData = {
 };
 
 export type ShrunkPage = {
-  /** For example "Shrunk to 2 nodes and 4 operations". */
+  /** For example "Shrunk to a smaller run on 2 nodes". */
   readonly caption: string;
   readonly data: PageData;
   /** The lines of its trace. */

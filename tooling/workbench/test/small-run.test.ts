@@ -34,8 +34,9 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   async (args) => {
     const { code, out } = await glomers(directory.path, ...args);
     expect(code).toBe(1);
-    expect(out).toMatch(/^Shrunk to 2 nodes and 4 operations: /m);
+    expect(out).toMatch(/^Shrunk to a smaller run on 2 nodes: /m);
     const deltas = [...out.matchAll(/ to add (\d+)/g)].map(([, delta]) => delta);
+    expect(deltas).toHaveLength(2);
     expect(new Set([...deltas, "0"]).size).toBe(3);
     expect(out.match(/"state": stamp 1,/g)).toHaveLength(2);
     expect(out).not.toMatch(/^Again .*--at/m);
@@ -43,7 +44,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
     expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
     // `check` has written the page anew.
-    expect(readFileSync(latest("page.html"), "utf8")).toContain("Shrunk to 2 nodes and 4 operations");
+    expect(readFileSync(latest("page.html"), "utf8")).toContain("Shrunk to a smaller run on 2 nodes");
     expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toMatch(/^INVALID /);
   },
 );

@@ -23,6 +23,7 @@ import { renderStep } from "../finding/build-findings.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
 import type { Finding } from "../finding.ts";
 import type { Step } from "../story.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { annotateArrivals, sortSteps } from "./arrange.ts";
@@ -35,13 +36,13 @@ import { messageStep, replyStep, requestStep } from "./steps.ts";
 /** A full report has room for the several elections that a replicated system takes to fail. */
 const MAX_STEPS_BY_VIEW = { screen: 24, "full-report": 64 };
 
-type View = keyof typeof MAX_STEPS_BY_VIEW;
+export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
 
 /** A longer trace is not searched for repeats, which would delay its report. */
 const MAX_EVENTS = 20_000;
 
 /** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
-export function tellWholeRun(run: Run, finding: Finding, view: View = "screen"): Finding | null {
+export function tellWholeRun(run: Run, finding: Finding, view: StoryView = "screen"): Finding | null {
   const { story } = finding;
   if (run.events.length > MAX_EVENTS) return null;
   const end = Math.max(...story.steps.map(({ at }) => at));
@@ -74,7 +75,7 @@ export function tellWholeRun(run: Run, finding: Finding, view: View = "screen"):
  * Returns the findings of a run, the first with the whole run as its story if that fits. The steps of a proven cause
  * say more, and stay.
  */
-export function preferWholeRun(run: Run, findings: readonly Finding[], view: View): readonly Finding[] {
+export function preferWholeRun(run: Run, findings: readonly Finding[], view: StoryView): readonly Finding[] {
   const [first, ...others] = findings;
   return first === undefined || !isUnexplained(first)
     ? findings
@@ -148,7 +149,12 @@ function listOperations(run: Run, end: Nanoseconds, cited: readonly Step[]): rea
     const { id, at } = message;
     if (!involvesClient(message) || id < firstRequest || at > end || drawnIds.has(id) || citedIds.has(id))
       continue;
-    events.push({ ...toFoldable(run, message), draw: () => [messageStep(run, message)] });
+    const quoted = phrase("step-sends-body", {
+      from: message.src,
+      to: message.dest,
+      body: excerptBody(message),
+    });
+    events.push({ ...toFoldable(run, message), draw: () => [messageStep(run, message, { phrase: quoted })] });
   }
   return events;
 }

@@ -167,8 +167,7 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
   return `, at ${pluralize(rounded, "message")} between nodes per operation`;
 }
 
-/** `Shrunk to 2 nodes and 4 operations` */
-export function describeShrunkRun({ header, results }: Pick<JudgedRun, "header" | "results">): string {
-  const operations = pluralize(countOperations(results).total, "operation");
-  return `Shrunk to ${pluralize(header.nodes.length, "node")} and ${operations}`;
+/** The number of operations would say little, because the final phase may repeat one a hundred times. */
+export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
+  return `Shrunk to a smaller run on ${pluralize(header.nodes.length, "node")}`;
 }

@@ -5,7 +5,7 @@
  */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { isUnexplained, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { isUnexplained, type StoryView, tellWholeRun } from "@gossip-glomers/diagnostics";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { readCodeFile } from "../code/code-file.ts";
@@ -14,6 +14,7 @@ import { SHRUNK_FOLDER } from "../page/write-page.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
+import { getScript } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
 import { showsSameFailure } from "./same-failure.ts";
 import { shrink } from "./shrink.ts";
@@ -56,13 +57,15 @@ export async function shrinkForReport(
 
 async function shrinkUntilItFits(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, { signal });
-  const { run } = await shrink(found, trials, fits);
+  // Other seeds seldom make a run much shorter, so they are tried only if even the page could not show it.
+  const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
   const isSmaller = hasShrunk(
     measureRun(getRun(found.outcome), found.options),
     measureRun(getRun(run.outcome), run.options),
   );
   // Even a run that does not fit has fewer faults to read, and a shorter causal past.
-  if (signal.aborted || !(isSmaller || fits(run))) return null;
+  const isClearer = isSmaller || (fits(run, "screen") && !fits(found, "screen"));
+  if (signal.aborted || !isClearer) return null;
   return withExperiments(await withSourceLines(run, { signal }), signal);
 }
 
@@ -70,11 +73,13 @@ function needsSmallRun(found: CompletedRun): boolean {
   const { outcome } = found;
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
   const [first] = outcome.judged.findings;
-  return first !== undefined && isUnexplained(first) && !fits(found);
+  if (first === undefined || !isUnexplained(first)) return false;
+  // A scenario that the user has written is shown as it is, if it fits.
+  return getScript(found.options).operations.length === 0 || !fits(found, "screen");
 }
 
-function fits({ outcome }: CompletedRun): boolean {
+function fits({ outcome }: CompletedRun, view: StoryView): boolean {
   if (outcome.kind === "crashed") return false;
   const [first] = outcome.judged.findings;
-  return first !== undefined && tellWholeRun(outcome.judged.run, first) !== null;
+  return first !== undefined && tellWholeRun(outcome.judged.run, first, view) !== null;
 }
