@@ -7,6 +7,8 @@ export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
   if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
   if (story.steps.some(({ isGuilty, isWrong }) => isGuilty === true && isWrong !== true)) return true;
+  // The node has given its own reason.
+  if (kind === "echo-refused") return true;
   return namesCause(kind, signature);
 }
 

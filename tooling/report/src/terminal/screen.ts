@@ -5,7 +5,7 @@
  */
 import { type Finding, preferWholeRun, type Story, tellWholeRun } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
-import type { RunCode } from "@gossip-glomers/history";
+import type { Run, RunCode } from "@gossip-glomers/history";
 import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
@@ -44,19 +44,32 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   const finding = shrunk?.judged.findings[0];
   if (!shrunk || finding === undefined) {
     const [told = screen.finding] = preferWholeRun(judged.run, [screen.finding], "screen");
-    return renderStory(judged, { ...screen, finding: told }, style);
+    return renderStory(judged, judged.run, { ...screen, finding: told }, style);
   }
   const { headline, because } = finding.story;
-  // A sentence that the lead has already is not said again.
-  const cause = because === screen.finding.story.because ? "" : because;
-  const caption = quoteSentence(`${describeShrunkRun(shrunk.judged)}: ${headline} ${cause}`.trim());
+  const original = screen.finding.story;
+  const news = [headline, because].filter(
+    (text) => !["", original.headline, original.because].includes(text),
+  );
+  const caption = quoteSentence([`${describeShrunkRun(shrunk.judged)}:`, ...news].join(" "));
   const lead = joinParagraphs([[screen.lead], wrapText(caption, style.columns)]);
   // In a small run, a cause may fit by coincidence, so the run is told in full even if it has one.
   const told = tellWholeRun(shrunk.judged.run, finding) ?? finding;
-  return renderStory(shrunk.judged, { lead, finding: told, code: shrunk.code, reservedRows }, style);
+  return renderStory(
+    judged,
+    shrunk.judged.run,
+    { lead, finding: told, code: shrunk.code, reservedRows },
+    style,
+  );
 }
 
-function renderStory(judged: Judged, { lead, finding, code, reservedRows }: Screen, style: Style): string {
+/** @param run - the one that the story is about. The conversation is always that of the original. */
+function renderStory(
+  judged: Judged,
+  run: Run,
+  { lead, finding, code, reservedRows }: Screen,
+  style: Style,
+): string {
   const { story } = finding;
   const diagram = renderCompactDiagram(story.steps, style);
   // The blank line before the next paragraph counts, too.
@@ -66,7 +79,7 @@ function renderStory(judged: Judged, { lead, finding, code, reservedRows }: Scre
     const told = joinParagraphs([[lead], diagram, renderQuotes(listQuotesBesideCode(story))]);
     const unanswered = renderConversation(judged, style, 0);
     const maxRows = Math.max(countFreeRows(joinParagraphs([[told], unanswered])), MIN_LISTING_ROWS);
-    const listing = renderExecutedLines(story.steps, code, judged.run, style, maxRows);
+    const listing = renderExecutedLines(story.steps, code, run, style, maxRows);
     if (listing.length > 0) return joinParagraphs([[told], listing, unanswered]);
   }
   const sendingLines = code === null ? [] : renderSendingLines(story, code, style);
