@@ -222,6 +222,7 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("durable-lin-kv.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),
+  ["newest-total.mjs", inSequence("g-counter")],
   ["local-locks.mjs", lockTwice, exitCode.invalid],
 ];
 
