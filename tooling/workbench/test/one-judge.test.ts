@@ -164,7 +164,8 @@ test("an experiment keeps the invariants, and so blames no innocent fault", asyn
   );
   const program = ["-w", "broadcast", "--module", fixture("send-once.mjs"), "--invariants", "invariants.mjs"];
   const options = ["--node-count", "2", "--time-limit", "5", "--duplicate", "0.1", "--seed", "1"];
-  const { out } = await glomers(path, "test", ...program, ...options);
+  // The screen would show a shrunk run, which has no fault left.
+  const { out } = await glomers(path, "test", ...program, ...options, "--verbose");
   expect(out).toContain("The run also fails without any fault.");
 });
 
